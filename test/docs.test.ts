@@ -28,17 +28,17 @@ function written(files: Files): string {
   folders.set(key, place);
   const own = [...files].map(([path, code]): [string, string] => [
     placeOf(path),
-    path === EXAMPLES ? importsFrom('../checker/index.ts') + code : code,
+    path === EXAMPLES ? importsFrom('holds') + code : code,
   ]);
   write(place, new Map(own));
   return place;
 }
 
-/** The first model, which all pages assume to exist. The README shows it. */
+/** The model and spec that `npx holds init` writes. Every page may assume that the reader has them. */
 const first: Files = new Map(
   ['models/lock-server.ts', 'specs/lock-server.ts'].map((path) => [
     path,
-    readFileSync(path, 'utf8'),
+    readFileSync(path, 'utf8').replace("'../checker/index.ts'", "'holds'"),
   ]),
 );
 
@@ -70,7 +70,7 @@ for (const { page, files } of followed) {
   if (page !== SERVICE_PAGE) await modulesOf(files, (path) => path.startsWith('test/'));
 }
 
-/** The words of a command line, without the two dashes that npm takes. */
+/** Splits `npx holds COMMAND …` or `npm run COMMAND …` into arguments, dropping the `--` that npm consumes. */
 const wordsOf = (line: string): readonly string[] =>
   [...line.matchAll(/'[^']*'|\S+/g)]
     .map(([word]) => word.replaceAll("'", ''))
@@ -143,7 +143,7 @@ test('the examples are well typed', { timeout: 120_000 }, () => {
 
 test('the README shows the first model, which fits on a screen', () => {
   const model = first.get('models/lock-server.ts') ?? '';
-  expect(pages.get('README.md')).toContain(model);
+  expect(pages.get('README.md')).toContain(model.replace("'holds'", "'../checker/index.ts'"));
   expect(model.trim().split('\n').length).toBeLessThanOrEqual(40);
 });
 
