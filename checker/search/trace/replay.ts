@@ -4,6 +4,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { type Json, textOf } from '../../language/values/canonical.ts';
 import { type Moment, reasonOf } from '../semantics/judge.ts';
 import { isDeadlock } from '../semantics/system-of.ts';
+import type { Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { exceptionAt, NO_EXCEPTION } from './failure.ts';
 import { examineLasso } from './lasso.ts';
@@ -136,9 +137,15 @@ function compare(trace: Trace, model: Trace): ReplayResult {
   return differs(ofProperty ? 'property' : 'heading', found);
 }
 
-/** The part of a step that must be as the model gives it. */
+/** The part of a step that must match the model. The description in `words` is left out, because it varies between versions of Holds. */
 const effectOf = ({ transition, sentAt, changed, sent, abstract }: TraceStep): Json =>
-  jsonOf({ transition, sentAt, changed, sent, abstract });
+  jsonOf({ transition: withoutWords(transition), sentAt, changed, sent, abstract });
+
+function withoutWords(transition: Transition): Transition {
+  if (transition.kind !== 'action') return transition;
+  const { words: _, ...rest } = transition;
+  return rest;
+}
 
 /** The part of a trace besides its steps that must be as the model gives it. */
 const verdictOf = ({ property, processes, abstract, rises }: Trace): Json =>
