@@ -1,4 +1,4 @@
-/** A server that gives a lock to one client at a time: the first model of the README. */
+/** A server that grants a lock to one client at a time. */
 import { List } from 'immutable';
 import { integer, type ProcessId, vocabulary } from '../checker/index.ts';
 

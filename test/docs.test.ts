@@ -141,10 +141,15 @@ test('the examples are well typed', { timeout: 120_000 }, () => {
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
 });
 
-test('the README shows the first model, which fits on a screen', () => {
-  const model = first.get('models/lock-server.ts') ?? '';
-  expect(pages.get('README.md')).toContain(model.replace("'holds'", "'../checker/index.ts'"));
-  expect(model.trim().split('\n').length).toBeLessThanOrEqual(40);
+test.each([...first])('the protocol tutorial shows %s, which fits on a screen', (_, code) => {
+  expect(pages.get('docs/guide.md')).toContain(code);
+  expect(code.trim().split('\n').length).toBeLessThanOrEqual(40);
+});
+
+test('the README shows the counterexample of Getting started', () => {
+  const { commands } = follow(pages.get('docs/getting-started.md') ?? '');
+  const output = commands.find(({ verdict }) => verdict === 'VIOLATED')?.output;
+  expect(pages.get('README.md')).toContain(`\`\`\`text\n${output}\`\`\``);
 });
 
 test.each(words)('the reference has $word, with an example', ({ word }) => {

@@ -97,7 +97,7 @@ test('--agents adds a section to AGENTS.md, once, and renews it', () => {
   expect(code).toBe(0);
   expect(names()).toEqual(['AGENTS.md']);
   const first = read('AGENTS.md');
-  expect(first).toMatch(/^# Ours\n\n<!-- begin.*\n# Protocols/);
+  expect(first).toMatch(/^# Ours\n\n<!-- begin.*\n# Checking protocols with Holds\n/);
   expect(again()).toMatchObject({ code: 0, out: 'unchanged  AGENTS.md\n' });
   expect(read('AGENTS.md')).toBe(first);
   write(join(installed, 'docs'), { 'agents.md': '# Another text\n' });
