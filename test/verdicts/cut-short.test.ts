@@ -80,7 +80,7 @@ test('after a signal liveness is judged, and the report says what grows: 130', a
   expect(out).toContain('VIOLATED  counting');
   expect(out).toContain('Still growing: x');
   expect(out).toContain('docs/endless-searches.md');
-  expect(out).toContain('What the states are made of');
+  expect(out).toContain('Largest parts of the state');
 });
 
 test('a second signal ends the judgement, and the report follows: 130', async () => {

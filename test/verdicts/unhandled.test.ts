@@ -63,17 +63,17 @@ describe.each(['fast', 'reference'])('with the engine %s, a verdict comes with',
   test('a kind of message whose name is misspelt', async () => {
     expect(await verdict('isMisspelt=true')).toEqual({
       code: 0,
-      first: '  HOLDS  orders  1 kind of message is never handled',
+      first: '  HOLDS  orders  1 message kind is never handled',
       second:
-        '  shop gets "confirm" without an effect: no role has a handler for it. Did you mean "confirmed"?',
+        '  shop receives "confirm" and ignores it: no role has a handler for it. Did you mean "confirmed"?',
     });
   });
 
   test('a kind of message that goes to the wrong role', async () => {
     expect(await verdict('isBillMisled=true')).toEqual({
       code: 0,
-      first: '  HOLDS  orders  1 kind of message is never handled',
-      second: '  shop gets "bill" without an effect: the handler for it is in bank.',
+      first: '  HOLDS  orders  1 message kind is never handled',
+      second: '  shop receives "bill" and ignores it: its handler is in bank.',
     });
   });
 

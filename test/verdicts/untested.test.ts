@@ -150,8 +150,8 @@ test('the reference engine marks the same properties, except for liveness and co
 test('the report says so', async () => {
   const { code, out } = await run(['check', 'still', '--details'], [still]);
   expect(code).toBe(0);
-  expect(out).toContain('"no step is right" holds, but was never tested: no transition changes');
-  expect(out).toContain('! holds, but was never tested  no step is right\n');
+  expect(out).toContain('"no step is right" holds vacuously: no transition changes');
+  expect(out).toContain('! holds vacuously  no step is right\n');
 });
 
 const climb = system({
@@ -175,7 +175,7 @@ test('if only witnesses are missing, the properties hold', async () => {
   const asDeclared = await run(['check', 'climb'], [climbSpec]);
   expect(asDeclared.code).toBe(1);
   expect(asDeclared.out).toContain('UNTESTED  climb  2 witnesses not reached\n');
-  expect(asDeclared.out).toContain('"the top" is never reached');
+  expect(asDeclared.out).toContain('"the top" is unreachable');
   expect(asDeclared.out).not.toContain('every witness');
   expect((await run(['check', 'climb', '--set', 'most=4'], [climbSpec])).code).toBe(1);
 });
@@ -203,7 +203,7 @@ test('with --all a missing witness is a failure', async () => {
   const { code, out } = await run(['check', '--all'], [climbSpec]);
   expect(code).toBe(1);
   expect(out).toContain('✗ climb');
-  expect(out).toContain('"the ridge" is never reached');
+  expect(out).toContain('"the ridge" is unreachable');
 });
 
 const limit = 3;

@@ -21,18 +21,31 @@ export function requestOf(args: readonly string[], takenByNpm: readonly string[]
     throw new UsageError(
       `${dashed} begins with a long dash, as texts are printed: write --${dashed.replace(/^[–—−-]+/, '')}.`,
     );
-  if (['--help', '-h', 'help'].includes(name))
-    return { command: 'help', text: `The commands are ${ALL.join(', ')}. ${HELP}` };
-  if (!isCommand(name)) throw new UsageError(unknownName('command', name, ALL));
+  if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: HELP };
+  if (!isCommand(name)) throw new UsageError(unknownName('command', name, Object.keys(ALL)));
   return parsed(name, rest);
 }
 
 const isCommand = (name: string): name is CommandName => Object.hasOwn(COMMANDS, name);
 
 /** All commands; `cli/holds.mjs` starts the last two. */
-const ALL = [...Object.keys(COMMANDS), 'worker', 'init'];
+const ALL = {
+  ...COMMANDS,
+  worker: { summary: 'run the searches that check --queue distributes through Redis' },
+  init: { summary: 'add an example model and spec to your project' },
+};
 
-const HELP = 'See docs/commands.md, and the options of check: npm run check -- --help\n';
+const HELP = [
+  'Usage: npx holds <command> [options]',
+  '',
+  'Holds is a model checker for distributed protocols and async code.',
+  '',
+  'Commands:',
+  ...Object.entries(ALL).map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`),
+  '',
+  'For the options of a command, run npx holds <command> --help, or see docs/commands.md.',
+  '',
+].join('\n');
 
 /** Parses the arguments of a command with commander. */
 function parsed(name: CommandName, args: readonly string[]): Request {

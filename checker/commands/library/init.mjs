@@ -37,13 +37,14 @@ const OTHER_AGENTS = ['CLAUDE.md', 'GEMINI.md'];
 /** Writes a model and its spec into the current folder, and says how to check it; or what a coding assistant needs to know. */
 export function init(args) {
   const command = new Command('npx holds init')
-    .description('Writes a model and its spec into models/ and specs/, and what they need.')
+    .description('Add an example model and spec to models/ and specs/, with their configuration.')
     .addOption(
-      new Option('--example <name>', 'one of the models that Holds comes with')
+      new Option('--example <name>', 'the bundled model to copy')
         .choices(exampleNames())
         .default(FIRST),
     )
-    .option('--agents', `writes a section for coding assistants into ${AGENTS} instead`)
+    .option('--agents', `instead, add a section for coding assistants to ${AGENTS}`)
+    .helpOption('-h, --help', 'show this help')
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
     .parse(args, { from: 'user' });
   const { example, agents } = command.opts();

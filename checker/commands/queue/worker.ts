@@ -22,11 +22,20 @@ const LOCK_TIME = 10_000;
 
 const INTERRUPTED = 130;
 
-const USAGE =
-  'Write: npx holds worker --queue redis://HOST, or npm run worker -- --queue redis://HOST; --searches 2 for two at once; --disk DIR if the folder of a search on disk has another path here.';
+const USAGE = `Usage: npm run worker -- --queue <url> [options]
+
+Run the searches that check --queue distributes through Redis, until interrupted.
+
+Options:
+  --queue <url>    the Redis server (redis://HOST)
+  --searches <n>   number of searches to run in parallel (default: one per core, if memory allows)
+  --disk <folder>  the path on this machine of the folder given to check --disk
+  -h, --help       show this help`;
 
 /** `holds worker`: runs the searches of a queue until the process is interrupted. */
 async function work(args: readonly string[]): Promise<void> {
+  if (args.includes('--help') || args.includes('-h'))
+    return void process.stdout.write(`${USAGE}\n`);
   const megabytes = MEMORY_SHARE * allowedMegabytes();
   const { url, searches, disk } = requestOf(args);
   const atOnce =

@@ -46,6 +46,7 @@ export interface Configuration extends Selection {
   /** Whether states are normalised, so that states that differ only by a shift of rising numbers are merged. */
   readonly rising: boolean;
   readonly properties: readonly Property<Subject>[];
+  readonly labels?: Spec['labels'];
   readonly storyboard?: Storyboard | undefined;
 }
 
@@ -102,6 +103,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
     environment,
     bounds: boundsOf(spec, values),
     rising: isRising(spec, values),
+    labels: spec.labels,
     storyboard: spec.storyboard,
     properties,
   };

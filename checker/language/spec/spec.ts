@@ -56,6 +56,11 @@ interface SpecDefinition<
     | DeclaredProperties<S, NoInfer<Parameters>>
     | ((parameters: NoInfer<Parameters>) => DeclaredProperties<S, NoInfer<Parameters>>);
   /**
+   * The names under which properties are known in the literature, which reports and diagrams show beside their own:
+   * `{ 'at most one leader is elected in a term': 'Election Safety' }`.
+   */
+  readonly labels?: Spec['labels'];
+  /**
    * The combinations of the model's parameters for which the properties are meant: `({ n, w, r }) => w + r > n`. Others are refused,
    * except in variants, which may break it on purpose.
    */
@@ -111,6 +116,8 @@ export interface Spec {
   readonly section: string | undefined;
   readonly model: Model<Subject, unknown>;
   readonly properties: readonly Declared<Subject, ParameterValues>[];
+  /** The standard names of properties, by their own names. */
+  readonly labels: Readonly<Record<string, string>>;
   /** Whether the properties are meant for these parameters; see `SpecDefinition`. */
   readonly assume: ((parameters: ParameterValues) => boolean) | undefined;
   readonly bounds: Readonly<Record<string, Bound<Subject>>>;
@@ -169,7 +176,7 @@ export function spec<
   definition: SpecDefinition<S, Parameters, BoundName, F, R>,
 ): Spec {
   refuseUnlike('spec', { model: aModel(), definition: AN_OBJECT }, { model, definition });
-  const { name: specName = model.name } = definition;
+  const { name: specName = model.name, labels = {} } = definition;
   refuseStray(specName, model, definition);
   const bounds = boundsOf<S>(model, definition.bounds);
   const properties = propertiesOf(specName, model, definition.properties);
@@ -206,6 +213,7 @@ export function spec<
   refuseDefaults(specName, parameters);
   refuseNoWitness(specName, definition.normalRun, properties);
   refuseStrayVariants(specName, variants, properties);
+  refuseStrayLabels(specName, labels, properties);
   return {
     name: specName,
     about: definition.about,
@@ -213,6 +221,7 @@ export function spec<
     // The model is only used with its own properties, bounds and settings from here on, so S can be erased.
     model: model as unknown as Model<Subject, unknown>,
     properties: properties as readonly unknown[] as Spec['properties'],
+    labels,
     assume: definition.assume as unknown as Spec['assume'],
     bounds: Object.fromEntries(bounds) as unknown as Readonly<Record<string, Bound<Subject>>>,
     rising: families.map(([family]) => family),
@@ -264,6 +273,19 @@ function refuseStrayVariants(
         `${spec}: variant ${name} must violate "${violates}", which is not one of its properties.${suggestion(violates, names)}`,
       );
   }
+}
+
+function refuseStrayLabels(
+  spec: string,
+  labels: Spec['labels'],
+  properties: readonly { readonly name: string }[],
+): void {
+  const names = properties.map(({ name }) => name);
+  const stray = Object.keys(labels).find((name) => !names.includes(name));
+  if (stray !== undefined)
+    throw new ModelError(
+      `${spec}: labels has the key "${stray}", which is not the name of a property. Write { 'property name': 'Label' }.${suggestion(stray, names)}`,
+    );
 }
 
 function refuseNoWitness(

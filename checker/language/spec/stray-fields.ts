@@ -47,6 +47,7 @@ const COMMON: Readonly<Record<string, Expected>> = {
   // What a function returns is checked when it is called.
   properties: (value, place) =>
     typeof value === 'function' ? undefined : PROPERTIES(value, place),
+  labels: optional(named(aText)),
   assume: optional(aFunction),
   bounds: optional(named(madeBy('atMost, atMostOverall or messagesInFlight', 'limit', 'measure'))),
   rising: optional(named(aNumber)),

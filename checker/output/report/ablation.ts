@@ -12,7 +12,7 @@ import type { Paint } from './paint.ts';
 export type Effect =
   | {
       readonly kind: 'breaks';
-      /** A violated property, or a witness that is never reached. */
+      /** A violated property, or a witness that is unreachable. */
       readonly property: PropertyResult;
       readonly scope: string | undefined;
     }
@@ -81,7 +81,7 @@ function effectText(effect: Effect): string {
   switch (effect.kind) {
     case 'breaks':
       return effect.property.status === 'unreachable'
-        ? `"${effect.property.name}" is never reached`
+        ? `"${effect.property.name}" is unreachable`
         : `${brokenText(effect.property)}${effect.scope === undefined ? '' : `, ${effect.scope}`}`;
     case 'too large':
       return `nothing breaks in ${count(effect.states)} states, and there are more`;

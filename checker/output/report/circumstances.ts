@@ -1,70 +1,98 @@
+import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
-import { FAULTS } from '../../language/spec/faults.ts';
+import { FAULTS, type Fault } from '../../language/spec/faults.ts';
+import { allOf } from '../../language/values/readable.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { count, counted, duration } from './figures.ts';
 import { WIDTH, wrapped } from './layout.ts';
 import type { Answer } from './outcome.ts';
-import { isOfSeveral, sharedConditions } from './scopes-section.ts';
+import { isOfSeveral } from './scopes-section.ts';
 
-/** What was searched: parameters, bounds, faults, network, the kind of search, its size, and what bounds kept out of it. */
-export function circumstances({ result, kind, seed, choices }: Answer): readonly string[] {
-  const { parameters: all, limits } = sharedConditions(result);
-  const values = new Map(Object.entries(all));
-  const network = values.get('network');
-  const budgets = FAULTS.flatMap((fault) => {
-    const budget = values.get(fault);
-    return budget === undefined || budget === 0 ? [] : [`${fault} ${budget}`];
+/** What was explored: parameters, bounds, faults and network, summarised over all scopes; then the kind of search and its size. */
+export function circumstances(answer: Answer): readonly string[] {
+  const { result, kind, seed, choices, hasFaults = kind === 'protocol' } = answer;
+  const searches = isOfSeveral(result) ? (result.scopes ?? []) : [result];
+  const valuesOf = (name: string) => [
+    ...new Set(searches.flatMap(({ parameters }) => parameters[name] ?? [])),
+  ];
+  const limits = searches.flatMap((one) => one.limits);
+  const listedElsewhere = new Set([
+    ...limits.map(({ name }) => name),
+    ...(hasFaults ? FAULTS : []),
+    ...(kind === 'protocol' ? ['network'] : []),
+  ]);
+  const parameters = Object.keys(result.parameters)
+    .filter((name) => !listedElsewhere.has(name))
+    .map((name) => `${name} = ${alternatives(valuesOf(name))}`);
+  // A bound that the model brings is no condition of the result if it pruned nothing.
+  const binding = limits.filter(({ words, cut }) => words === undefined || cut > 0);
+  const bounds = [...new Set(binding.map(({ name }) => name))].map((name) => {
+    const values = limits.flatMap((one) => (one.name === name ? one.limit : []));
+    return `${name} ≤ ${alternatives([...new Set(values)])}`;
   });
-  const ofEnvironment = kind === 'system' ? [] : [...FAULTS, 'network'];
-  for (const name of [...ofEnvironment, ...limits.map(({ name }) => name)]) values.delete(name);
-  const parameters = [...values].map(([name, value]) => `${name}=${value}`);
-  const cut = cutBy(result);
-  // A bound that the model brings is no condition of the result if it cut nothing.
-  const bounds = limits.flatMap(({ name, limit, words }) =>
-    words === undefined || cut.has(name) ? [`${name} ≤ ${limit}`] : [],
-  );
   const search = [
     STRATEGIES[result.strategy].title,
     ...(result.strategy === 'random' ? [`seed ${seed}`] : []),
-    counted(result.workers, 'worker'),
     symmetryText(result),
-    ...(result.rising ? ['numbers modulo shift'] : []),
+    ...(result.rising ? ['counters compared by distance'] : []),
   ];
-  // What scopes differ in is listed with them.
-  const row = (heading: string, items: readonly string[]) =>
-    items.length === 0 && isOfSeveral(result)
-      ? []
-      : listed(heading, items.length === 0 ? ['none'] : items);
   return [
     ...(result.scope === undefined ? [] : listed('scope', [result.scope])),
-    ...(parameters.length > 0 ? listed('parameters', parameters, ' ') : []),
-    ...row('bounds', bounds),
-    ...(kind === 'system'
-      ? []
-      : [
-          ...row('faults', budgets),
-          ...row('network', [
-            ...(network === undefined ? [] : [String(network)]),
-            ...(choices === undefined ? [] : chosen(choices)),
-          ]),
-        ]),
-    ...listed('search', search),
-    ...listed('states', found(result)),
-    ...(cut.size > 0
-      ? listed(
-          'cut',
-          Array.from(cut, ([name, all]) => `${counted(all, 'transition')} by ${name}`),
-        )
+    ...(searches.length > 1 ? listed('scopes', [`${searches.length}, ${COMBINATIONS}`]) : []),
+    ...(parameters.length > 0 ? listed('parameters', parameters, '; ') : []),
+    ...listed('bounds', bounds.length > 0 ? bounds : ['none'], '; '),
+    ...(hasFaults ? listed('faults', faults(valuesOf)) : []),
+    ...(kind === 'protocol'
+      ? listed('network', [alternatives(valuesOf('network')), ...(choices ? chosen(choices) : [])])
       : []),
+    ...listed('search', search),
+    ...listed('explored', found(result)),
   ];
+}
+
+const COMBINATIONS = 'each with its own combination of the values below (--details lists them)';
+
+/** The values that a setting has in different scopes: `3`, `1, 3 or 4`, `1–4`, `fifo or unordered`. */
+function alternatives(values: readonly ParameterValue[]): string {
+  const sorted = values.map(String).sort(new Intl.Collator('en', { numeric: true }).compare);
+  const isRange = sorted.length > 2 && sorted.every((one, at) => +one === Number(sorted[0]) + at);
+  return isRange ? `${sorted[0]}–${sorted.at(-1)}` : allOf(sorted, 'disjunction', Infinity);
+}
+
+const FAULT_NOUNS: Readonly<Record<Fault, readonly [one: string, many: string]>> = {
+  loss: ['lost message', 'lost messages'],
+  duplication: ['duplicate delivery', 'duplicate deliveries'],
+  crash: ['crash', 'crashes'],
+  restart: ['restart', 'restarts'],
+  partition: ['partition', 'partitions'],
+  pause: ['pause', 'pauses'],
+  jump: ['clock jump', 'clock jumps'],
+  late: ['tick of message delay', 'ticks of message delay'],
+  byzantine: ['Byzantine process', 'Byzantine processes'],
+};
+
+/** The largest budget of each fault: `up to 2 lost messages`, `1 crash`. @param valuesOf the values of a setting in all scopes */
+function faults(valuesOf: (name: string) => readonly ParameterValue[]): readonly string[] {
+  const unlimited = FAULTS.filter((fault) => valuesOf(fault).includes(UNLIMITED));
+  const limited = FAULTS.flatMap((fault) => {
+    const most = Math.max(0, ...valuesOf(fault).map(Number));
+    return most === 0 || unlimited.includes(fault) ? [] : counted(most, ...FAULT_NOUNS[fault]);
+  });
+  const all = [
+    ...limited.map((text, at) => (at === 0 ? `up to ${text}` : text)),
+    ...unlimited.map((fault) => `any number of ${FAULT_NOUNS[fault][1]}`),
+  ];
+  return all.length > 0 ? all : ['none'];
 }
 
 /** What a spec says of its environment, where it differs from what is usual. */
 function chosen(choices: EnvironmentChoices): readonly string[] {
   const usual = new Map<string, unknown>(Object.entries(environmentChoices({})));
   return Object.entries(choices).flatMap(([name, choice]) =>
-    String(choice) === String(usual.get(name)) ? [] : [`${name} ${[choice].flat().join(' and ')}`],
+    String(choice) === String(usual.get(name))
+      ? []
+      : [`${name}: ${[choice].flat().join(' and ') || 'none'}`],
   );
 }
 
@@ -90,15 +118,6 @@ function found(result: CheckResult): readonly string[] {
     `depth ${count(depth)}`,
     duration(seconds),
   ];
-}
-
-/** The number of transitions that each bound kept out of the search, in all scopes together. */
-function cutBy(result: CheckResult): ReadonlyMap<string, number> {
-  const cut = new Map<string, number>();
-  for (const { limits } of isOfSeveral(result) ? (result.scopes ?? []) : [result])
-    for (const one of limits)
-      if (one.cut > 0) cut.set(one.name, (cut.get(one.name) ?? 0) + one.cut);
-  return cut;
 }
 
 /** A heading and a list, with line breaks only between items. */

@@ -1,18 +1,49 @@
 import { distinct } from '../../language/model/rules.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { count, counted, perSecond } from './figures.ts';
-import { clip, table, WIDTH, widest, wrap, wrapped } from './layout.ts';
+import { clip, hanging, table, WIDTH, widest, wrap, wrapped } from './layout.ts';
+import { type Answer, titleOf } from './outcome.ts';
 import type { Paint } from './paint.ts';
 
+/** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
+export function checklist(answer: Answer, paint: Paint): readonly string[] {
+  const { properties: all, complete } = answer.result;
+  if (!complete && !all.some(({ status }) => status === 'holds')) return [];
+  const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
+  const reached = witnesses.filter(({ status }) => status === 'reached').length;
+  const line = ([mark, colour]: Mark, text: string) =>
+    hanging('    ', text).map((part, at) =>
+      at === 0 ? `  ${colour(mark)}${part.slice(3)}` : part,
+    );
+  return [
+    ...all
+      .filter((one) => !witnesses.includes(one))
+      .flatMap((one) => {
+        const status = statusOf(one) === 'holds' ? '' : ` (${statusOf(one)})`;
+        return line(markOf(one, paint), `${titleOf(one, answer)}${status}`);
+      }),
+    ...(witnesses.length === 0
+      ? []
+      : line(
+          reached === witnesses.length ? ['✓', paint.green] : ['!', paint.yellow],
+          `${reached} of ${counted(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
+        )),
+  ];
+}
+
 /** The properties, each with its status before it. Names are never cut, since `--show` and `--scope` take them. */
-export function properties(result: CheckResult, paint: Paint): readonly string[] {
+export function properties(answer: Answer, paint: Paint): readonly string[] {
+  const { result } = answer;
   const wide = widest(result.properties.map(statusOf));
   return result.properties.flatMap((property) => {
-    const { name, scope, status, by } = property;
+    const { scope, status, by } = property;
     const [mark, colour] = markOf(property, paint);
     const where = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
     const who = by === undefined ? [] : [`(by ${by})`];
-    const [first, ...others] = wrapped([name, ...who, ...where], WIDTH - wide - 6);
+    const [first, ...others] = wrapped(
+      [titleOf(property, answer), ...who, ...where],
+      WIDTH - wide - 6,
+    );
     return [
       `  ${colour(`${mark} ${statusOf(property).padEnd(wide)}`)}  ${first}`,
       ...others.map((line) => `${' '.repeat(wide + 6)}${line}`),
@@ -20,10 +51,9 @@ export function properties(result: CheckResult, paint: Paint): readonly string[]
   });
 }
 
-function markOf(
-  { status, untested }: PropertyResult,
-  paint: Paint,
-): readonly [string, Paint['green']] {
+type Mark = readonly [symbol: string, colour: Paint['green']];
+
+function markOf({ status, untested }: PropertyResult, paint: Paint): Mark {
   if (untested !== undefined) return ['!', paint.yellow];
   switch (status) {
     case 'holds':
@@ -48,10 +78,10 @@ function statusOf({ status, kind, path, reason, untested }: PropertyResult): str
     case 'unreachable':
       return 'never reached';
     case 'undecided':
-      if (reason !== undefined) return 'not decided within the bounds';
+      if (reason !== undefined) return 'undecided within the bounds';
       return kind.startsWith('reachable') ? 'not reached so far' : 'undecided';
     case 'holds':
-      return untested === undefined ? 'holds' : 'holds, but was never tested';
+      return untested === undefined ? 'holds' : 'holds vacuously';
   }
 }
 
@@ -59,7 +89,7 @@ function statusOf({ status, kind, path, reason, untested }: PropertyResult): str
 const runOf = (steps: number, loop: number): string =>
   loop === steps
     ? `stops after ${counted(steps, 'step')}`
-    : `stem ${count(loop)}, cycle ${count(steps - loop)}`;
+    : `${counted(loop, 'step')}, then a cycle of ${count(steps - loop)}`;
 
 /** How many rules of the model decided something. */
 export function rules(result: CheckResult): readonly string[] {
@@ -67,7 +97,9 @@ export function rules(result: CheckResult): readonly string[] {
   const deciding = all.filter(({ answers }) => answers > 1);
   return all.length === 0 || !result.complete
     ? []
-    : [`  ${count(deciding.length)} of ${counted(all.length, 'rule')} returned different values`];
+    : [
+        `  ${count(deciding.length)} of ${counted(all.length, 'rule')} returned more than one value`,
+      ];
 }
 
 /** The number of different values that each rule of the model returned. */
@@ -90,8 +122,7 @@ export function coverage(result: CheckResult): readonly string[] {
 }
 
 /** An explanation, since no model declares discards. */
-const DISCARD =
-  '  discard: a message reaches a process that is down or Byzantine, and has no effect.';
+const DISCARD = '  discard: a message is dropped because its receiver is down or Byzantine.';
 
 /** The number of transitions that each bound cut. */
 export const cuts = ({ limits }: CheckResult): readonly string[] =>
@@ -122,7 +153,7 @@ export function figures(result: CheckResult): readonly string[] {
     ...(levels.length > 1
       ? [`states at the last depths: ${levels.slice(-LAST_DEPTHS).map(count).join(', ')}`]
       : []),
-    `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${bytes(result.bytesPerState)} a state`,
+    `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${bytes(result.bytesPerState)} per state`,
     ...(modelRuns === undefined ? [] : [runsText(modelRuns, transitions)]),
     ...(hashBits === undefined ? [] : [hashedText(states, hashBits)]),
   ].flatMap((line) => wrap(line, WIDTH - 2).map((part) => `  ${part}`));
@@ -130,12 +161,12 @@ export function figures(result: CheckResult): readonly string[] {
 
 /** Two of n states have the same hash of b bits with a chance of less than n² / 2ᵇ⁺¹. */
 export const hashedText = (states: number, bits: number): string =>
-  `States were told apart by ${bits} bits: the chance that two were taken for one is below 1 in 10^${Math.floor((bits + 1) * Math.log10(2) - 2 * Math.log10(states))}`;
+  `States were compared by ${bits}-bit fingerprints; the chance of a collision is below 1 in 10^${Math.floor((bits + 1) * Math.log10(2) - 2 * Math.log10(states))}`;
 
 function runsText(modelRuns: number, transitions: number): string {
   const each = modelRuns > 0 ? Math.floor(transitions / modelRuns) : 0;
-  const share = each > 1 ? `, one for ${counted(each, 'transition')}` : '';
-  return `${counted(modelRuns, 'run')} of model functions${share}`;
+  const share = each > 1 ? `, one per ${counted(each, 'transition')}` : '';
+  return `${counted(modelRuns, 'call')} of model functions${share}`;
 }
 
 const bytes = (value: number): string =>

@@ -6,6 +6,12 @@ import type { Trace } from '../../search/trace/trace.ts';
 export interface Answer {
   readonly result: CheckResult;
   readonly kind: 'protocol' | 'system';
+  /** What the spec checks, in one line. */
+  readonly about?: string;
+  /** The standard names of properties, by their own names. */
+  readonly labels?: Readonly<Record<string, string>>;
+  /** As in `Model`. */
+  readonly hasFaults?: boolean | undefined;
   /** The property that the variant must violate; undefined without a variant. */
   readonly violates: string | undefined;
   /** As in `Configuration`, for all scopes. */
@@ -25,6 +31,10 @@ export interface Answer {
   /** The trace of a violation or a witness; undefined if the property has no path. */
   traceOf(property: PropertyResult): Trace | undefined;
 }
+
+/** The name of a property, after its standard name if it has one. */
+export const titleOf = ({ name }: PropertyResult, { labels = {} }: Answer): string =>
+  Object.hasOwn(labels, name) ? `${labels[name]}: ${name}` : name;
 
 /** Whether a property is violated, or a witness is unreachable. */
 export const failed = ({ status }: PropertyResult): boolean =>

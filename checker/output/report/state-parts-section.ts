@@ -16,10 +16,10 @@ export function ifEndless({ parts = [] }: CheckResult, isMerging = false): strin
     .slice(0, MOST_NAMED)
     .map((part) => `${nameOf(part)} (up to ${count(part.most[1])} so far)`);
   const canMerge = !isMerging && growing.some(({ name }) => name === 'network');
-  const remedy = `${canMerge ? "merge equal messages (equalMessages: 'merged'), or " : ''}bound what grows`;
+  const remedy = `Add a bound${canMerge ? ", or merge equal messages (equalMessages: 'merged')" : ''}`;
   return growing.length === 0
-    ? 'No part of the states still grows, so the search may end; docs/endless-searches.md says how to make it smaller.'
-    : `Still growing: ${named.join(', ')}. If nothing in the model ends that, the search never ends: ${remedy}. See docs/endless-searches.md.`;
+    ? 'No part of the state is still growing, so the state space may be finite. To reduce it, see docs/endless-searches.md.'
+    : `Still growing: ${named.join(', ')}. Unless the model limits this growth, the state space is infinite. ${remedy}. See docs/endless-searches.md.`;
 }
 
 /**
@@ -35,7 +35,7 @@ export function stateParts({ parts = [], parameters }: CheckResult): readonly st
     const [early, late] = part.most;
     const growth =
       early < late
-        ? `, still growing: up to ${count(early)} in the first half of the search, ${count(late)} in all`
+        ? `, still growing: up to ${count(early)} in the first half of the search, ${count(late)} by the end`
         : '';
     return [nameOf(part), `${counted(part.values, 'value')}${growth}`];
   });
@@ -47,7 +47,7 @@ export function stateParts({ parts = [], parameters }: CheckResult): readonly st
     ? lines
     : [
         ...lines,
-        ...hanging('  ', `Each fault multiplies the states. To see by how much: ${sweeps}`),
+        ...hanging('  ', `Faults multiply the state space. To measure by how much, add ${sweeps}`),
       ];
 }
 

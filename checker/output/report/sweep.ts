@@ -52,7 +52,7 @@ const noteOn = (answer: Answer | Fault): string =>
 function failureOf(answer: Answer): string {
   const property = failureToShow(answer);
   if (property === undefined) return '';
-  return `"${property.name}"${property.status === 'unreachable' ? ' is never reached' : ''}`;
+  return `"${property.name}"${property.status === 'unreachable' ? ' is unreachable' : ''}`;
 }
 
 /** The table for `--format json`. */

@@ -1,8 +1,7 @@
 import { visible } from '../../language/values/visible.ts';
-import type { CheckResult } from '../../search/engine/result.ts';
 import { circumstances } from './circumstances.ts';
-import { coverage, cuts, figures, properties, rules } from './details.ts';
-import { folded, hanging, section } from './layout.ts';
+import { checklist, coverage, cuts, figures, properties, rules } from './details.ts';
+import { folded, hanging, section, WIDTH, wrap } from './layout.ts';
 import { type Answer, expectationOf } from './outcome.ts';
 import type { Paint } from './paint.ts';
 import { scopes } from './scopes-section.ts';
@@ -20,7 +19,7 @@ export interface SavedFile {
 export interface Shown {
   /** The texts of counterexamples, or of a witness. */
   readonly traces?: readonly string[];
-  /** Whether to list every property, rule, transition and figure. */
+  /** Whether to list every scope, witness, rule, transition and figure. */
   readonly isDetailed?: boolean;
 }
 
@@ -35,11 +34,13 @@ export function terminalReport(
 ): string {
   const { result } = answer;
   return [
-    ...(isDetailed ? details(result, paint) : []),
+    '',
+    ...title(answer, paint),
     '',
     ...circumstances(answer),
-    ...section('Scopes', scopes(result, isDetailed), paint),
-    ...section('What the states are made of', stateParts(result), paint),
+    ...section('Scopes', isDetailed || !result.complete ? scopes(result, isDetailed) : [], paint),
+    ...(isDetailed ? details(answer, paint) : above(checklist(answer, paint))),
+    ...section('Largest parts of the state', stateParts(result), paint),
     ...section('Warning', asymmetry(result), paint),
     ...above(warnings(answer, paint)),
     ...traces.flatMap((trace) => ['', ...folded(trace)]),
@@ -54,12 +55,16 @@ export function terminalReport(
   ].join('\n');
 }
 
-const details = (result: CheckResult, paint: Paint): readonly string[] => [
-  ...section('Properties', properties(result, paint), paint),
-  ...section('Rules', rules(result), paint),
-  ...section('Transitions taken', coverage(result), paint),
-  ...section('Transitions cut by bounds', cuts(result), paint),
-  ...section('Search', figures(result), paint),
+/** The name of the spec, and what it checks. */
+const title = ({ result: { spec }, about }: Answer, paint: Paint): readonly string[] =>
+  wrap(about ? `${spec}: ${about}` : spec, WIDTH).map((line) => paint.bold(line));
+
+const details = (answer: Answer, paint: Paint): readonly string[] => [
+  ...section('Properties', properties(answer, paint), paint),
+  ...section('Rules', rules(answer.result), paint),
+  ...section('Transitions taken', coverage(answer.result), paint),
+  ...section('Transitions pruned by bounds', cuts(answer.result), paint),
+  ...section('Search', figures(answer.result), paint),
 ];
 
 /** Lines with an empty one above them, if there are any. */
@@ -92,7 +97,7 @@ const notWritten = (path: string, failure: string, paint: Paint): string =>
   paint.red(visible(`  not written  ${path}: ${failure}`));
 
 /**
- * The last lines of a report with a trace: its picture, and the commands that take its file.
+ * The last lines of a report with a trace: its diagram, and the commands that take its file.
  * @param path that of the files, without their endings
  */
 export function savedTrace(path: string, files: readonly SavedFile[], paint: Paint): string {
@@ -102,7 +107,7 @@ export function savedTrace(path: string, files: readonly SavedFile[], paint: Pai
     ...files.flatMap(({ path, failure }) =>
       failure === undefined ? [] : notWritten(path, failure, paint),
     ),
-    ...(isThere('svg') ? [visible(`  picture  ${path}.svg`)] : []),
+    ...(isThere('svg') ? [visible(`  diagram  ${path}.svg`)] : []),
     ...(isThere('json')
       ? ['replay ', 'explore'].map((command) =>
           visible(`  ${command}  npm run ${command.trim()} ${path}.json`),

@@ -66,7 +66,7 @@ function meaningOfOutcome(answer: Answer, isTold: boolean): readonly string[] {
       if (answer.result.complete && answer.result.stopped === undefined)
         return [...failures(answer, isTold), ...notDecided(answer)];
       return [
-        `${shortfall(answer)} The searched states show no violation; the others may have one.`,
+        `${shortfall(answer)} No violation was found, but the unexplored states may contain one.`,
         ...endOf(answer),
       ];
   }
@@ -75,13 +75,13 @@ function meaningOfOutcome(answer: Answer, isTold: boolean): readonly string[] {
 /** A sentence on each kind of message that no role handled: who got it, and what was probably meant. */
 const unhandled = ({ result }: Answer): readonly string[] =>
   (result.unhandled ?? []).map(({ kind, receivers, handlers, similar }) => {
-    const who = `${allOf(receivers)} ${receivers.length === 1 ? 'gets' : 'get'}`;
+    const who = `${allOf(receivers)} ${receivers.length === 1 ? 'receives' : 'receive'}`;
     const why =
       handlers.length === 0
         ? 'no role has a handler for it'
-        : `the handler for it is in ${allOf(handlers)}`;
+        : `its handler is in ${allOf(handlers)}`;
     const meant = similar === undefined ? '' : ` Did you mean "${similar}"?`;
-    return `${who} "${kind}" without an effect: ${why}.${meant}`;
+    return `${who} "${kind}" and ignores it: ${why}.${meant}`;
   });
 
 /** What the states of a search that was cut short show of its end. */
@@ -102,26 +102,20 @@ export function remarks(answer: Answer): readonly string[] {
         ]),
     ...(unhandled.length === 0
       ? []
-      : [
-          `${counted(unhandled.length, 'kind of message is', 'kinds of messages are')} never handled`,
-        ]),
+      : [`${counted(unhandled.length, 'message kind is', 'message kinds are')} never handled`]),
     ...(expectation === 'as expected' ? ['as expected'] : isSurprise ? ['NOT as expected'] : []),
-    ...(expectation === 'fails anyway' ? ['the correct form violates it, too'] : []),
+    ...(expectation === 'fails anyway' ? ['the original model violates it too'] : []),
   ];
 }
 
 function wholeSpace(answer: Answer): readonly string[] {
   if (answer.result.properties.length === 0)
     return [
-      'Every state within the bounds was searched. The spec has no properties, so only exceptions would have been found.',
+      'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
     ];
-  const witnesses = answer.result.properties.some(({ status }) => status === 'reached');
-  const found =
-    witnesses && missingWitnesses(answer).length === 0 ? ' and every witness was found' : '';
   return [
-    `Every state within the bounds was searched: no property is violated${found}. ` +
-      ownBounds(answer.result) +
-      `States beyond them were not checked${answer.beyond === undefined ? '' : `; ${answer.beyond} looks there`}.`,
+    `Every state within these bounds was explored, and no property is violated.${ownBounds(answer.result)}`,
+    `Larger configurations were not checked.${answer.beyond === undefined ? '' : ` To try some, add ${answer.beyond}.`}`,
     ...withoutFaults(answer.result),
   ];
 }
@@ -133,20 +127,20 @@ function withoutFaults({ parameters, scopes = [] }: CheckResult): readonly strin
   if (known.length === 0 || known.some((fault) => all.some((one) => one[fault] !== 0))) return [];
   const some = (['crash', 'pause'] as const).filter((fault) => known.includes(fault));
   return [
-    `No fault was possible in any run. ${some.map((fault) => `--set ${fault}=1`).join(' or ')} allows one.`,
+    `No faults were injected. To allow one, add ${some.map((fault) => `--set ${fault}=1`).join(' or ')}.`,
   ];
 }
 
-/** What the bounds that the model brings have left: `That is every order with up to 2 interruptions in a process. ` */
+/** A sentence on what remains within the model's own bounds, if they pruned anything. */
 function ownBounds(result: CheckResult): string {
   const words = wordsOfCuts(result);
-  return words.length === 0 ? '' : `That is ${allOf(words)}. `;
+  return words.length === 0 ? '' : ` The search covered ${allOf(words)}.`;
 }
 
 /** A sentence on each property that holds but was never tested. */
 const untested = ({ result }: Answer): readonly string[] =>
   result.properties.flatMap(({ name, untested }) =>
-    untested === undefined ? [] : [`"${name}" holds, but was never tested: ${untested}.`],
+    untested === undefined ? [] : [`"${name}" holds vacuously: ${untested}.`],
   );
 
 const notesOnProperties = ({ result }: Answer): readonly string[] =>
@@ -169,7 +163,7 @@ function reachedBySome(name: string, by: string): readonly string[] {
   return role === undefined || !parts.some((part) => isOfAll(part, role.toLowerCase()))
     ? []
     : [
-        `"${name}" was reached by ${by}: in a witness, each means some. For all at once, write ${role}.every(…).`,
+        `"${name}" was reached by ${by}: in a witness, each means some process. To require all of them, write ${role}.every(…).`,
       ];
 }
 
@@ -185,18 +179,27 @@ const ALL = /^(every(one|body)|they|the (whole )?(cluster|group|system))\b/;
 /** The failed properties. The one with the counterexample comes first. */
 function failures(answer: Answer, isTold: boolean): readonly string[] {
   const shown = failureToShow(answer);
-  const all = answer.result.properties.filter(failed);
+  const elsewhere = isOneScope(answer) ? missingWitnesses(answer) : [];
+  const all = answer.result.properties.filter((one) => failed(one) && !elsewhere.includes(one));
   const isTypeError = all.some(({ reason }) => reason?.includes('failed: TypeError: '));
   return [
     ...all
       .sort((one, other) => Number(other === shown) - Number(one === shown))
       .map((property) => failureText(property, answer, isTold && property === shown)),
+    ...(elsewhere.length > 0 ? [notInScope(elsewhere, answer)] : []),
     ...(isTypeError ? [NOT_TYPE_CHECKED] : []),
   ];
 }
 
+/** One sentence on all witnesses that the chosen scope does not reach. */
+function notInScope(witnesses: readonly PropertyResult[], { result }: Answer): string {
+  const [are, them] = witnesses.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const names = allOf(witnesses.map(({ name }) => `"${name}"`));
+  return `${names} ${are} not reached in scope '${result.scope}'. Other scopes or settings may reach ${them}.`;
+}
+
 const NOT_TYPE_CHECKED =
-  'Types are not checked when a model runs. The compiler may find the mistake: npx --yes -p typescript tsc --noEmit';
+  'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
 /**
  * Why a property has failed, in a sentence.
@@ -205,32 +208,32 @@ const NOT_TYPE_CHECKED =
 export function failureText(property: PropertyResult, answer: Answer, isTold = false): string {
   const { result } = answer;
   if (property.status === 'unreachable' && isOneScope(answer))
-    return `"${property.name}" is not reached in scope '${result.scope}'. Another scope, or other settings, may reach it.`;
+    return notInScope([property], answer);
   if (property.status === 'unreachable')
-    return `"${property.name}" is never reached, in any state within the bounds. What depends on it was never tested.`;
+    return `"${property.name}" is unreachable within these bounds, so the other properties may hold only vacuously.`;
   const length = property.path?.steps.length ?? 0;
   if (property.path?.loop !== undefined)
-    return `"${property.name}" is violated by an infinite fair run (${lengthText(length, property.path.loop)})${isTold ? '' : `: ${property.reason}`}.${property.path.loop === length ? NOT_FAIR : ''}`;
-  const shortest = result.strategy === 'bfs' ? ', the fewest within these bounds' : '';
+    return `"${property.name}" is violated by an infinite fair execution (${lengthText(length, property.path.loop)})${isTold ? '' : `: ${property.reason}`}.${property.path.loop === length ? NOT_FAIR : ''}`;
+  const shortest = result.strategy === 'bfs' ? ' (a shortest counterexample)' : '';
   const reason =
     property.reason === undefined ? '.' : `: ${inShort(property.reason).replace(/\.?$/, '.')}`;
   // The author's reason may leave out the state.
   const state = property.state === undefined ? '' : inShort(property.state);
   const where = `after ${counted(length, 'step')}${shortest}`;
-  if (isTold) return `Violated ${where}.${state && ` Its last state has ${state}.`}`;
+  if (isTold) return `Violated ${where}.${state && ` In the last state: ${state}.`}`;
   return `"${property.name}" is violated ${where}${state && `, with ${state}`}${reason}`;
 }
 
 /** For runs that stop: the usual cause is an action without a fairness assumption. */
 const NOT_FAIR =
-  ' Actions without a fairness assumption may never happen. With { fairness: weak(anyStep) } the property assumes that the system goes on.';
+  ' Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.';
 
 /** The liveness properties that the bounds leave undecided: one sentence for all with the same reason. */
 function notDecided({ result }: Answer): readonly string[] {
   const names = new Map<string, readonly string[]>();
   for (const { name, status, reason, scope } of result.properties) {
     if (status !== 'undecided' || reason === undefined) continue;
-    const why = `not decided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
+    const why = `undecided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
     names.set(why, [...(names.get(why) ?? []), `"${name}"`]);
   }
   return Array.from(
@@ -241,18 +244,22 @@ function notDecided({ result }: Answer): readonly string[] {
 
 /** A remark on the counterexample of a variant whose change plays no part in it. */
 const unchanged = ({ isUnchanged }: Answer): readonly string[] =>
-  isUnchanged ? ['In no step of this run did a replaced rule give another answer.'] : [];
+  isUnchanged
+    ? [
+        'In every step of this trace, the replaced rules returned the same values as the original ones.',
+      ]
+    : [];
 
 function unexpectedResult(answer: Answer): readonly string[] {
   const expected = `The variant ${answer.result.variant} must violate "${answer.violates}"`;
   switch (expectationOf(answer)) {
     case 'another violated':
-      return [`${expected}; that was not found.`];
+      return [`${expected}, but only other violations were found.`];
     case 'not violated':
       return [`${expected}, but within these bounds it does not.`];
     case 'fails anyway':
       return [
-        `The correct form violates "${answer.violates}", too, so the variant does not show that its change matters.`,
+        `The original model also violates "${answer.violates}", so the variant does not show that its change matters.`,
       ];
     default:
       return [];
@@ -265,9 +272,9 @@ function unfinished(answer: Answer): readonly string[] {
   if (complete) return [];
   const isOpen = properties.some(({ status }) => status === 'undecided');
   if (stopped !== undefined && !isOpen) return [shortfall(answer)];
-  const why = stopped === undefined ? 'The search ended there' : shortfall(answer).slice(0, -1);
-  const more = stopped === undefined ? ' --keep-going decides them all.' : '';
-  return [`${why}; the other properties are undecided.${more}`];
+  return stopped === undefined
+    ? ['The search stopped at this violation. To check the other properties too, add --keep-going.']
+    : [`${shortfall(answer)} The other properties are undecided.`];
 }
 
 /** Which search on disk needs more memory, how much, and what its folder has. */
@@ -277,24 +284,24 @@ function lackOfMemory(
 ): string {
   const stopped = scope ?? scopes.find(({ lacking }) => lacking !== undefined)?.scope;
   const where = stopped === undefined ? '' : ` of scope '${stopped}'`;
-  return `The search${where} ran out of memory for the values of the model, which are not on disk. It needs about ${count(megabytes)} MB: the same command with --memory ${megabytes} goes on from the ${counted(states, 'state')} in the folder.`;
+  return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${counted(states, 'state')} on disk.`;
 }
 
 /** Why a search ended early, and which option extends it. */
 function shortfall({ result, limits, seed }: Answer): string {
   if (result.lacking !== undefined) return lackOfMemory(result, result.lacking);
   const reasons: Record<Stop, string> = {
-    states: `The search was cut short by the limit of ${counted(limits.states ?? result.states, 'state')}; --max-states raises it.`,
-    depth: `The search was cut short by the limit of ${counted(limits.depth ?? result.depth, 'transition')} in depth; --max-depth raises it.`,
-    time: `The search was cut short by the limit of ${counted(limits.seconds ?? result.seconds, 'second')}; --max-seconds raises it.`,
-    memory: `The search ran out of memory${limits.megabytes === undefined ? '' : `: it may take ${count(limits.megabytes)} MB`}; --memory raises the limit, NODE_OPTIONS=--max-old-space-size that of JavaScript's own heap.`,
-    disk: 'The disk is full. Once there is room, the same command continues the search.',
+    states: `The search stopped at the limit of ${counted(limits.states ?? result.states, 'state')} (--max-states).`,
+    depth: `The search stopped at the depth limit of ${counted(limits.depth ?? result.depth, 'step')} (--max-depth).`,
+    time: `The search stopped at the time limit of ${counted(limits.seconds ?? result.seconds, 'second')} (--max-seconds).`,
+    memory: `The search ran out of memory${limits.megabytes === undefined ? '' : ` (limit: ${count(limits.megabytes)} MB)`}. Raise the limit with --memory, or the JavaScript heap's with NODE_OPTIONS=--max-old-space-size.`,
+    disk: 'The disk is full. Free some space and repeat the command to resume the search.',
     interrupted: 'The search was interrupted.',
     'a worker thread ended':
       'A worker thread ended unexpectedly, which stopped the search; --workers 1 avoids worker threads.',
     'workers ended':
-      'Each worker of the queue that began the search ended before it was finished: most likely it needs more memory than they have.',
-    'random walks never end': `Random walks from seed ${seed} sample the states and never cover them all.`,
+      'Every queue worker that took this search died before finishing it, most likely for lack of memory.',
+    'random walks never end': `Random walks (seed ${seed}) only sample the state space.`,
   };
   return result.stopped === undefined ? 'The search is not complete.' : reasons[result.stopped];
 }

@@ -132,7 +132,7 @@ export function inEveryOrder<
     ([of, object]) => (object === undefined ? [] : replacedBy(of, object, standIns.get(of))),
   );
   return {
-    ...{ name, kind: 'system', rules: {}, bounds: BOUNDS },
+    ...{ name, kind: 'system', rules: {}, bounds: BOUNDS, hasFaults: true },
     parameters: { ...definition.parameters, ...PARAMETERS },
     instantiate: (values) => {
       // The values were read by these declarations.

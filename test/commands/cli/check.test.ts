@@ -24,7 +24,7 @@ test('a variant that breaks its property: 1, as expected, and a counterexample',
     'counterexamples/room/unlocked.svg',
   ]);
   expect(out).toMatch(
-    /\n {2}picture {2}counterexamples\/room\/unlocked\.svg\n {2}replay .*\n {2}explore .*\n\n$/,
+    /\n {2}diagram {2}counterexamples\/room\/unlocked\.svg\n {2}replay .*\n {2}explore .*\n\n$/,
   );
 });
 
@@ -66,7 +66,7 @@ test('a variant that breaks another property: 1, not as expected', async () => {
   expect(code).toBe(1);
   expect(out).toContain('VIOLATED  mild, variant mild  NOT as expected');
   expect(out).toContain(
-    'The variant mild must violate "at most one guest is inside"; that was not found.',
+    'The variant mild must violate "at most one guest is inside", but only other violations were found.',
   );
 });
 
@@ -88,13 +88,13 @@ test('a violation of the spec itself is written under the name of the property',
 test('a witness that does not exist: 1, without a trace', async () => {
   const { code, out, files } = await checked('vacuous');
   expect({ code, files: files.size }).toEqual({ code: 1, files: 0 });
-  expect(out).toContain('"a crowd" is never reached');
+  expect(out).toContain('"a crowd" is unreachable');
 });
 
 test.each([
-  ['--max-states 50', 'cut short by the limit of 50 states; --max-states raises it'],
-  ['--max-depth 7', 'cut short by the limit of 7 transitions in depth; --max-depth raises it'],
-  ['--max-seconds 1 --strategy dfs', 'cut short by the limit of 1 second; --max-seconds raises it'],
+  ['--max-states 50', 'stopped at the limit of 50 states (--max-states)'],
+  ['--max-depth 7', 'stopped at the depth limit of 7 steps (--max-depth)'],
+  ['--max-seconds 1 --strategy dfs', 'stopped at the time limit of 1 second (--max-seconds)'],
   ['--strategy random --seed 7 --max-states 9', 'random walks, seed 7'],
 ])('a limit reached first, %s: 3, and no property is reported to hold', async (options, said) => {
   const { code, out } = await checked(`endless ${options}`);
@@ -168,7 +168,7 @@ test('an error of Holds itself: 70, with its stack', async () => {
 test('--format json prints one object and nothing else, with the traces', async () => {
   const { code, out, err } = await checked('room --variant unlocked --format json');
   expect(code).toBe(1);
-  expect(err).toContain('  picture  counterexamples/room/unlocked.svg\n');
+  expect(err).toContain('  diagram  counterexamples/room/unlocked.svg\n');
   const report = JSON.parse(out);
   expect(Object.keys(report)).toEqual(
     expect.arrayContaining(

@@ -51,9 +51,9 @@ describe('--all reports what cannot be checked, and goes on: 2', () => {
           counterexamples/clock/undated.dot is missing.
           counterexamples/clock/undated.svg is missing.
       ✗ mild             violated                5 states    0.00 s   4 steps
-          "nobody has left" is violated after 4 steps, the fewest within these bounds: the condition is
-          false with inside 0, waiting 0.
-          The search ended there; the other properties are undecided. --keep-going decides them all.
+          "nobody has left" is violated after 4 steps (a shortest counterexample): the condition is false
+          with inside 0, waiting 0.
+          The search stopped at this violation. To check the other properties too, add --keep-going.
           To see it: npm run check mild
       ✓ room             holds                   5 states    0.00 s
 

@@ -16,7 +16,7 @@ test('finds options of a check in what npm leaves in the environment', () => {
     npm_config_cache: '/somewhere',
     PATH: '/bin',
   };
-  expect(optionsTakenByNpm(environment)).toEqual(['--variant=no-quorum', '--max-states', '--all']);
+  expect(optionsTakenByNpm(environment)).toEqual(['--variant=no-quorum', '--all', '--max-states']);
 });
 
 test('a setting in .npmrc is no option: the scope of a company, and all that npx passes on', () => {

@@ -51,7 +51,7 @@ test('a report file has the same text as standard output', async () => {
 test('the path - stands for standard output', async () => {
   const { out } = await ran(`${broken} --output github=-`);
   expect(out.slice(out.indexOf('::'))).toMatchInlineSnapshot(`
-    "::error file=specs/room.ts,line=9,title=room unlocked%3A at most one guest is inside::"at most one guest is inside" is violated after 2 steps, the fewest within these bounds: the condition is false with inside 2.
+    "::error file=specs/room.ts,line=9,title=room unlocked%3A at most one guest is inside::"at most one guest is inside" is violated after 2 steps (a shortest counterexample): the condition is false with inside 2.
     "
   `);
 });

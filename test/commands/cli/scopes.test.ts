@@ -25,8 +25,8 @@ test('a spec is searched in all its scopes but the deep one', async () => {
   expect(out).not.toContain('deep');
   // Each witness is reached in one of them.
   expect(out).toMatch(/reached in 1 step +an office has crashed \(in .one buyer and a crash.\)/);
-  expect(out).toContain('discard: a message reaches a process that is down');
-  expect(out).toContain('1 of 2 rules returned different values');
+  expect(out).toContain('discard: a message is dropped because its receiver is down');
+  expect(out).toContain('1 of 2 rules returned more than one value');
   expect(out).toContain('Rules that always returned the same value: isPolite.');
   expect(out).not.toContain('wave');
 });
@@ -58,7 +58,7 @@ test('the witnesses of other scopes do not make the verdict of one scope worse',
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  stairs  1 witness not reached in this scope');
   expect(out).toContain(
-    `"the fifth step" is not reached in scope 'low'. Another scope, or other settings, may reach it.`,
+    `"the fifth step" is not reached in scope 'low'. Other scopes or settings may reach it.`,
   );
 });
 
@@ -70,7 +70,7 @@ test('a reason of the author comes together with the state', async () => {
   const { out } = await checked('stairs', spec(stairs, { about: 'stairs', properties: [isLow] }));
   expect(out).toContain('somebody may fall');
   expect(out).toContain(
-    'Violated after 2 steps, the fewest within these bounds. Its last state has step 2.',
+    'Violated after 2 steps (a shortest counterexample). In the last state: step 2.',
   );
 });
 
@@ -99,7 +99,7 @@ test('--ablate finds a rule without effect, and a missing scope', async () => {
   const { code, out } = await checked('tickets --ablate');
   expect(code).toBe(1);
   expect(out).toMatch(/✓ isFree +true +"one buyer has the ticket", 6 steps, two buyers/);
-  expect(out).toMatch(/✓ isFree +false +"somebody has it" is never reached/);
+  expect(out).toMatch(/✓ isFree +false +"somebody has it" is unreachable/);
   expect(out).toMatch(/✗ isPolite +true +not tested: it never returned another value/);
   expect(out).toMatch(/✗ office.sold +forgotten by a crash +nothing breaks/);
   expect(out).toContain('3 of 5 replacements break a property; 2 rows are unexplained');
@@ -130,7 +130,7 @@ test('--ablate reports searches that reach the time limit as undecided', async (
   const first = await ablate(outOfTime);
   expect(first).toMatchObject({ code: 3, out: '' });
   expect(first.err).toContain('No rule of tickets was tested');
-  expect(first.err).toContain('the limit of 9 seconds; --max-seconds raises it');
+  expect(first.err).toContain('the time limit of 9 seconds (--max-seconds)');
   const { code, out } = await ablate((one, options) =>
     (one.removal === undefined ? check : outOfTime)(one, options),
   );
@@ -178,13 +178,11 @@ test('a violation ends the search, and with --keep-going every scope is searched
   });
   const first = await checked('stairs --details', two);
   expect(first.out).toContain('violated after 1 step  stays on the ground');
-  expect(first.out).toContain(
-    'The search ended there; the other properties are undecided. --keep-going',
-  );
+  expect(first.out).toContain('To check the other properties too, add --keep-going');
   expect(first.files.size).toBe(3);
   const { code, out, files } = await checked('stairs --keep-going --details', two);
   expect(code).toBe(1);
-  expect(out.match(/(violated after|reached in) \d steps? .*/g)).toEqual([
+  expect(out.match(/(violated after|reached in) \d steps? {2}.*/g)).toEqual([
     'violated after 3 steps  stays low',
     'violated after 1 step   stays on the ground',
     "reached in 5 steps      the fifth step (in 'high')",

@@ -62,7 +62,7 @@ test('--sweep can be combined with --set, --variant, limits and --format json', 
 test('a witness that is out of reach is no failure, but is named', async () => {
   const { code, out } = await swept('--sweep guests=2 --set inside=0');
   expect(code).toBe(0);
-  expect(out).toContain('"everybody has been inside" is never reached');
+  expect(out).toContain('"everybody has been inside" is unreachable');
 });
 
 test.each([

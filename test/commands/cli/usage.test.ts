@@ -152,17 +152,19 @@ test('help goes to standard output and lists the exit codes', async () => {
   expect({ code, err }).toEqual({ code: 0, err: '' });
   for (const option of ['--set', '--variant', '--memory', '--all', '--update'])
     expect(out).toContain(option);
-  expect(out).toContain('130 interrupted');
+  expect(out.match(/^\w[\w ]*(?=:$)/gm)?.join(', ')).toBe(
+    'Arguments, What to check, Limits, Search, Output, Exit codes',
+  );
+  expect(out).toContain('130  interrupted');
   expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
 });
 
 test('help without a command names all commands', async () => {
   for (const word of ['--help', '-h', 'help']) {
     const { code, out } = await run([word], smallSpecs);
-    expect({ code, out }).toEqual({
-      code: 0,
-      out: 'The commands are check, explore, replay, log, runs, history, worker, init. See docs/commands.md, and the options of check: npm run check -- --help\n',
-    });
+    expect(code).toBe(0);
+    const commands = out.match(/(?<=^ {2})\w+(?= {2,}\w)/gm);
+    expect(commands?.join(' ')).toBe('check explore replay log runs history worker init');
   }
   expect(await complaint('nosuch')).toContain(
     'There are: check, explore, replay, log, runs, history, worker, init.',

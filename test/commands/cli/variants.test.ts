@@ -38,7 +38,7 @@ const specOf = (limit: number): Spec =>
     },
   });
 
-const TOO = 'the correct form violates it, too';
+const TOO = 'the original model violates it too';
 const check = async (variant: string, limit: number) => {
   const { out, code } = await run(['check', 'rising', '--variant', variant], [specOf(limit)]);
   return { out, headline: /(?<=^ {2})[A-Z]{5,} .*/m.exec(out)?.[0], code };
@@ -58,8 +58,8 @@ test('the correct form with the other settings of the variant is wrong, too', as
 test('where the correct form is wrong, too, a variant says so, and that its rule played no part', async () => {
   const { out, headline } = await check('is never wrong', 1);
   expect(headline).toBe(`VIOLATED  rising, variant is never wrong  ${TOO}`);
-  expect(out).toContain('In no step of this run did a replaced rule give another answer.');
-  expect(out).toContain('The correct form violates "it stays low", too');
+  expect(out).toContain('the replaced rules returned the same values as the original ones.');
+  expect(out).toContain('The original model also violates "it stays low"');
 });
 
 test('a witness that only the variant misses', async () => {

@@ -78,7 +78,7 @@ describe.skipIf(missing)('a queue', { timeout: 120_000 }, () => {
     const { code, out } = await started(['test/commands/queue/deadly.ts', '--queue', redis.url]);
     expect(code).toBe(3);
     expect(out).toContain('INCONCLUSIVE  deadly');
-    expect(out).toContain('Each worker of the queue that began the search ended');
+    expect(out).toContain('Every queue worker that took this search died');
   });
 
   test('two workers give the report and the files of one machine', async () => {

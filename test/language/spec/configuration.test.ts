@@ -246,6 +246,12 @@ describe('a spec is refused', () => {
     expect(bounds('latest', 5000)().parameters['latest']).toMatchObject({ default: 5000 });
   });
 
+  test('if a label is for an unknown property', () => {
+    expect(() =>
+      spec(clocks, { about: '', properties: [], labels: { Safety: 'clocks agree' } }),
+    ).toThrow('clocks: labels has the key "Safety", which is not the name of a property.');
+  });
+
   test('if a variant must violate an unknown property', () => {
     const variants = { odd: { set: {}, violates: 'no such thing' } };
     expect(() => bound({ variants: variants as never })).toThrowErrorMatchingInlineSnapshot(
@@ -273,7 +279,7 @@ test('parameters of a plain system can have the names of faults, since it has no
   });
   const { code, out } = await run(['check', 'parcels'], [parcelsSpec]);
   expect(code).toBe(0);
-  expect(out).toContain('parameters  loss=2 pause=true network=a\n');
+  expect(out).toContain('parameters  loss = 2; pause = true; network = a\n');
   expect((await run(['check', 'parcels', '--set', 'loss=3'], [parcelsSpec])).code).toBe(1);
 });
 

@@ -99,7 +99,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     await goTo(page, 'a vote is split');
     await page.getByText('Reached: a vote is split').waitFor();
     await page.getByRole('button', { name: 'Report: HOLDS' }).click();
-    await page.getByText('Every state within the bounds was searched').waitFor();
+    await page.getByText('Every state within these bounds was explored').waitFor();
     expect(faults).toEqual([]);
     expect(await secondsToOpen(browser, `file://${file}`)).toBeLessThan(1);
     expect(await secondsToOpen(browser, `file://${file}#${longWalk(120)}`)).toBeLessThan(5);

@@ -47,18 +47,18 @@ const answer = (
 
 test('a violation is a stem and a cycle, or stops', () => {
   const violated = answer('violated', [...violations, open]);
-  expect(properties(violated.result, paintFor(false))).toMatchInlineSnapshot(`
+  expect(properties(violated, paintFor(false))).toMatchInlineSnapshot(`
     [
-      "  ✗ violated: stem 5, cycle 4      everyone is answered",
-      "  ✗ violated: stops after 3 steps  the lock is free again",
-      "  ? not decided within the bounds  a leader is elected",
+      "  ✗ violated: 5 steps, then a cycle of 4  everyone is answered",
+      "  ✗ violated: stops after 3 steps         the lock is free again",
+      "  ? undecided within the bounds           a leader is elected",
     ]
   `);
   expect(meaningOf(violated)).toMatchInlineSnapshot(`
     [
-      ""everyone is answered" is violated by an infinite fair run (5 steps, then 4 steps for ever): from step 2 on the condition is never true for client-1.",
-      ""the lock is free again" is violated by an infinite fair run (3 steps, then stops): from step 1 on the condition is never true again. Actions without a fairness assumption may never happen. With { fairness: weak(anyStep) } the property assumes that the system goes on.",
-      ""a leader is elected" is not decided within the bounds: what follows there is not known.",
+      ""everyone is answered" is violated by an infinite fair execution (5 steps, then 4 steps for ever): from step 2 on the condition is never true for client-1.",
+      ""the lock is free again" is violated by an infinite fair execution (3 steps, then stops): from step 1 on the condition is never true again. Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.",
+      ""a leader is elected" is undecided within the bounds: what follows there is not known.",
     ]
   `);
 });
@@ -67,7 +67,7 @@ test('a property that the bounds leave open makes the verdict inconclusive, alth
   const inconclusive = answer('inconclusive', [...holding.result.properties, open]);
   expect(meaningOf(inconclusive)).toMatchInlineSnapshot(`
     [
-      ""a leader is elected" is not decided within the bounds: what follows there is not known.",
+      ""a leader is elected" is undecided within the bounds: what follows there is not known.",
     ]
   `);
   expect(expectationOf(inconclusive)).toBe('undecided');
@@ -82,7 +82,7 @@ test('properties that are undecided for the same reason share a sentence', () =>
   const twenty = Array.from({ length: 20 }, (_, index) => ({ ...open, name: `goal ${index + 1}` }));
   const other = { ...open, name: 'another', reason: 'the search went no further' };
   expect(meaningOf(answer('inconclusive', [...twenty, other]))).toEqual([
-    '"goal 1", "goal 2", "goal 3" and 17 more are not decided within the bounds: what follows there is not known.',
-    '"another" is not decided within the bounds: the search went no further.',
+    '"goal 1", "goal 2", "goal 3" and 17 more are undecided within the bounds: what follows there is not known.',
+    '"another" is undecided within the bounds: the search went no further.',
   ]);
 });

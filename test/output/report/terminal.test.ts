@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
 import { paintFor } from '../../../checker/output/report/paint.ts';
 import { stateParts } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTrace, terminalReport } from '../../../checker/output/report/terminal.ts';
@@ -13,22 +14,58 @@ const unbroken = (report: string): string => report.replaceAll(/\s+/g, ' ');
 test('a spec that holds', () => {
   expect(terminalReport(holding, plain)).toMatchInlineSnapshot(`
     "
-      parameters  servers=3 quorum=majority stale=false
-      bounds      maxBallot ≤ 4, inFlight ≤ 5
-      faults      loss 1, crash 2, restart 2
+    register
+
+      parameters  servers = 3; quorum = majority; stale = false
+      bounds      maxBallot ≤ 4; inFlight ≤ 5
+      faults      up to 1 lost message, 2 crashes, 2 restarts
       network     fifo
-      search      breadth-first, 1 worker, no symmetry reduction
-      states      1,234,567 distinct states, 7,654,321 transitions, depth 41, 12.3 s
-      cut         98,765 transitions by maxBallot
+      search      breadth-first, no symmetry reduction
+      explored    1,234,567 distinct states, 7,654,321 transitions, depth 41, 12.3 s
+
+      ✓ reads see the last write
+      ✓ ballots never fall
+      ✓ 1 of 1 witness reached (situations that must be possible)
 
       ! Never taken: crash, restart. What follows from them is untested.
 
       HOLDS  register
 
-      Every state within the bounds was searched: no property is violated and every witness was found.
-      States beyond them were not checked; --for 10m looks there.
+      Every state within these bounds was explored, and no property is violated.
+      Larger configurations were not checked. To try some, add --for 10m.
 
     "
+  `);
+});
+
+test('the report of several scopes has every value that a setting takes, and the largest fault budgets', () => {
+  const { result } = holding;
+  const scope = (name: string, maxBallot: number, set: ParameterValues) => ({
+    ...result,
+    scope: name,
+    parameters: { ...result.parameters, maxBallot, ...set },
+    limits: [{ name: 'maxBallot', limit: maxBallot, cut: 0 }],
+  });
+  const scopes = [
+    scope('a', 4, { servers: 10, crash: 3, inFlight: 2 }),
+    scope('b', 2, { servers: 1, network: 'unordered', duplication: 'unlimited' }),
+    scope('c', 3, {}),
+  ];
+  const labels = { 'reads see the last write': 'Regularity' };
+  const answer = { ...holding, about: 'a register', labels, result: { ...result, scopes } };
+  expect(terminalReport(answer, plain).split('\n\n').slice(0, 3).join('\n')).toMatchInlineSnapshot(`
+    "
+    register: a register
+      scopes      3, each with its own combination of the values below (--details lists them)
+      parameters  servers = 1, 3 or 10; quorum = majority; stale = false; inFlight = 2 or 5
+      bounds      maxBallot ≤ 2–4
+      faults      up to 1 lost message, 3 crashes, 2 restarts, any number of duplicate deliveries
+      network     fifo or unordered
+      search      breadth-first, no symmetry reduction
+      explored    1,234,567 distinct states, 7,654,321 transitions, depth 41, 12.3 s
+      ✓ Regularity: reads see the last write
+      ✓ ballots never fall
+      ✓ 1 of 1 witness reached (situations that must be possible)"
   `);
 });
 
@@ -36,7 +73,7 @@ test('a spec that holds without any fault says so, unless one scope has a fault'
   const { result } = holding;
   const parameters = { ...result.parameters, crash: 0, loss: 0, restart: 0 };
   const without = { ...result, parameters };
-  const hint = 'No fault was possible in any run. --set crash=1 allows one.';
+  const hint = 'No faults were injected. To allow one, add --set crash=1.';
   expect(terminalReport({ ...holding, result: without }, plain)).toContain(hint);
   const scopes = [without, result];
   expect(terminalReport({ ...holding, result: { ...without, scopes } }, plain)).not.toContain(hint);
@@ -48,6 +85,15 @@ test('a violation as expected, with its counterexample', () => {
     terminalReport(violated, plain, { traces: [trace], isDetailed: true }),
   ).toMatchInlineSnapshot(`
     "
+    register
+
+      parameters  servers = 3; quorum = majority; stale = true
+      bounds      maxBallot ≤ 4; inFlight ≤ 5
+      faults      up to 1 lost message, 2 crashes, 2 restarts
+      network     fifo
+      search      breadth-first, no symmetry reduction
+      explored    999 distinct states, 1,998 transitions, depth 7, 0.01 s
+
     Properties
       ✗ violated after 7 steps  reads see the last write
       ? undecided               ballots never fall
@@ -57,20 +103,12 @@ test('a violation as expected, with its counterexample', () => {
       propose              1,200      receive promise         77
       receive accept   3,400,000      loss                12,345
 
-    Transitions cut by bounds
+    Transitions pruned by bounds
       maxBallot ≤ 4  98,765      inFlight ≤ 5        0
 
     Search
-      81,220 states/s, 162,439 transitions/s, 21.0 bytes a state
-      4,321 runs of model functions
-
-      parameters  servers=3 quorum=majority stale=true
-      bounds      maxBallot ≤ 4, inFlight ≤ 5
-      faults      loss 1, crash 2, restart 2
-      network     fifo
-      search      breadth-first, 1 worker, no symmetry reduction
-      states      999 distinct states, 1,998 transitions, depth 7, 0.01 s
-      cut         98,765 transitions by maxBallot
+      81,220 states/s, 162,439 transitions/s, 21.0 bytes per state
+      4,321 calls of model functions
 
     register, variant stale-reads: 7 steps
 
@@ -78,8 +116,8 @@ test('a violation as expected, with its counterexample', () => {
 
       VIOLATED  register, variant stale-reads  as expected
 
-      Violated after 7 steps, the fewest within these bounds.
-      The search ended there; the other properties are undecided. --keep-going decides them all.
+      Violated after 7 steps (a shortest counterexample).
+      The search stopped at this violation. To check the other properties too, add --keep-going.
 
     "
   `);
@@ -103,7 +141,7 @@ test('a violation of something else', () => {
   const report = terminalReport(surprising, plain);
   expect(report).toContain('VIOLATED  register, variant stale-reads  NOT as expected');
   expect(unbroken(report)).toContain(
-    'The variant stale-reads must violate "ballots never fall"; that was not found.',
+    'The variant stale-reads must violate "ballots never fall", but only other violations were found.',
   );
 });
 
@@ -114,12 +152,12 @@ test('a variant that breaks nothing', () => {
 });
 
 test.each<[Stop, string]>([
-  ['states', 'the limit of 1,234,567 states; --max-states raises it'],
-  ['depth', 'the limit of 41 transitions in depth; --max-depth raises it'],
-  ['time', 'the limit of 12 seconds; --max-seconds raises it'],
-  ['memory', 'ran out of memory: it may take 3,072 MB; --memory raises the limit'],
+  ['states', 'the limit of 1,234,567 states (--max-states)'],
+  ['depth', 'the depth limit of 41 steps (--max-depth)'],
+  ['time', 'the time limit of 12 seconds (--max-seconds)'],
+  ['memory', 'ran out of memory (limit: 3,072 MB). Raise the limit with --memory'],
   ['interrupted', 'The search was interrupted.'],
-  ['random walks never end', 'Random walks from seed 1 sample the states'],
+  ['random walks never end', 'Random walks (seed 1) only sample the state space'],
 ])(
   'stopped by %s: the report has the reason, and does not say that a property holds',
   (stop, said) => {
@@ -160,9 +198,12 @@ test('without colours the text is the same', () => {
   expect(coloured.replaceAll(escapes, '')).toBe(terminalReport(violated, plain));
 });
 
-test('a plain system has no faults and no network to report', () => {
+test('a plain system has no network to report, and faults only if it is async code', () => {
   const report = terminalReport({ ...holding, kind: 'system' }, plain);
   expect(report).not.toMatch(/^ {2}(faults|network)/m);
+  expect(terminalReport({ ...holding, kind: 'system', hasFaults: true }, plain)).toContain(
+    '  faults      up to 1 lost message, 2 crashes, 2 restarts\n',
+  );
 });
 
 test('if a declared symmetry is not used, the report says why', () => {
@@ -171,7 +212,9 @@ test('if a declared symmetry is not used, the report says why', () => {
     { ...rest, result: { ...result, whyUnreduced: 'a property is a refinement' } },
     plain,
   );
-  expect(report).toContain('1 worker, declared symmetry not used: a property is a refinement\n');
+  expect(report).toContain(
+    'breadth-first, declared symmetry not used: a property is a refinement\n',
+  );
 });
 
 test('with symmetry the report has the number of states without reduction', () => {
@@ -191,8 +234,8 @@ test('an unfinished search shows the parts of its states, and a sweep to find th
   const parts = [{ name: 'server.log', values: 3, most: [1, 2] as const }];
   expect(stateParts({ ...violated.result, parts })).toMatchInlineSnapshot(`
     [
-      "  server.log  3 values, still growing: up to 1 in the first half of the search, 2 in all",
-      "  Each fault multiplies the states. To see by how much: --sweep loss=0,1 --sweep crash=0,2",
+      "  server.log  3 values, still growing: up to 1 in the first half of the search, 2 by the end",
+      "  Faults multiply the state space. To measure by how much, add --sweep loss=0,1 --sweep crash=0,2",
     ]
   `);
 });
