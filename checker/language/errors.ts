@@ -23,14 +23,14 @@ export function failureOf(place: string, error: unknown, input = ''): ModelError
   const message = saidBy(error);
   if (error instanceof DOMException && error.name === 'DataCloneError')
     return new ModelError(
-      `${place} uses structuredClone, which cannot copy process ids and functions. Copy with { ...state }: equal parts can be shared, since nothing changes them.`,
+      `${place} uses structuredClone, which cannot copy process ids or functions. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
     );
   // For a TypeError, reports advise to run the compiler.
   const said = error instanceof TypeError ? `TypeError: ${withParameter(message)}` : message;
   const isChange =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
   return isChange.test(said)
-    ? new ModelError(`${place} changes its input in place (${said}). Return a new value instead.`)
+    ? new ModelError(`${place} mutates its input (${said}). Return a new value instead.`)
     : new FunctionFailed(`${place} failed: ${said}${input}`);
 }
 
@@ -42,7 +42,7 @@ const withParameter = (message: string): string =>
   message.replace(
     OF_CONTEXT,
     (_, name) =>
-      `${name} is not a function. A handler has it in its third parameter: (state, message, { ${name} }) => …`,
+      `${name} is not a function. A handler receives it in its third parameter: (state, message, { ${name} }) => …`,
   );
 
 /**
@@ -63,19 +63,19 @@ export type Impurity = 'identity' | 'order' | 'memory';
 
 const REMEDIES: Readonly<Record<Impurity, string>> = {
   identity:
-    'Equal values need not be the same object: compare with equals, not with ===. Immutable.js compares plain objects and arrays with ===, also in equals, includes and indexOf: use a Record or a List in their place.',
+    'Equal values are not always the same object, so compare them with equals instead of ===. Immutable.js itself compares plain objects and arrays with ===, even in equals, includes and indexOf, so replace those with a Record or a List.',
   order:
-    'Equal sets, maps and objects may have another order: sort what is read from them, or use a List, an OrderedSet or an OrderedMap.',
+    'Equal sets, maps and objects may iterate in different orders. Sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap.',
   memory:
-    'A model must be pure: look for Math.random, Date.now, a value changed in place, or a Record class made in the function.',
+    'A model must be pure: look for Math.random, Date.now, a mutated value, or a Record class created inside the function.',
 };
 
 /** A model function is not pure. The code that catches the error puts the name of the function before the message. */
 export class DifferentAnswers extends ModelError {
   constructor(input: string, one: string, another: string, impurity: Impurity) {
     super(
-      'gave different answers for the same input.\n' +
-        `  input: ${input}\n  one answer: ${one}\n  another: ${another}\n` +
+      'returned different results for the same input.\n' +
+        `  input: ${input}\n  one result: ${one}\n  another: ${another}\n` +
         REMEDIES[impurity],
     );
   }
@@ -83,7 +83,7 @@ export class DifferentAnswers extends ModelError {
 
 /** The remedy for a function whose answers depend on earlier calls. */
 export const LOOK_FOR_MEMORY =
-  'A model must be pure: look for a variable, a cache or a clock outside of the function. The key of a cache must have everything that the answer depends on.';
+  'A model must be pure: look for hidden mutable state outside the function, such as a variable, a cache or a clock. A cache key must include everything that the result depends on.';
 
 /** A resource ran out. The search ends, and reports the states so far. Exit code 3. */
 export class LimitReached extends Error {
@@ -104,8 +104,8 @@ export function inWords(value: unknown): string {
   if (value instanceof Map || value instanceof Set) return `a native ${value.constructor.name}`;
   const fields = Object.keys(value).slice(0, 5);
   const name: unknown = value.constructor?.name;
-  if (name !== 'Object' && typeof name === 'string') return `an object of the class ${name}`;
-  return fields.length === 0 ? 'an object without fields' : `an object with ${fields.join(', ')}`;
+  if (name !== 'Object' && typeof name === 'string') return `an instance of ${name}`;
+  return fields.length === 0 ? 'an empty object' : `an object with ${fields.join(', ')}`;
 }
 
 /** What a function has thrown, in words: it need not be an error. */

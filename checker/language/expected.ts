@@ -34,10 +34,10 @@ export const a =
 /** The arguments behind those that a function takes: a second predicate, say, would have no effect. */
 export const noMore: Expected = (others) =>
   Array.isArray(others) && others.length > 0
-    ? `there is an argument too many: ${inWords(others[0])}. It would have no effect; leave it out.`
+    ? `there is an extra argument: ${inWords(others[0])}. It would be ignored, so remove it.`
     : undefined;
 
-export const aText = a('a text', (value) => typeof value === 'string');
+export const aText = a('a string', (value) => typeof value === 'string');
 export const aNumber = a('a number', (value) => typeof value === 'number');
 export const aBoolean = a('true or false', (value) => typeof value === 'boolean');
 export const aFunction = a('a function', (value) => typeof value === 'function');
@@ -45,14 +45,14 @@ export const aFunction = a('a function', (value) => typeof value === 'function')
 /**
  * A function of a model that returns what happens. A body in braces needs `return`; the compiler does not miss it, since undefined means
  * that nothing happens: `({ hour }) => { hour: hour + 1 }`.
- * @param remedy what to write
+ * @param remedy a sentence that says what to write, without its full stop
  */
 export const returning =
   (remedy: string): Expected =>
   (value, place) =>
     aFunction(value, place) ??
     (lacksReturn(String(value))
-      ? `${place} returns nothing, since there is no return between its braces. Write ${remedy}.`
+      ? `${place} returns nothing, because its body has no return statement. ${remedy}.`
       : undefined);
 
 /** Whether a function has a body in braces that returns nothing, and does nothing else that could be meant. */
@@ -72,7 +72,10 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
 
 /** An object made by one of the functions of the API, which are named in `makers`. */
 export const madeBy = (makers: string, ...fields: readonly string[]): Expected =>
-  a(`made by ${makers}`, (value) => isObject(value) && fields.every((field) => field in value));
+  a(
+    `created with ${makers}`,
+    (value) => isObject(value) && fields.every((field) => field in value),
+  );
 
 export const optional =
   (expected: Expected): Expected =>

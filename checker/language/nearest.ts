@@ -22,8 +22,8 @@ const MOST_NAMED = 20;
 /** The error message for an unknown name, with the most similar known name, or else all of them. @param what the kind of name: `spec` */
 export function unknownName(what: string, name: string, known: readonly string[]): string {
   const some = known.length > MOST_NAMED ? [...known.slice(0, MOST_NAMED), '…'] : known;
-  const list = known.length === 0 ? ' There are none.' : ` There are: ${some.join(', ')}.`;
-  return `There is no ${what} "${name}".${suggestion(name, known) || list}`;
+  const list = known.length === 0 ? ' None are available.' : ` Choose from: ${some.join(', ')}.`;
+  return `There is no ${what} named "${name}".${suggestion(name, known) || list}`;
 }
 
 /**

@@ -5,7 +5,7 @@ export function encodingFlaw(bytes) {
   const [first, second] = bytes;
   const isWide = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
   // Without a byte-order mark, one byte of the first character is zero.
-  if (isWide || first === 0 || second === 0) return 'it is saved as UTF-16; save it as UTF-8';
+  if (isWide || first === 0 || second === 0) return 'it is encoded as UTF-16; save it as UTF-8';
   if (isUtf8(bytes)) return undefined;
   // A line feed is no part of another character, so each line can be tested by itself.
   let line = 1;
@@ -14,5 +14,5 @@ export function encodingFlaw(bytes) {
     start = end + 1;
     end = bytes.indexOf(10, start);
   }
-  return `line ${line} is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8`;
+  return `line ${line} is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8`;
 }

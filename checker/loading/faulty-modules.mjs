@@ -70,7 +70,7 @@ function messageOf(module, { text, location }) {
 const TOP_LEVEL_AWAIT = /^Top-level await/;
 
 const NO_AWAIT =
-  'await is used outside of functions, which is not possible in models and specs. Read a file with readFileSync, and load a module with import … from';
+  'top-level await is not supported in models and specs. Read files with readFileSync, and load modules with a static import';
 
 function flawOf(module) {
   try {

@@ -30,6 +30,6 @@ const vainComparisons = (warnings) =>
   warnings
     .filter(({ id }) => id === NEW_OBJECT)
     .map(({ text, location }) => ({
-      text: `${text}. A new object equals no other one, so compare its fields`,
+      text: `${text}. A new object is never identical to another one, so compare its fields instead`,
       location,
     }));

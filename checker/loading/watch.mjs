@@ -76,7 +76,7 @@ function begin(program) {
   child.once('exit', () => {
     if (running !== child) return;
     running = undefined;
-    process.stderr.write('Waiting for a change. Ctrl-C ends.\n');
+    process.stderr.write('Waiting for a change. Press Ctrl-C to stop.\n');
   });
   running = child;
 }

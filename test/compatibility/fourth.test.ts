@@ -52,11 +52,11 @@ test('larger searches go on, or begin anew and say so: they find the same', asyn
 });
 
 test.each([
-  ['log logs/shop.ts logs/shop.txt', 0, '12 of 12 lines explained'],
+  ['log logs/shop.ts logs/shop.txt', 0, '12 of 12 lines matched'],
   ['history logs/isolation.ts logs/appends.edn', 1, 'Write skew (G2-item)'],
-  ['history logs/register.ts logs/keys.edn', 0, 'The calls are of 2 keys'],
-  ['history logs/register.ts logs/jepsen.txt', 1, 'no order of the 2 calls'],
-  ['history logs/register.ts logs/calls.json', 0, 'an order of the calls explains 2 answers'],
+  ['history logs/register.ts logs/keys.edn', 0, 'The history has 2 keys'],
+  ['history logs/register.ts logs/jepsen.txt', 1, 'no ordering of the 2 operations'],
+  ['history logs/register.ts logs/calls.json', 0, 'linearizable, with 2 completed operations'],
 ])('%s', async (line, code, said) => {
   expect(await ran(line)).toMatchObject({ code, out: expect.stringContaining(said) });
 });

@@ -72,11 +72,11 @@ test('larger searches begin anew, and find the same', async () => {
 });
 
 test.each([
-  ['log logs/depot.ts logs/depot.txt -- --report log.html', 0, '8 of 9 lines explained, 1 skipped'],
+  ['log logs/depot.ts logs/depot.txt -- --report log.html', 0, '8 of 9 lines matched, 1 skipped'],
   ['log logs/depot.ts -- --write 30 --seed 4', 0, '{"who":"ann","did":"bring"'],
   ['runs depot -- --out written --pairs --set carriers=1', 0, 'written/run-01.json  5 steps'],
-  ['history logs/cache.ts logs/cache.jsonl', 0, 'an order of the calls explains 3 answers'],
-  ['history logs/register.ts logs/register.edn -- --max-states 1000', 1, 'these 2 answers'],
+  ['history logs/cache.ts logs/cache.jsonl', 0, 'linearizable, with 3 completed operations'],
+  ['history logs/register.ts logs/register.edn -- --max-states 1000', 1, 'these 2 responses'],
   ['check crowd -- --engine plain', 0, 'HOLDS  crowd'],
   ['check crowd -- --engine auto', 0, 'HOLDS  crowd'],
   ['check bench -- --ablate --for 2m', 0, '2 of 2 replacements break a property'],

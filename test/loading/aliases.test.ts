@@ -32,7 +32,7 @@ test('models and specs may import by the aliases of the compiler, also in the pa
   const { code, err } = await started(report, 'check', {}, project);
   expect({ code, err }).toEqual({
     code: 1,
-    err: `Left out: specs/window.ts could not be loaded, since it needs lib/faulty.ts: Unexpected ";"
+    err: `Skipped: specs/window.ts could not be loaded, because it imports lib/faulty.ts: Unexpected ";"
   lib/faulty.ts:1:24: export const nothing = ;
 `,
   });

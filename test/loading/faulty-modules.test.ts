@@ -36,26 +36,26 @@ test('each module that cannot be loaded is reported with its error, and the othe
   const { code, out, err } = await started([], 'check', {}, project);
   expect({ code, out }).toEqual({ code: 2, out: 'door  1 variant  a door\n' });
   expect(err.replaceAll(project, '').replaceAll(/"\S*checker/g, '"checker')).toMatchInlineSnapshot(`
-    "Left out: specs/awaits.ts could not be loaded: await is used outside of functions, which is not possible in models and specs. Read a file with readFileSync, and load a module with import … from
+    "Skipped: specs/awaits.ts could not be loaded: top-level await is not supported in models and specs. Read files with readFileSync, and load modules with a static import
       specs/awaits.ts:1:20: export const one = await Promise.resolve(1);
-    Left out: specs/equals.ts could not be loaded: Comparison using the "===" operator here is always false. A new object equals no other one, so compare its fields
+    Skipped: specs/equals.ts could not be loaded: Comparison using the "===" operator here is always false. A new object is never identical to another one, so compare its fields instead
       specs/equals.ts:1:35: export const one = (mode) => mode === { kind: 'idle' };
-    Left out: specs/exits.ts could not be loaded: process.exit is called, which would end the check without a result.
-    Left out: specs/export.ts could not be loaded: No matching export in "checker/index.ts" for import "nosuch"
+    Skipped: specs/exits.ts could not be loaded: Calling process.exit is not allowed, because it would end the check without a result.
+    Skipped: specs/export.ts could not be loaded: No matching export in "checker/index.ts" for import "nosuch"
       specs/export.ts:1:10: import { nosuch } from "checker/index.ts";
-    Left out: specs/import.ts could not be loaded: Could not resolve "../models/nosuch.ts"
+    Skipped: specs/import.ts could not be loaded: Could not resolve "../models/nosuch.ts"
       specs/import.ts:1:24: import { nosuch } from '../models/nosuch.ts';
-    Left out: specs/imports-names.ts could not be loaded, since it needs specs/names.json: line 1 is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8
-    Left out: specs/latin1.mjs could not be loaded: line 5 is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8
-    Left out: specs/latin1.ts could not be loaded: line 5 is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8
-    Left out: specs/link.ts could not be loaded: Could not resolve "/specs/link.ts"
-    Left out: specs/model.ts could not be loaded, since it needs specs/latin1.ts: line 5 is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8
-    Left out: specs/reads-names-later.ts could not be loaded: A model reads specs/names.json as UTF-8, but line 1 is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8.
-    Left out: specs/reads-names.ts could not be loaded: A model reads specs/names.json as UTF-8, but line 1 is not valid UTF-8; the file may be saved as Latin-1 or Windows-1252, save it as UTF-8.
-    Left out: specs/syntax.ts could not be loaded: Unexpected ";"
+    Skipped: specs/imports-names.ts could not be loaded, because it imports specs/names.json: line 1 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/latin1.mjs could not be loaded: line 5 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/latin1.ts could not be loaded: line 5 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/link.ts could not be loaded: Could not resolve "/specs/link.ts"
+    Skipped: specs/model.ts could not be loaded, because it imports specs/latin1.ts: line 5 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8
+    Skipped: specs/reads-names-later.ts could not be loaded: A model reads specs/names.json as UTF-8, but line 1 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8.
+    Skipped: specs/reads-names.ts could not be loaded: A model reads specs/names.json as UTF-8, but line 1 is not valid UTF-8; if the file is encoded as Latin-1 or Windows-1252, save it as UTF-8.
+    Skipped: specs/syntax.ts could not be loaded: Unexpected ";"
       specs/syntax.ts:2:13: const two = ;
-    Left out: specs/wide-without-mark.ts could not be loaded: it is saved as UTF-16; save it as UTF-8
-    Left out: specs/wide.ts could not be loaded: it is saved as UTF-16; save it as UTF-8
+    Skipped: specs/wide-without-mark.ts could not be loaded: it is encoded as UTF-16; save it as UTF-8
+    Skipped: specs/wide.ts could not be loaded: it is encoded as UTF-16; save it as UTF-8
     "
   `);
 });
@@ -75,8 +75,8 @@ test('a file that begins something that fails later is named', async () => {
   expect({ code, err }).toMatchInlineSnapshot(`
     {
       "code": 2,
-      "err": "specs/users.ts begins something when it is loaded, such as a connection, which has failed now: no server
-    This ends the check of every spec. Begin it in a function that is called later, or load the module that does with freshModules, and replace it.
+      "err": "specs/users.ts started a background operation, such as a connection, when it was loaded, and that operation has now failed: no server
+    No further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.
     ",
     }
   `);

@@ -15,12 +15,12 @@ const withoutChecksums = `import zlib from 'node:zlib'; delete zlib.crc32;`;
 test.each([
   [
     versions({ node: '24.3.0', bun: '1.5.2' }),
-    'Holds needs Node.js 20.15 or later; this is Bun 1.5.2.\n',
+    'Holds requires Node.js 20.15 or later; this is Bun 1.5.2.\n',
   ],
-  [versions({ node: '20.14.0' }), 'Holds needs Node.js 20.15 or later; this is 20.14.0.\n'],
+  [versions({ node: '20.14.0' }), 'Holds requires Node.js 20.15 or later; this is 20.14.0.\n'],
   [
     `${withoutChecksums}${versions({ node: '22.1.0' })}`,
-    'Holds needs Node.js 20.15 or later, but not 21.0 to 22.1; this is 22.1.0.\n',
+    'Holds requires Node.js 20.15 or later, but not 21.0 to 22.1; this is 22.1.0.\n',
   ],
 ])('an older Node.js, or Bun, is refused in one line', async (older, message) => {
   const { code, err } = await startedAfter(older);

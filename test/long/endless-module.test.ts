@@ -10,6 +10,8 @@ test('a module that never ends is reported, and the specs of the others are chec
   });
   const { code, out } = await started(['--all', '--update'], 'check', {}, project);
   expect(code).toBe(2);
-  expect(out).toContain('specs/endless.ts could not be loaded: it has not ended after 10 seconds');
+  expect(out).toContain(
+    'specs/endless.ts could not be loaded: it was still loading after 10 seconds',
+  );
   expect(out).toContain('4 of 5 checks as expected');
 }, 120_000);

@@ -187,7 +187,7 @@ describe.skipIf(missing)('PostgreSQL', { timeout: 900_000 }, () => {
       expect(ends).toHaveLength(RUNS);
       for (const { failure, history } of ends)
         if (strongest !== undefined)
-          expect(failure).toContain(`The strongest level that explains the answers ${strongest}`);
+          expect(failure).toContain(`The strongest level that the history satisfies ${strongest}`);
         else if (failure !== '') await expectFaultOfDatabase(history);
     },
   );

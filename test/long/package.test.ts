@@ -148,7 +148,7 @@ test('with Yarn 4, which makes no node_modules, commands begin with yarn', {
   const project = written('new-yarn', { ...files, 'test/lock.test.mts': TEST });
   done(project, `${NEW_YARN} add ${PACKED} vitest@${devDependencies.vitest}`);
   expect(done(project, `${NEW_YARN} holds init`)).toContain(
-    'Now: yarn install\n     yarn holds check lock-server\n',
+    'Next: yarn install\n      yarn holds check lock-server\n',
   );
   done(project, `${NEW_YARN} install`);
   expect(done(project, `${NEW_YARN} holds check lock-server`)).toContain('HOLDS  lock-server');

@@ -33,7 +33,7 @@ test('a count that is no number: refused, not HOLDS', async () => {
   const { code, out, err } = await run(['check', 'cluster'], [clusterSpec]);
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatchInlineSnapshot(`
-    "cluster: the model cannot be made with these parameters: role server cannot have NaN processes; give a whole number from 0 to 1000.
+    "cluster: the model cannot be built with these parameters: role server cannot have NaN processes. The count must be an integer from 0 to 1000.
     "
   `);
 });
@@ -57,7 +57,7 @@ test('two ids with one name: refused, not HOLDS', async () => {
   const { code, out, err } = await run(['check', 'baton'], [batonSpec]);
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatchInlineSnapshot(`
-    "baton: action "pass": role runner-1 is named like a process of a role runner; rename it, without the number at the end.
+    "baton: action "pass": the role name runner-1 looks like the id of a process of role runner. Remove the trailing number.
     "
   `);
 });
@@ -77,7 +77,9 @@ test.each(['fast', 'reference'])(
     });
     const { code, out } = await run(['check', 'counter', '--engine', engine], [counterSpec]);
     expect(code).toBe(1);
-    expect(out).toContain('bound "most" failed: TypeError: it measured NaN, which is no number');
+    expect(out).toContain(
+      'bound "most" failed: TypeError: its measure returned NaN, which is not a number',
+    );
   },
 );
 
@@ -102,7 +104,7 @@ test.each(['fast', 'reference'])('the %s engine: what a property asks about', as
   expect(await checked(null)).toMatchObject({ code: 0 });
   const { code, err } = await checked('server-1');
   expect(code).toBe(2);
-  expect(err).toContain('asked about "server-1", which is no process of this protocol');
+  expect(err).toContain('called with "server-1", which is not a process of this protocol');
 });
 
 /** A crash would stop the timer that was meant. */
@@ -124,6 +126,6 @@ test('a misspelt durable timer: refused, not HOLDS', async () => {
   const { code, err } = await run(['check', 'cluster'], [clusterSpec]);
   expect(code).toBe(2);
   expect(err).toContain(
-    'durableTimers of role server: There is no timer "leese". Did you mean lease?',
+    'durableTimers of role server: There is no timer named "leese". Did you mean lease?',
   );
 });

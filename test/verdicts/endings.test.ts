@@ -31,7 +31,7 @@ const counting = (name: string, { action = '', loading = '', most = 5 }): string
 const PATIENT = { timeout: 240_000 };
 
 const NAMED =
-  'counter: action "up" has not returned for 3 seconds. Look for a loop that never ends. Ctrl-C ends the check.\n';
+  'counter: action "up" has not returned for 3 seconds. Look for an infinite loop. Press Ctrl-C to stop the check.\n';
 
 describe('a function of a model that never returns', PATIENT, () => {
   const hanging = counting('hanging', { action: 'while (at === 3)' });
@@ -40,18 +40,18 @@ describe('a function of a model that never returns', PATIENT, () => {
     const { code, out, err } = await started(['counter', '--max-seconds', '1'], hanging);
     expect({ code, out }).toEqual({ code: 3, out: '' });
     expect(err).toContain(
-      'counter: action "up" did not return. The time limit was reached, and nothing is decided.\n',
+      'counter: action "up" did not return. The time limit was reached, so there is no verdict.\n',
     );
   });
 
   test.each([['fast'], ['reference']])(
     'is named without a limit, and an interruption ends it (%s engine): 130',
     async (engine) => {
-      const interrupt = interruptAt(/ends the check\.\n/);
+      const interrupt = interruptAt(/to stop the check\.\n/);
       const args = ['counter', '--engine', engine];
       const { code, out, err } = await started(args, hanging, {}, folder, interrupt);
       expect({ code, out }).toEqual({ code: 130, out: '' });
-      expect(err).toContain('The check was interrupted, and nothing is decided.\n');
+      expect(err).toContain('The check was interrupted, so there is no verdict.\n');
       if (engine === 'fast') expect(err).toContain(NAMED);
     },
   );
@@ -69,7 +69,7 @@ test.each([
     'calls process.exit',
     2,
     { action: 'process.exit(0)' },
-    'counter: action "up": process.exit is called',
+    'counter: action "up": Calling process.exit is not allowed',
   ],
   ['leaves a rejection', 70, { action: "Promise.reject(new Error('lost'))" }, 'Error: lost'],
 ])('a model that %s: %i, and never 0 or 1', async (name, code, faulty, said) => {

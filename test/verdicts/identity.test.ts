@@ -91,7 +91,7 @@ describe('a property that compares other local states by identity is refused', (
   ])('%s', async (_, property) => {
     await expect(
       stepsTo(spec(machines, { about: 'machines', properties: [property] })),
-    ).rejects.toThrow('compare with equals, not with ===');
+    ).rejects.toThrow('compare them with equals instead of ===');
   });
 });
 
@@ -131,7 +131,7 @@ describe('a property that compares with a constant that never enters the state i
     ],
   ])('%s', async (_, property) => {
     await expect(stepsTo(spec(machine, { about: '', properties: [property] }))).rejects.toThrow(
-      'compare with equals, not with ===',
+      'compare them with equals instead of ===',
     );
   });
 
@@ -195,7 +195,7 @@ describe('a function that looks for a new object, which is never found', () => {
     ['list.indexOf', ({ list }) => list.indexOf({ name: 'last' }) >= 0],
   ])('is refused: %s', async (_, isSo) => {
     await expect(never(isSo)).rejects.toThrow(
-      /^jobs: property "never": looks for a new object with \w+, which finds only the same object/,
+      /^jobs: property "never": searches for a new object with \w+, which compares by identity/,
     );
   });
 
@@ -267,7 +267,7 @@ describe('maps whose keys are processes', () => {
     );
     await expect(
       stepsTo(spec(counting, { about: 'counting', properties: [property] })),
-    ).rejects.toThrow(/counting: property "it counts alone" gave different answers.*===/s);
+    ).rejects.toThrow(/counting: property "it counts alone" returned different results.*===/s);
   });
 });
 
@@ -292,7 +292,7 @@ test('a function that compares objects by identity in one late state is refused'
   });
   const property = invariant<SubjectOf<typeof copying>>('the same', ({ isSame }) => isSame);
   await expect(stepsTo(spec(copying, { about: '', properties: [property] }))).rejects.toThrow(
-    /^copying: action "compare" gave different answers.*===/s,
+    /^copying: action "compare" returned different results.*===/s,
   );
 });
 

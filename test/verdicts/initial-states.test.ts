@@ -63,11 +63,11 @@ async function refusal(...line: readonly string[]): Promise<string> {
 
 test('an initial state beyond a bound is refused', async () => {
   expect(await refusal('shelf')).toMatchInlineSnapshot(`
-    "shelf: an initial state is beyond the bound most=2: {books 5}. Raise the bound with --set most=…, or begin within it.
+    "shelf: an initial state exceeds the bound most=2: {books 5}. Raise the bound with --set most=…, or change the initial state.
     "
   `);
-  expect(await refusal('party', '--set', 'chairs=2')).toMatch(/beyond the bound chairs=2/);
-  expect(await refusal('party', '--set', 'inFlight=1')).toMatch(/beyond the bound inFlight=1/);
+  expect(await refusal('party', '--set', 'chairs=2')).toMatch(/exceeds the bound chairs=2/);
+  expect(await refusal('party', '--set', 'inFlight=1')).toMatch(/exceeds the bound inFlight=1/);
 });
 
 test('an initial state on the bound is accepted', async () => {

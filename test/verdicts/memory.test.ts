@@ -270,7 +270,7 @@ test('clocks and random numbers are refused in one rare state, also if a module 
   const { code, err } = await started([specs]);
   expect(code).toBe(2);
   expect(err.replaceAll(/\. A model must be pure.*/g, '').split('\n')).toEqual([
-    'days: property "it is so" uses the present date, in Intl.DateTimeFormat',
+    'days: property "it is so" uses the current date, through Intl.DateTimeFormat',
     'dice: property "it is so" uses Math.random',
     'memory: property "it is so" uses os.freemem',
     'names: property "it is so" uses crypto.randomUUID',
@@ -299,7 +299,7 @@ test('a function whose memory has an effect only far from the initial states is 
   const { code, out, err } = await started(['grid'], program);
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatch(
-    /^grid: property "the end is new" gave different answers for the same input\.\n(.*\n)+A model must be pure/,
+    /^grid: property "the end is new" returned different results for the same input\.\n(.*\n)+A model must be pure/,
   );
 });
 

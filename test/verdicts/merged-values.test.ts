@@ -115,37 +115,37 @@ test.each<[string, unknown, string]>([
   [
     'a sparse array',
     { of: new Array(2) },
-    '.of is an array with nothing at index 0, which is not the same as undefined there. Fill it: Array.from({ length: 2 }, () => undefined).',
+    '.of is a sparse array with a hole at index 0, which is not the same as undefined. Fill it: Array.from({ length: 2 }, () => undefined).',
   ],
   [
     'an array with fields',
     'ab'.match(/b/),
-    'is an array with fields of its own. Copy its items: [...array].',
+    'is an array with extra properties. Copy only its items: [...array].',
   ],
   [
     'an array of a subclass',
     new (class Pile extends Array {})(),
-    'is an array of a class of its own. Use a Record, or a plain array.',
+    'is an instance of an Array subclass. Use a Record or a plain array.',
   ],
   [
     'a symbol as a name',
     { [Symbol('x')]: 1 },
-    'is an object with a symbol as the name of a field. Use a text as the name.',
+    'is an object with a symbol key. Use a string key instead.',
   ],
   [
     'a hidden field',
     List([Object.defineProperty({}, 'x', { value: 1 })]),
-    '[0] is an object with a hidden field, one that is not enumerable. Declare it like the others.',
+    '[0] is an object with a non-enumerable field. Make it an ordinary field.',
   ],
   [
     'a field that a class adds to a record',
     new Cached(),
-    'is a Record with a field that its class adds, which the next set would lose. Give it to Record() with a default.',
+    'is a Record with a field added by a subclass, which the next set would lose. Declare the field in Record(), with a default.',
   ],
   [
     'a field added to a list',
     Object.assign(List([1]), { note: 'x' }),
-    'is a collection with a field "note" of its own, which the next change would lose. Put both into an object.',
+    'is a collection with an extra property "note", which the next update would lose. Put the collection and the property into an object.',
   ],
   [
     'a mutable map',
@@ -259,7 +259,8 @@ test('the error for a function that compares plain objects names this cause', as
         properties: [invariant('logs agree', eachPair('replica', holds))],
       }),
     );
-  const remedy = /Equal values need not be the same object.*use a Record or a List/;
+  const remedy =
+    /Equal values are not always the same object.*replace those with a Record or a List/;
   await expect(
     comparing((one, other) => one.size > other.size || other.take(one.size).equals(one)),
   ).rejects.toThrow(remedy);
@@ -273,5 +274,5 @@ test('the error for a function that depends on the order of a map does not advis
   const order = holder([Map({ a: 1, b: 2 })], (held) =>
     Map.isMap(held) ? held.keySeq().first() === 'a' : true,
   );
-  await expect(checked(order)).rejects.toThrow('maps and objects may have another order');
+  await expect(checked(order)).rejects.toThrow('maps and objects may iterate in different orders');
 });

@@ -39,7 +39,7 @@ async function saidOf(model: unknown, engine: EngineName): Promise<string> {
 test.each<[string, unknown, string]>([
   ['is thrown', systemThat(thrower), 'act failed: it threw an object with code'],
   ['is thrown by a process', protocolThat(thrower), 'it threw an object with code'],
-  ['is no change', systemThat(() => [{ n: 1 }, new Date(0)]), 'an object of the class Date'],
+  ['is no change', systemThat(() => [{ n: 1 }, new Date(0)]), 'an instance of Date'],
   [
     'has no members',
     systemThat(

@@ -31,16 +31,16 @@ const counter = system({
 });
 
 test.each<[string, (state: State) => boolean, string]>([
-  ['compares with a constant by identity', ({ mode }) => mode !== IDLE, 'not with ==='],
+  ['compares with a constant by identity', ({ mode }) => mode !== IDLE, 'instead of ==='],
   [
     'depends on the order of a set',
     ({ n, names }) => n !== 5003 || names.first() === 'a',
-    'may have another order',
+    'may iterate in different orders',
   ],
   [
-    'looks for a new object',
+    'searches for a new object',
     ({ jobs }) => !jobs.includes({ at: 5003 }),
-    'looks for a new object with includes',
+    'searches for a new object with includes',
   ],
 ])('a property that %s, in one state of 9,000, is refused by its name', async (_, holds, why) => {
   const properties = [invariant<SubjectOf<typeof counter>>('one state', holds)];
@@ -58,5 +58,5 @@ test('the plain engine tests each of the first states, too', async () => {
   ];
   const options = searching('bfs', { engine: 'plain' });
   const checked = check(configure(spec(counter, { about: '', properties })), options);
-  await expect(checked).rejects.toThrow('may have another order');
+  await expect(checked).rejects.toThrow('may iterate in different orders');
 });

@@ -129,7 +129,7 @@ describe('an answer that changes after the search is reported', () => {
     ['dfs', asked],
   ] as const)('of an action, %s', async (strategy, memory) => {
     await expect(check(configure(counters(memory())), searching(strategy))).rejects.toThrow(
-      /^prices: step \d+ \(pay\).*another state than was found\.\n {2}from: .*\n {2}found: .*\n {2}now: /,
+      /^prices: step \d+ \(pay\).*different state than it did during the search\.\n {2}from: .*\n {2}found: .*\n {2}now: /,
     );
   });
 
@@ -138,7 +138,7 @@ describe('an answer that changes after the search is reported', () => {
     const early = (state: number) =>
       seen.add(state).size < 25 || (seen.size === 25 && state === 44);
     await expect(check(configure(counters(() => 0, early)), searching('bfs'))).rejects.toThrow(
-      'prices: property "fair" gave different answers for the same state.',
+      'prices: property "fair" returned different results for the same state.',
     );
   });
 });
@@ -178,10 +178,10 @@ test('a promise is neither an answer of a property nor the members of forEach', 
       searching('bfs'),
     );
   await expect(checked(later, () => true)).rejects.toThrow(
-    'counter: action "count": the members that forEach is to find are an object of the class Promise',
+    'counter: action "count": forEach cannot iterate over its members, which are an instance of Promise',
   );
   await expect(checked(() => [1], later)).rejects.toThrow(
-    'counter: property "it counts": the answer is an object of the class Promise',
+    'counter: property "it counts": the predicate returned an instance of Promise',
   );
 });
 
@@ -211,7 +211,7 @@ test('a property that depends on the order of the messages in flight is reported
   );
   await expect(
     check(configure(spec(counting, { about: '', properties: [isFirst] })), searching('bfs')),
-  ).rejects.toThrow('counting: property "the first is not 1" gave different answers');
+  ).rejects.toThrow('counting: property "the first is not 1" returned different results');
 });
 
 test.each([300, 301, 302, 303, 304])(
@@ -231,6 +231,8 @@ test.each([300, 301, 302, 303, 304])(
     );
     await expect(
       check(configure(spec(counter, { about: '', properties: [isFirst] })), searching('bfs')),
-    ).rejects.toThrow(/"a comes first" gave different answers.*may have another order/s);
+    ).rejects.toThrow(
+      /"a comes first" returned different results.*may iterate in different orders/s,
+    );
   },
 );

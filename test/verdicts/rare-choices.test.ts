@@ -54,7 +54,7 @@ test.each(['fast', 'plain', 'reference'] as const)(
     const shifts = shiftsWith((ready) => ready.find((one) => one !== 'one'));
     const checked = check(configure(shifts), searching('bfs', { engine }));
     await expect(checked).rejects.toThrow(
-      /choose"? gave different answers for the same input[\s\S]*may have another order/,
+      /choose"? returned different results for the same input[\s\S]*may iterate in different orders/,
     );
   },
 );

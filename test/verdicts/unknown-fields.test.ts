@@ -69,7 +69,10 @@ describe.each(['fast', 'reference'] as const)('with the engine %s', (engine) => 
     ['!(a.log[0] > 2)', '"0" of a List of Immutable.js'],
     ['!(a.log.filter(() => true).length > 2)', '"length" of a List of Immutable.js'],
     ['!(a.seen.a > 0)', '"a" of a Map of Immutable.js'],
-    ['!(a.log.last()?.trem > 0)', 'a field that a Record does not have. There is no field "trem"'],
+    [
+      '!(a.log.last()?.trem > 0)',
+      'a field that a Record does not have. There is no field named "trem"',
+    ],
   ])('%s of a plain system is refused', async (expression, message) => {
     const property = untyped('invariant', 'p', reads(expression));
     await expect(checked(shelf, [property], engine)).rejects.toThrow(message);
@@ -179,7 +182,7 @@ test.each([
 test('a process that is looked up by its name', async () => {
   const property = untyped('invariant', 'p', reads("!(a.node.get('node')?.term > 0)"));
   await expect(checked(nodes, [property])).rejects.toThrow(
-    '"node" of a Map whose keys are the ids of processes, not their names',
+    '"node" from a Map whose keys are process ids, not names',
   );
 });
 
@@ -202,12 +205,12 @@ const clerks = (action: string) => {
 
 describe.each(['fast', 'reference'] as const)('names that do not exist, engine %s', (engine) => {
   test.each([
-    ["b.all('guests').length > 2 && null", 'There is no role "guests". Did you mean guest?'],
-    ["!b.isRunning('map') && null", 'There is no timer "map". Did you mean nap?'],
-    ["b.remaining('napp') > 0 && null", 'There is no timer "napp". Did you mean nap?'],
-    ["a.guests.includes('guest-1') && null", '"guest-1" of a collection of the ids of processes'],
+    ["b.all('guests').length > 2 && null", 'There is no role named "guests". Did you mean guest?'],
+    ["!b.isRunning('map') && null", 'There is no timer named "map". Did you mean nap?'],
+    ["b.remaining('napp') > 0 && null", 'There is no timer named "napp". Did you mean nap?'],
+    ["a.guests.includes('guest-1') && null", '"guest-1" from a collection of process ids'],
     ['!a.guests.isEmpty && null', 'reads isEmpty without calling it'],
-    ['a.guests.some((one) => { one === b.self; }) && null', 'a function that returns nothing'],
+    ['a.guests.some((one) => { one === b.self; }) && null', 'a callback that returns nothing'],
     ["b.all('guest').size > 1 && null", '"size" of an array'],
     ['!(a.guests.count > 2) && null', 'reads count without calling it'],
   ])('%s is refused', async (action, message) => {
@@ -229,8 +232,8 @@ describe.each(['fast', 'reference'] as const)('names that do not exist, engine %
 
 test.each([
   ['!(b.faults.crashes > 0)', 'Did you mean crash?'],
-  ['!(a.node > 2)', 'an object of the class Map as a number'],
-  ['!a.node.has({ name: 1 })', 'an object with name of a Map, which compares objects'],
+  ['!(a.node > 2)', 'an instance of Map as a number'],
+  ['!a.node.has({ name: 1 })', 'an object with name from a Map, which compares objects'],
   ['[...a.node].every((one) => !(one.term > 0))', '"term" of an array'],
 ])('%s is refused', async (expression, message) => {
   const property = untyped('invariant', 'p', reads(expression));

@@ -28,13 +28,13 @@ const debit = { kind: 'debit' };
 
 test('a set of plain objects is refused: has never finds an equal one', async () => {
   await expect(checked(Set([debit]))).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: holder: action "take": A state or message is a Set with a member that is, or contains, a plain object or array: {"kind":"debit"}. Immutable.js compares these by identity, so has never finds an equal one. Write value({ … }) for an object, which compares it by what it contains, and a List for an array.]`,
+    `[ModelError: holder: action "take": A state or message is a Set with a member that is, or contains, a plain object or array: {"kind":"debit"}. Immutable.js compares these by identity, so has never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
   );
 });
 
 test('a map with plain objects as keys is refused', async () => {
   await expect(checked(Map([[debit, 1]]))).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: holder: action "take": A state or message is a Map with a key that is, or contains, a plain object or array: {"kind":"debit"}. Immutable.js compares these by identity, so get never finds an equal one. Write value({ … }) for an object, which compares it by what it contains, and a List for an array.]`,
+    `[ModelError: holder: action "take": A state or message is a Map with a key that is, or contains, a plain object or array: {"kind":"debit"}. Immutable.js compares these by identity, so get never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
   );
 });
 
@@ -45,7 +45,7 @@ test.each([
   ['a map to plain objects in a set', Set([Map({ a: debit })])],
 ])('%s is refused by both engines', async (_, value) => {
   for (const engine of ['fast', 'reference'] as const)
-    await expect(checked(value, engine)).rejects.toThrow('Write value({ … })');
+    await expect(checked(value, engine)).rejects.toThrow('Wrap an object in value({ … })');
 });
 
 test.each([
@@ -83,7 +83,7 @@ test.each([
   );
   for (const engine of ['fast', 'reference'] as const)
     await expect(check(configuration, searching('bfs', { engine }))).rejects.toThrow(
-      /action "take" returned .*Return the fields that change/,
+      /action "take" returned .*Return an object with the changed fields/,
     );
 });
 
@@ -92,7 +92,7 @@ test('{ ...one } copies the fields of a value, also those that are named like me
   expect({ ...vote, entries: 2 }).toEqual({ kind: 'vote', entries: 2 });
   expect(Set([value({ ...vote, entries: 2 })]).has(value({ entries: 2, kind: 'vote' }))).toBe(true);
   expect((await checked(vote)).states).toBe(2);
-  expect(() => value({ get: 1 })).toThrow('value: a field cannot have the name get');
+  expect(() => value({ get: 1 })).toThrow('value: a field cannot be named get');
 });
 
 test('a Record that was spread is refused: none of its fields was copied', async () => {

@@ -147,7 +147,9 @@ async function planOf(spec: Spec, request: AblationRequest, tools: Tools, signal
       `No rule of ${spec.name} was tested, because the search of the unchanged model is inconclusive. ${meaningOf(answer)[0]}`,
     );
   if (result.outcome !== 'holds' || missingWitnesses(answer).length > 0)
-    throw new ModelError(`${spec.name} does not hold as it is: see npm run check ${spec.name}.`);
+    throw new ModelError(
+      `--ablate needs a spec that holds, but ${spec.name} does not. To see why, run npm run check ${spec.name}.`,
+    );
   const crashes = configurations.some(({ environment }) => environment.budget.crash > 0);
   const all = configurations[0]
     ? ablationsOf(configurations[0].model, result.rules ?? {}, crashes)

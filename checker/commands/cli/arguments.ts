@@ -14,12 +14,14 @@ export function requestOf(args: readonly string[], takenByNpm: readonly string[]
   if (takenByNpm.length > 0) {
     const options = takenByNpm.join(' ');
     const command = ['npm run', name, ...rest.slice(0, 1), '--', options].join(' ');
-    throw new UsageError(`npm took ${options} for itself. Options go after --: ${command}`);
+    throw new UsageError(
+      `npm consumed ${options} instead of passing it on. Put options after --: ${command}`,
+    );
   }
   const dashed = rest.find((word) => /^[–—−]/.test(word));
   if (dashed !== undefined)
     throw new UsageError(
-      `${dashed} begins with a long dash, as texts are printed: write --${dashed.replace(/^[–—−-]+/, '')}.`,
+      `${dashed} starts with a typographic dash. Use two hyphens: --${dashed.replace(/^[–—−-]+/, '')}.`,
     );
   if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: HELP };
   if (!isCommand(name)) throw new UsageError(unknownName('command', name, Object.keys(ALL)));
@@ -66,7 +68,7 @@ function parsed(name: CommandName, args: readonly string[]): Request {
     const loose = command.args.slice(1).find((word) => word.includes('='));
     throw new UsageError(
       error.code === 'commander.excessArguments' && loose !== undefined
-        ? `--set goes before each setting: --set ${loose}`
+        ? `Each setting needs its own --set: --set ${loose}`
         : inOneLine(error),
     );
   }
@@ -79,7 +81,7 @@ function inOneLine({ code, message }: CommanderError): string {
   const line = `${text.charAt(0).toUpperCase()}${text.slice(1)}`.replace(/[^.?]$/, '$&.');
   switch (code) {
     case 'commander.excessArguments':
-      return 'There is more than one name. Options go after --, as in: npm run check raft -- --max-states 1000';
+      return 'Too many arguments. Put options after --, as in: npm run check raft -- --max-states 1000';
     case 'commander.unknownOption':
       return line.endsWith('?') ? line : `${line} See --help.`;
     default:

@@ -45,7 +45,9 @@ export async function runCheck(
   const { specs, faults: notLoaded } = specsFor(loaded, request.spec);
   const alone = request.disk === undefined ? request.time && '--for' : '--disk';
   if (alone && specs.length > 1)
-    throw new UsageError(`${alone} is for one spec; ${request.spec} exports ${specs.length}.`);
+    throw new UsageError(
+      `${alone} works with a single spec, but ${request.spec} exports ${specs.length}.`,
+    );
   notLoaded.forEach(fail);
   for (const spec of specs) {
     try {
@@ -55,7 +57,8 @@ export async function runCheck(
     }
     if (done.at(-1)?.code === EXIT.interrupted) break;
   }
-  if (done.length + faults.length === 0) throw new UsageError(`${request.spec} exports no spec.`);
+  if (done.length + faults.length === 0)
+    throw new UsageError(`${request.spec} does not export a spec.`);
   const all = done.flatMap((one) => [one, one.beyond?.violation ?? []].flat());
   const report = (format: Format, isDetailed = request.details) =>
     [

@@ -127,7 +127,7 @@ const ENDINGS = ['json', 'dot', 'svg'];
 export async function save(all: readonly TextFile[], files: Files): Promise<readonly SavedFile[]> {
   const saved: SavedFile[] = [];
   for (const { path, text } of all) {
-    nowIn(`the writing of ${path}`);
+    nowIn(`writing ${path}`);
     try {
       files.write(path, await text());
       saved.push({ path });

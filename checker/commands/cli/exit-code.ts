@@ -38,7 +38,7 @@ export function faultOf(error: unknown, spec?: Spec, variant?: string): Fault {
   if (error instanceof UsageError || error instanceof ModelError)
     return { ...of, kind: 'faulty', message: error.message };
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const message = `This is a bug in Holds: please report it with these lines.\n${detail}`;
+  const message = `This is a bug in Holds. Please report it, and include this output:\n${detail}`;
   return { ...of, kind: 'bug', message };
 }
 

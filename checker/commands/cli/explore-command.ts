@@ -36,14 +36,14 @@ export async function runExplore(
     searches = answer.catch(() => {});
     return JSON.stringify(await answer);
   });
-  io.out.write(`${start.spec} is at ${address}\nCtrl-C ends the explorer.\n`);
+  io.out.write(`Exploring ${start.spec} at ${address}\nPress Ctrl-C to stop.\n`);
   return new Promise(() => {});
 }
 
 /** A walk without steps in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
 function chosenStart(request: ExploreRequest, all: Loaded): Walk {
   const [spec] = specsFor(all, request.spec).specs;
-  if (spec === undefined) throw new UsageError(`${request.spec} exports no spec.`);
+  if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
   const { scope = scopesOf(spec, false)[0] } = request;
   return beginningOf(configure(spec, { ...request, scope }));
 }
@@ -60,7 +60,7 @@ function traceStart(file: string, specs: readonly Spec[], files: Files): Walk {
   const walk = walkOfTrace(configure(spec, { variant, set }), trace);
   if (walk !== undefined) return walk;
   throw new UsageError(
-    `${file} is not a run of the present model. To see the differences: npm run replay ${file}`,
+    `The trace in ${file} no longer matches the model. To see the differences, run npm run replay ${file}`,
   );
 }
 
@@ -83,7 +83,7 @@ async function find(
     const found = trace && (await betweenEvents(() => walkOfTrace(configuration, trace)));
     if (found !== undefined) return { found };
     if (!result.complete)
-      return { none: `Nothing was found within the limits of the search: ${shows}` };
+      return { none: `The search reached its limits without finding such a state: ${shows}` };
   }
-  return { none: `There is no such state in any scope: ${shows}` };
+  return { none: `No scope contains such a state: ${shows}` };
 }

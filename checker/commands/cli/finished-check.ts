@@ -77,7 +77,7 @@ export async function finished(
   tools: Tools,
 ): Promise<Finished> {
   const { io } = tools;
-  nowIn('the report');
+  nowIn('writing the report');
   const property = failureToShow(timed) ?? shown(timed, request.show);
   const others = request.keepGoing
     ? timed.result.properties.filter((one) => one !== property && one.status === 'violated')

@@ -75,7 +75,7 @@ function noting(file: string, load: () => object): object {
 export const lateFailure = (error: unknown): string | undefined =>
   busy.size === 0
     ? undefined
-    : `${[...busy].join(' or ')} begins something when it is loaded, such as a connection, which has failed now: ${saidBy(error)}\nThis ends the check of every spec. Begin it in a function that is called later, or load the module that does with freshModules, and replace it.`;
+    : `${[...busy].join(' or ')} started a background operation, such as a connection, when it was loaded, and that operation has now failed: ${saidBy(error)}\nNo further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.`;
 
 /** Leaves out specs with the same name, because only the first would be found by it. */
 function withoutNamesakes(specs: readonly Spec[], faults: readonly Fault[]): Loaded {
@@ -99,12 +99,12 @@ function withoutNamesakes(specs: readonly Spec[], faults: readonly Fault[]): Loa
 function sharedName(name: string, namesakes: readonly Spec[]): Fault {
   const files = [...new Set(namesakes.flatMap(({ file }) => file ?? []))];
   const number = namesakes.length === 2 ? 'two' : namesakes.length;
-  const where = files.length === 0 ? '' : `, in ${files.join(' and ')}`;
+  const where = files.length === 0 ? '' : ` (in ${files.join(' and ')})`;
   return {
     spec: name,
     file: files[0],
     kind: 'faulty',
-    message: `There are ${number} specs named ${name}${where}; a spec has the name of its model, unless it gives another: spec(model, { name: '…', … }).`,
+    message: `There are ${number} specs named ${name}${where}. A spec takes the name of its model by default; to give it another, write spec(model, { name: '…', … }).`,
   };
 }
 
@@ -123,10 +123,10 @@ function failedLoading(error: unknown, file?: string): string {
   const why =
     file === undefined || module === file
       ? `${module} could not be loaded`
-      : `${failed}, since it needs ${module}`;
+      : `${failed}, because it imports ${module}`;
   return name === 'Error'
     ? `${why}: ${message}`
-    : `${why}: ${name}: ${message}\nThe compiler may name the mistake: npx --yes -p typescript tsc --noEmit`;
+    : `${why}: ${name}: ${message}\nThe type checker may find the cause: npx --yes -p typescript tsc --noEmit`;
 }
 
 /**

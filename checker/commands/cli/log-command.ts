@@ -24,9 +24,13 @@ export async function runLog(
 ): Promise<ExitCode> {
   const [mapping, another] = modules.flatMap((one) => Object.values(one)).filter(isLogMapping);
   if (mapping === undefined)
-    throw new ModelError(faults[0]?.message ?? 'The first file exports no mapping, made by logOf.');
+    throw new ModelError(
+      faults[0]?.message ?? 'The first file must export a log mapping created with logOf.',
+    );
   if (another !== undefined)
-    throw new UsageError('The first file exports several mappings; one is needed.');
+    throw new UsageError(
+      'The first file exports several log mappings, but must export exactly one.',
+    );
   if (write !== undefined) {
     for (const line of writeLog(mapping, write, seed))
       io.out.write(`${typeof line === 'string' ? line : JSON.stringify(line)}\n`);

@@ -70,7 +70,7 @@ export async function main(
 function refuseMissing(spec: string | undefined, { files }: Io): void {
   if (spec === undefined || !isFile(spec) || files.read(spec) !== undefined) return;
   const known = files.list('specs').map((name) => `specs/${name}`);
-  throw new UsageError(`There is no file ${spec}.${suggestion(spec, known)}`);
+  throw new UsageError(`The file ${spec} does not exist.${suggestion(spec, known)}`);
 }
 
 /** The most searches at a time on this machine: one if there is a memory limit, since the limit is for one process. */
@@ -125,7 +125,7 @@ async function run(request: Request, all: Loaded, tools: Tools): Promise<ExitCod
   if (!['log', 'history'].includes(request.command) && (!('spec' in request) || !isForAll(request)))
     for (const { spec, message } of faults)
       if (!('spec' in request) || request.spec !== spec)
-        io.err.write(`Left out: ${visibleLines(message)}\n`);
+        io.err.write(`Skipped: ${visibleLines(message)}\n`);
   switch (request.command) {
     case 'check':
       return runCheck(request, all, tools);

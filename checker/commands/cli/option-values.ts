@@ -41,7 +41,7 @@ export const wholeNumber =
     const meant = numberIn(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
     const closest = value > most ? most : meant >= least && meant <= most ? meant : least;
     throw new UsageError(
-      `${option} ${text} is not possible: it takes a whole number, at ${value > most ? 'most' : 'least'} ${value > most ? most : least}. Nearest: ${option} ${closest}.`,
+      `${option} ${text} is invalid: expected an integer of at ${value > most ? 'most' : 'least'} ${value > most ? most : least}. Try ${option} ${closest}.`,
     );
   };
 
@@ -52,7 +52,7 @@ export const oneOf =
     const word = words.find((one) => one === text);
     if (word !== undefined) return word;
     throw new UsageError(
-      `${option} ${text} is not possible: it is ${words.join(' or ')}.${suggestion(text, words)}`,
+      `${option} ${text} is invalid: expected ${words.join(' or ')}.${suggestion(text, words)}`,
     );
   };
 
@@ -78,7 +78,7 @@ const assignments = (option: string, text: string): readonly (readonly [string, 
       if (name !== '' && value !== '') return [name, value];
       const form = `${option} ${name || 'name'}=${option === '--set' ? 'VALUE' : '1..3'}`;
       throw new UsageError(
-        `${option} ${text} is not possible: write ${form}, without blanks around the =.`,
+        `${option} ${text} is invalid: write ${form}, with no spaces around the =.`,
       );
     });
 
@@ -93,7 +93,7 @@ export const path =
   (option: string, what: string) =>
   (text: string): string => {
     if (text !== '') return text;
-    throw new UsageError(`${option} is empty: it takes the name of a ${what}.`);
+    throw new UsageError(`${option} is empty: expected a ${what} name.`);
   };
 
 const SECONDS = { s: 1, m: 60, h: 3600 };
@@ -107,10 +107,10 @@ export function time(text: string): number {
   if (Number(value) > 0 && (unit === 's' || unit === 'm' || unit === 'h')) {
     const seconds = Number(value) * SECONDS[unit];
     if (seconds <= MOST_HOURS * SECONDS.h) return seconds;
-    throw new UsageError(`--for ${text} is not possible: the longest is --for ${MOST_HOURS}h.`);
+    throw new UsageError(`--for ${text} is invalid: the maximum is --for ${MOST_HOURS}h.`);
   }
   throw new UsageError(
-    `--for ${text} is not possible: write a whole number with its unit, as in --for 10m, 90s or 2h.`,
+    `--for ${text} is invalid: expected an integer with a unit, as in --for 10m, 90s or 2h.`,
   );
 }
 
@@ -130,13 +130,15 @@ export function swept(
     const ranges = list.split(',').map(rangeOf);
     if (ranges.some(({ size }) => !(size > 0)))
       throw new UsageError(
-        `--sweep ${text} is not possible: write --sweep ${name}=1..3 or --sweep ${name}=1,2,5, without blanks.`,
+        `--sweep ${text} is invalid: write --sweep ${name}=1..3 or --sweep ${name}=1,2,5, with no spaces.`,
       );
     const { [name]: _, ...others } = all;
     const own = ranges.reduce((sum, { size }) => sum + size, 0);
     const combinations = Object.values(others).reduce((total, { length }) => total * length, own);
     if (combinations > MOST_COMBINATIONS)
-      throw new UsageError(`--sweep ${text} makes more than ${MOST_COMBINATIONS} combinations.`);
+      throw new UsageError(
+        `--sweep ${text} exceeds the limit of ${MOST_COMBINATIONS} combinations.`,
+      );
     all = { ...others, [name]: ranges.flatMap(({ values }) => values()) };
   }
   return all;
@@ -166,7 +168,9 @@ export const inShard = <Item>(items: readonly Item[], { part, of }: Shard): read
 export function shard(text: string): Shard {
   const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
   if (part >= 1 && part <= of) return { part, of };
-  throw new UsageError(`--shard ${text} is not possible: write --shard 1/4 for the first of four.`);
+  throw new UsageError(
+    `--shard ${text} is invalid: for the first of four shards, write --shard 1/4.`,
+  );
 }
 
 /** Parses `--output junit=FILE` and adds it to those before it. @throws UsageError if there is no such format, or no file */
@@ -177,8 +181,10 @@ export function output(text: string, before: readonly OutputFile[] = []): readon
   if (format === undefined)
     throw new UsageError(unknownName('output format', name, OUTPUT_FORMATS));
   if (path === '')
-    throw new UsageError(`--output ${text} is not possible: write --output ${format}=FILE.`);
+    throw new UsageError(`--output ${text} is invalid: write --output ${format}=FILE.`);
   if (path !== PRINTED && before.some((one) => one.path === path))
-    throw new UsageError(`--output ${text} is not possible: ${path} is written already.`);
+    throw new UsageError(
+      `--output ${text} is invalid: another --output already writes to ${path}.`,
+    );
   return [...before, { format, path }];
 }

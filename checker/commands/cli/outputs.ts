@@ -51,7 +51,7 @@ const TEXTS: Readonly<
 function single([configuration, another]: readonly Configuration[]): Configuration {
   if (configuration === undefined) throw new Error('nothing was searched');
   if (another !== undefined)
-    throw new Error('there are several state spaces; choose one with --scope');
+    throw new Error('several scopes were searched; choose one with --scope');
   return configuration;
 }
 

@@ -65,7 +65,9 @@ export class ProgressDisplay {
 /** The progress of the searches in a queue. */
 export function queueLine({ submitted, finished, isBegun }: Counts): string {
   const line = `${count(finished)} of ${counted(submitted, 'search', 'searches')}`;
-  return isBegun ? line : `${line}. No worker has begun: npm run worker -- --queue URL`;
+  return isBegun
+    ? line
+    : `${line}. No worker has started yet. Start one with npm run worker -- --queue URL`;
 }
 
 /** The size on disk and, once there is an estimate, the time until the next depth. */
@@ -78,7 +80,7 @@ function diskText({ megabytes, share, secondsLeft, isRestoring }: DiskProgress):
 /** The progress in one line, with the rate since `first`; with the rate from the start if `first` is `now`. */
 function progressLine(now: Progress, first: Progress | undefined): string {
   if (now.isJudging)
-    return `Judging liveness on the ${counted(now.states, 'state')} so far. Ctrl-C ends that.`;
+    return `Checking liveness on the ${counted(now.states, 'state')} found so far. Press Ctrl-C to skip this.`;
   const last = first === now ? undefined : first;
   // In a search on disk the number of states can fall, when duplicates are removed.
   const states = Math.max(0, now.states - (last?.states ?? 0));

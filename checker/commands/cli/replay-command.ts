@@ -37,5 +37,5 @@ export function traceIn(file: string, files: Files): Trace {
   const text = files.read(file);
   if (text !== undefined) return traceFromJson(text);
   const known = filesOnDisk(files).filter((path) => path.endsWith('.json'));
-  throw new UsageError(`There is no file ${file}.${suggestion(file, known)}`);
+  throw new UsageError(`The file ${file} does not exist.${suggestion(file, known)}`);
 }

@@ -51,11 +51,14 @@ const WHOLE: Shard = { part: 1, of: 1 };
 const regressionOf = (spec: string | undefined, options: Options<'check'>) => {
   refuseOthers(options, 'all');
   const { format = 'text', output: outputs = [], update = false, shard = WHOLE } = options;
-  refuse(update && shard !== WHOLE, '--update does not go with --shard.');
+  refuse(update && shard !== WHOLE, '--update cannot be combined with --shard.');
   const ofOne = outputs.find((output) =>
     [...TRACE_FORMATS, ...GRAPH_FORMATS].some((format) => format === output.format),
   );
-  refuse(ofOne, `--output ${ofOne?.format} does not go with --all: it is for one check.`);
+  refuse(
+    ofOne,
+    `--output ${ofOne?.format} cannot be combined with --all, because it describes a single check.`,
+  );
   const choices = { ...searchOf(options), spec, format, outputs, update, shard };
   return { command: 'regression', ...choices } as const;
 };
@@ -70,12 +73,12 @@ const ablationOf = (spec: string | undefined, options: Options<'check'>) => {
 function checkRequest(options: Options<'check'>, spec?: string) {
   if (options.ablate) return ablationOf(spec, options);
   if (options.all) return regressionOf(spec, options);
-  refuse(options.shard, '--shard goes with --all or --ablate.');
-  refuse(options.update, '--update goes with --all.');
+  refuse(options.shard, '--shard requires --all or --ablate.');
+  refuse(options.update, '--update requires --all.');
   if (spec === undefined) {
     const { format = 'text', ...others } = options;
     const [needless = ''] = Object.keys(others);
-    refuse(needless, `${flagOf(needless)} needs the name of a spec: npm run check NAME -- …`);
+    refuse(needless, `${flagOf(needless)} requires a spec name: npm run check NAME -- …`);
     return { command: 'list', format } as const;
   }
   refuseConflicts(options);
@@ -94,25 +97,25 @@ function refuseConflicts(options: Options<'check'>): void {
   const isAnother = engine === 'reference' || strategy !== 'bfs';
   refuse(
     engine === 'reference' && (strategy !== 'bfs' || workers > 1),
-    '--engine reference searches breadth first, and by one thread.',
+    '--engine reference supports only a single-threaded breadth-first search.',
   );
   refuse(
     strategy !== 'bfs' && workers > 1,
-    `--workers ${workers} does not go with --strategy ${strategy}, which uses one thread.`,
+    `--workers ${workers} cannot be combined with --strategy ${strategy}, which is single-threaded.`,
   );
-  refuse(disk && sweep, '--disk does not go with --sweep.');
-  refuse(options.keep && !time, '--keep goes with --for, as in --for 30m.');
+  refuse(disk && sweep, '--disk cannot be combined with --sweep.');
+  refuse(options.keep && !time, '--keep requires --for, as in --for 30m.');
   refuse(
     time && (disk || sweep || options.variant !== undefined),
-    '--for does not go with --variant, --sweep or --disk.',
+    '--for cannot be combined with --variant, --sweep or --disk.',
   );
-  refuse(time && isAnother, '--for goes with breadth-first search by the fast engine.');
-  refuse(disk && isAnother, '--disk goes with breadth-first search by the fast engine.');
-  refuse(sweep && options.show !== undefined, '--show does not go with --sweep.');
-  refuse(sweep && options.details, '--details does not go with --sweep.');
+  refuse(time && isAnother, '--for requires a breadth-first search with the fast engine.');
+  refuse(disk && isAnother, '--disk requires a breadth-first search with the fast engine.');
+  refuse(sweep && options.show !== undefined, '--show cannot be combined with --sweep.');
+  refuse(sweep && options.details, '--details cannot be combined with --sweep.');
   refuse(
     sweep && (report !== undefined || options.output),
-    `--${report ? 'report' : 'output'} does not go with --sweep.`,
+    `--${report ? 'report' : 'output'} cannot be combined with --sweep.`,
   );
 }
 
@@ -129,8 +132,10 @@ const WITH = {
 function refuseOthers(options: Options<'check'>, command: keyof typeof WITH): void {
   const other = Object.keys(options).find((name) => !WITH[command].includes(name));
   if (other === undefined) return;
-  const reason = WITH.all.includes(other) ? '' : ', which checks everything as it is declared';
-  throw new UsageError(`${flagOf(other)} does not go with --${command}${reason}.`);
+  const reason = WITH.all.includes(other)
+    ? ''
+    : ', which always uses the settings declared in the spec';
+  throw new UsageError(`${flagOf(other)} cannot be combined with --${command}${reason}.`);
 }
 
 /** `log MAPPING.ts FILE…`: compares logs with a model, or lets the model write one. */
@@ -141,8 +146,9 @@ function logRequest(
   ...files: readonly string[]
 ) {
   if (write === undefined)
-    refuse(files.length === 0, 'Name the files of the log: npm run log MAPPING.ts FILE…');
-  else refuse(files.length > 0, '--write prints a log, and reads none.');
+    refuse(files.length === 0, 'No log file was given. Usage: npm run log MAPPING.ts FILE…');
+  else
+    refuse(files.length > 0, '--write generates a log, so it cannot be combined with log files.');
   return { command: 'log', files, format, report, write, seed } as const;
 }
 

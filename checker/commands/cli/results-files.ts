@@ -94,7 +94,7 @@ export function refuseToLoseResults(spec: string, files: Files): void {
   const others = filesOnDisk(files).filter((path) => !path.startsWith(`${folderOf(spec)}/`));
   if (isMissing ? others.length === 0 : resultsOnFile(files) !== undefined) return;
   throw new UsageError(
-    `${RESULTS} is ${isMissing ? 'missing' : 'damaged'}, and the results of the other specs would be lost. Restore it, or write it anew: npm run check -- --all --update`,
+    `${RESULTS} is ${isMissing ? 'missing' : 'damaged'}, so updating one spec would lose the results of the others. Restore the file, or regenerate it with npm run check -- --all --update`,
   );
 }
 

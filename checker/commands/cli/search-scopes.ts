@@ -141,7 +141,7 @@ export async function failsAnyway(
     { ...request, disk: undefined, limits },
     tools,
     signal,
-    `${spec.name}, without the change  `,
+    `${spec.name}, original model  `,
   );
   return result.properties.some((one) => one.name === found.name && failed(one));
 }

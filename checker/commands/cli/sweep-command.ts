@@ -21,7 +21,9 @@ export async function runSweep(
   const { specs } = specsFor(all, request.spec);
   const [spec, another] = specs;
   if (spec === undefined || another !== undefined)
-    throw new UsageError(`--sweep checks one spec; ${request.spec} exports ${specs.length}.`);
+    throw new UsageError(
+      `--sweep works with a single spec, but ${request.spec} exports ${specs.length}.`,
+    );
   const { variant } = request;
   const subject = { spec: spec.name, variant };
   const failed = (error: unknown) => faultOf(error, spec, variant);

@@ -80,7 +80,7 @@ export interface Counterexample {
 
 const LIMIT = optional(aNumber);
 const EXPECTED = {
-  spec: a('made by spec', isSpec),
+  spec: a('created with spec', isSpec),
   options: fields({
     variant: optional(aText),
     scope: optional(aText),
@@ -101,7 +101,7 @@ const EXPECTED = {
  */
 export async function check(spec: Spec, options: CheckOptions = {}): Promise<Checked> {
   if (process.versions['bun'] !== undefined)
-    throw new UsageError('Holds needs Node.js, not Bun: run this test with Node.js.');
+    throw new UsageError('Holds does not support Bun. Run this test with Node.js.');
   refuseUnlike('check', EXPECTED, { spec, options });
   const { limits = {}, ...chosen } = options;
   const configurations = configureScopes(spec, chosen);

@@ -67,7 +67,7 @@ function writeAgentsSection() {
   );
   for (const path of unaware)
     process.stdout.write(
-      `\nNow: add the line @${AGENTS} to ${path}, which some assistants read instead.\n`,
+      `\nNext, add the line @${AGENTS} to ${path}, because some assistants read only that file.\n`,
     );
 }
 
@@ -79,7 +79,7 @@ function writeExample(example) {
     const forNode = text.replaceAll(/(?<= from '\..*)\.js(?=';$)/gm, '.ts');
     const isThere = existsSync(path);
     if (isThere && (path === spec || ![text, forNode].includes(readFileSync(path, 'utf8'))))
-      throw new Error(`${path} is there already.`);
+      throw new Error(`${path} already exists.`);
     files.set(path, isForNode ? forNode : text);
   }
   const manifest = textOf('package.json', '{}');
@@ -93,8 +93,8 @@ function writeExample(example) {
   if (complete !== parsed) files.set('package.json', `${JSON.stringify(complete, null, indent)}\n`);
   writeAll(files);
   const { install, run } = managerOf(process.env.npm_config_user_agent);
-  const first = complete === parsed ? '' : `${install}\n     `;
-  process.stdout.write(`\nNow: ${first}${run} holds check ${example}\n`);
+  const first = complete === parsed ? '' : `${install}\n      `;
+  process.stdout.write(`\nNext: ${first}${run} holds check ${example}\n`);
 }
 
 /**
@@ -120,7 +120,7 @@ function manifestIn(text) {
   try {
     return { ...JSON.parse(text) };
   } catch (error) {
-    throw new Error(`package.json is no JSON: ${error.message.split('\n', 1)[0]}.`);
+    throw new Error(`package.json is not valid JSON: ${error.message.split('\n', 1)[0]}.`);
   }
 }
 
@@ -128,7 +128,9 @@ function manifestIn(text) {
 function exampleNames() {
   const folder = join(EXAMPLES, 'specs');
   if (!existsSync(folder)) {
-    process.stderr.write('This is the repository of Holds, which has all models already.\n');
+    process.stderr.write(
+      'holds init is for projects that have installed Holds. This is the Holds repository, which already contains every example.\n',
+    );
     process.exit(2);
   }
   return readdirSync(folder, { recursive: true })

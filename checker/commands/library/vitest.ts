@@ -109,17 +109,17 @@ expect.extend({
     return {
       pass: passes(this.isNot, checked, isBroken),
       message: () =>
-        `${spec.name}${by === undefined ? '' : `: "${by}" was to be violated`}\n${textOf(checked)}`,
+        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${textOf(checked)}`,
     };
   },
 });
 
 const EXPECTED = {
   log: a(
-    'the lines of a log, or its text',
+    'the lines of a log, or the whole log as a string',
     (value) => typeof value === 'string' || (isObject(value) && Symbol.iterator in value),
   ),
-  mapping: a('made by logOf', isLogMapping),
+  mapping: a('created with logOf', isLogMapping),
 };
 
 /** Whether a matcher passes. After an inconclusive search both the expectation and its opposite fail. */
@@ -136,8 +136,9 @@ const holding = (isNot: boolean, checked: Pick<CheckedHistory, 'outcome' | 'text
 function textOf({ outcome, unreached, states, counterexample }: Checked): string {
   if (counterexample !== undefined)
     return `"${counterexample.property}" is violated.\n\n${counterexample.text}`;
-  if (outcome === 'inconclusive') return `the search was cut short after ${states} states.`;
+  if (outcome === 'inconclusive')
+    return `the search is inconclusive: it stopped after ${states} states.`;
   return unreached.length === 0
-    ? `holds, in all ${states} states.`
-    : `holds, but never reached: ${unreached.join(', ')}.`;
+    ? `holds in all ${states} states.`
+    : `no property is violated, but these witnesses were never reached: ${unreached.join(', ')}.`;
 }

@@ -60,8 +60,8 @@ export const files: Files = {
     ifExisting(path, () => {
       const stat = statSync(path);
       if (stat.isDirectory()) return undefined;
-      if (!stat.isFile()) throw new Error('it is no regular file');
-      if (stat.size > MOST_BYTES) throw new Error(`it has more than ${MOST_BYTES / 2 ** 20} MB`);
+      if (!stat.isFile()) throw new Error('it is not a regular file');
+      if (stat.size > MOST_BYTES) throw new Error(`it is larger than ${MOST_BYTES / 2 ** 20} MB`);
       const bytes = readFileSync(path);
       const flaw = encodingFlaw(bytes);
       if (flaw !== undefined) throw new Error(flaw);

@@ -28,7 +28,7 @@ export function* linesOf(path: string): Generator<string> {
 /** The bytes of a file in parts that end with a line. */
 function* wholeLinesOf(path: string): Generator<Buffer> {
   const file = ifExisting(path, () => openSync(path, 'r'));
-  if (file === undefined) throw new UsageError(`There is no file ${path}.`);
+  if (file === undefined) throw new UsageError(`The file ${path} does not exist.`);
   const part = Buffer.allocUnsafe(PART);
   const read = () => ifExisting(path, () => readSync(file, part)) ?? 0;
   let rest = Buffer.alloc(0);

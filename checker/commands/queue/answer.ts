@@ -40,7 +40,8 @@ async function answerTo(question: Question, specs: readonly Spec[], tools: Tools
   };
   try {
     const spec = specs.find(({ name }) => name === question.spec);
-    if (spec === undefined) throw new Error(`the program has no spec ${question.spec}`);
+    if (spec === undefined)
+      throw new Error(`the submitted program has no spec named ${question.spec}`);
     const configuration = configure(spec, question);
     const { signal } = controller;
     const search = async () => ({

@@ -58,9 +58,7 @@ function serverOf(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url !== undefined && ['redis:', 'rediss:'].includes(url.protocol) && url.host !== '')
     return url;
-  throw new UsageError(
-    '--queue takes the URL of a Redis server: redis://HOST:6379, or rediss:// for TLS.',
-  );
+  throw new UsageError('--queue expects a Redis URL: redis://HOST:6379, or rediss:// for TLS.');
 }
 
 /** Loads the packages of the queue. @throws UsageError with the command that installs them */
@@ -76,6 +74,6 @@ function packages() {
   }
   const { add } = managerOf(process.env['npm_config_user_agent']);
   throw new UsageError(
-    `--queue needs two more packages, in new versions: ${add} bullmq@latest ioredis@latest`,
+    `--queue requires recent versions of two optional packages. Install them with ${add} bullmq@latest ioredis@latest`,
   );
 }

@@ -100,5 +100,5 @@ const withMemory = (question: Question, megabytes: number): Question => {
 const refusal = (asked: string, own: string): string =>
   JSON.stringify({
     failure: 'UsageError',
-    message: `A worker has another version of Holds: ${own}, not ${asked}. Both need the same.`,
+    message: `A worker runs Holds ${own}, but the search was submitted with ${asked}. Install the same version on both machines.`,
   } satisfies Answer);

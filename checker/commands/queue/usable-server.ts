@@ -8,15 +8,21 @@ const PATIENCE = 10_000;
 
 /** What to do about an error, by a part of its message. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
-  [/READONLY/, 'It is a replica: use the URL of its primary server.'],
-  [/OOM/, 'Its memory is full: raise its maxmemory.'],
-  [/NOPERM/, `Let its user do more: ACL SETUSER name ~${PREFIX}:* +@all -@dangerous +info`],
-  [/WRONGPASS|NOAUTH/, 'The password is percent-encoded in the URL: %40 for @, %2F for /.'],
-  [/RESP type/, 'It is no Redis server.'],
-  [/certificate/, 'NODE_EXTRA_CA_CERTS names the file of the authority that signed it.'],
+  [/READONLY/, 'The server is a replica. Use the URL of its primary.'],
+  [/OOM/, 'The server is out of memory. Raise its maxmemory.'],
+  [
+    /NOPERM/,
+    `Grant the Redis user more permissions: ACL SETUSER name ~${PREFIX}:* +@all -@dangerous +info`,
+  ],
+  [
+    /WRONGPASS|NOAUTH/,
+    'Check the password, which must be percent-encoded in the URL: %40 for @, %2F for /.',
+  ],
+  [/RESP type/, 'The server does not speak the Redis protocol.'],
+  [/certificate/, 'Set NODE_EXTRA_CA_CERTS to the certificate file of the signing authority.'],
   [
     /ECONNRESET|EPIPE|ETIMEDOUT|timed out/,
-    'Make sure that it runs, and that the URL begins with rediss:// if it expects TLS, else with redis://.',
+    'Check that the server is running, and that the URL starts with rediss:// if it expects TLS, or redis:// if not.',
   ],
 ];
 
@@ -59,7 +65,7 @@ export async function usableServer(
   const { maxmemory, maxmemory_policy: policy } = info;
   if (maxmemory !== '0' && policy !== 'noeviction')
     warn(
-      `The queue at ${placeOf(url)} may lose searches when its memory is full: set its maxmemory-policy to noeviction, not ${policy}.`,
+      `The queue at ${placeOf(url)} may lose searches when Redis runs out of memory. Change its maxmemory-policy from ${policy} to noeviction.`,
     );
   return url;
 }

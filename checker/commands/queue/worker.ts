@@ -46,7 +46,7 @@ async function work(args: readonly string[]): Promise<void> {
   const worker = new bullmq.Worker<SearchJob, string>(
     QUEUE,
     async (job, token) => {
-      if (job.name !== SEARCH) throw new bullmq.UnrecoverableError(`no worker knows ${job.name}`);
+      if (job.name !== SEARCH) throw new bullmq.UnrecoverableError(`unknown job type ${job.name}`);
       try {
         return await running.answerTo(withFolder(job.data, disk), (progress) => {
           // Lost progress does no harm.
@@ -79,7 +79,7 @@ async function work(args: readonly string[]): Promise<void> {
   });
   worker.on('failed', (job, { message }) => say(`${job?.data.question.spec}: ${message}`));
   redis.on('end', () => {
-    say(`The connection to ${place} is lost.`);
+    say(`Lost the connection to ${place}.`);
     process.exit(2);
   });
   onInterrupt(async () => {
@@ -88,7 +88,7 @@ async function work(args: readonly string[]): Promise<void> {
     await worker.close();
     process.exit(INTERRUPTED);
   });
-  say(`Searches for ${place}, ${atOnce} at once. Ctrl-C ends it.`);
+  say(`Running searches from ${place}, up to ${atOnce} at a time. Press Ctrl-C to stop.`);
 }
 
 /** The job of a search on disk, with the path of its folder on this machine. @param folder undefined if the path is the same */

@@ -62,7 +62,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
     (...step: Step) => {
       const established = Object.entries(establishes(...step)).flatMap(([kind, given]) => {
         if (!Object.hasOwn(facts, kind))
-          throw new ModelError(unknownName('kind of facts', kind, Object.keys(facts)));
+          throw new ModelError(unknownName('fact kind', kind, Object.keys(facts)));
         return factsIn(given).map((fact) => ({
           kind,
           fact: isPlainObject(fact) ? value(fact) : fact,
@@ -92,7 +92,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
 const REMEMBERED = {
   protocol: aModel('protocol'),
   definition: fields({
-    facts: named(a('a Set of Immutable.js', Set.isSet)),
+    facts: named(a('an Immutable.js Set', Set.isSet)),
     by: named(optional(aFunction)),
   }),
 };

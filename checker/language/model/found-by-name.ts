@@ -13,7 +13,7 @@ export function idsOfRole(
 ): readonly ProcessId[] {
   const meant = Object.hasOwn(roles, role) ? undefined : misspelt(role, Object.keys(roles));
   if (meant !== undefined)
-    throw new ModelError(`There is no role "${role}". Did you mean ${meant}?`);
+    throw new ModelError(`There is no role named "${role}". Did you mean ${meant}?`);
   return processes.filter(({ roleName }) => roleName === role).map(({ id }) => id);
 }
 
@@ -32,5 +32,5 @@ export function ticksOf(
   if (all.some((declared) => Object.hasOwn(declared, timer))) return undefined;
   const meant = misspelt(String(timer), all.flatMap(Object.keys));
   if (meant === undefined) return undefined;
-  throw new ModelError(`There is no timer "${timer}". Did you mean ${meant}?`);
+  throw new ModelError(`There is no timer named "${timer}". Did you mean ${meant}?`);
 }

@@ -74,7 +74,7 @@ export const withHistoryVariable = <Locals, Parameters, History, R extends Rules
     const instance = protocol.instantiate(values);
     if (instance.history !== undefined)
       throw new ModelError(
-        'it has a history variable already, which a second observe, remember or calls would replace. Put both into one.',
+        'the protocol already has a history variable, and a second observe, remember or calls would replace it. Combine them into one.',
       );
     return { ...instance, history: variableOf(instance) };
   },
@@ -85,7 +85,7 @@ const OBSERVED = {
   history: fields({
     initial: () => undefined,
     note: named(optional(aFunction)),
-    record: returning('return before the next history'),
+    record: returning('Return the next value of the history'),
   }),
 };
 

@@ -40,7 +40,7 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
 /** What an argument that is a model must be. @param kind the only kind; default: any */
 export const aModel = (kind?: ModelInstance['kind']): Expected =>
   a(
-    `a model made by ${kind ?? 'protocol or system'}`,
+    `a model created with ${kind ?? 'protocol or system'}`,
     (value) =>
       isObject(value) && 'instantiate' in value && [undefined, value['kind']].includes(kind),
   );

@@ -74,7 +74,7 @@ export const parameterOf = (declaration: ParameterDeclaration): Parameter =>
 export function rangeOf(parameter: Parameter): string {
   switch (parameter.type) {
     case 'integer':
-      return `a whole number from ${parameter.from} to ${parameter.to}${parameter.orUnlimited ? `, or ${UNLIMITED}` : ''}`;
+      return `an integer from ${parameter.from} to ${parameter.to}${parameter.orUnlimited ? `, or ${UNLIMITED}` : ''}`;
     case 'choice':
       return `one of ${parameter.words.join(', ')}`;
     case 'flag':
@@ -96,7 +96,7 @@ export function readValue(
   if (value !== undefined) return value;
   const closest = nearestIn(parameter, text);
   throw new UsageError(
-    `${name}=${typeof given === 'string' ? text : inWords(given)} is not possible: ${name} is ${rangeOf(parameter)}.${closest === undefined ? '' : ` Nearest: ${name}=${closest}.`}`,
+    `${name}=${typeof given === 'string' ? text : inWords(given)} is invalid: ${name} must be ${rangeOf(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}`,
   );
 }
 

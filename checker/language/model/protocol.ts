@@ -193,23 +193,23 @@ function sendTo<M extends Message>(to: ProcessId, message: M, by: object = sendT
 
 const noReceivers = (given: unknown): ModelError =>
   new ModelError(
-    `a message is sent to ${given === undefined ? 'undefined' : inWords(given)}. Write send(id, message) with the id of one process, or sendAll(ids, message) with several.`,
+    `a message is addressed to ${given === undefined ? 'undefined' : inWords(given)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
   );
 
 const NO_EFFECT =
-  'an effect of a step is neither made by send nor by start or stop. Write step(next, send(to, message)), and several effects as an array, not as a List.';
+  'a step has an effect that was not created with send, start or stop. Write step(next, send(to, message)), and pass several effects as an array, not as a List.';
 
-const STEPPING = optional(returning('return step(…)'));
+const STEPPING = optional(returning('Write return step(…)'));
 const HANDLERS = optional(named(STEPPING));
 
 const ROLE: Readonly<Record<keyof Role<unknown>, Expected>> = {
-  initial: returning('return before the local state'),
+  initial: returning('Return the initial local state'),
   on: HANDLERS,
   actions: HANDLERS,
   timers: HANDLERS,
   durable: optional(
     either(
-      "'everything', or an array of names of fields",
+      "'everything' or an array of field names",
       a('', (value) => value === 'everything'),
       listOf(aText),
     ),
@@ -238,7 +238,7 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
   return Object.entries(roles).map(([name, entry]) => {
     if (RESERVED.includes(name)) {
       throw new ModelError(
-        `a role cannot be named ${name}, which is a part of every state; rename it.`,
+        `a role cannot be named ${name}, because every state already has a part with that name. Rename the role.`,
       );
     }
     const place = `role ${name}`;

@@ -51,7 +51,7 @@ export function withClock<Known extends object>(
 
 function refuseToRead(): never {
   throw new ModelError(
-    "`now` is read without a clock. Declare one in the role, `clock: Time` with `const Time = rising('time')`; `initial` and `alphabet` cannot read it.",
+    "`now` was read, but no clock is available. Declare one in the role with `clock: Time`, where `const Time = rising('time')`. `initial` and `alphabet` can never read the clock.",
   );
 }
 

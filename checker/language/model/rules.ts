@@ -37,7 +37,7 @@ let context: RuleContext | undefined;
  * ```
  */
 export const rulebook = <R extends Rules>(rules: R): R => {
-  refuseUnlike('rulebook', { rules: named(returning('return before the answer')) }, { rules });
+  refuseUnlike('rulebook', { rules: named(returning('Return the result of the rule')) }, { rules });
   // Each replaceable rule has the type of the original.
   return Object.fromEntries(
     Object.entries(rules).map(([name, rule]) => [name, replaceable(name, rule)]),

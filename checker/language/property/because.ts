@@ -26,7 +26,7 @@ let lastReason = '';
  */
 export function because(reason: string): Because {
   if (typeof reason !== 'string')
-    throw new ModelError(`because: the reason is ${inWords(reason)}; it must be a text.`);
+    throw new ModelError(`because: the reason is ${inWords(reason)}; it must be a string.`);
   calls++;
   lastReason = reason;
   return new Because(reason);
@@ -47,7 +47,7 @@ export const refusingLostReasons = <Arguments extends readonly unknown[]>(
       throw new ModelError(noVerdict(verdict));
     if (verdict === true && calls !== callsBefore)
       throw new ModelError(
-        `the answer is true, though because(${JSON.stringify(lastReason)}) was called. In every, some, && and ! it counts as true: return the result of because from the predicate itself (if (…) return because(…)), and use true or false elsewhere.`,
+        `the predicate returned true although it called because(${JSON.stringify(lastReason)}). Inside every, some, && and !, the result of because counts as true. Return it directly from the predicate (if (…) return because(…)), and use true or false elsewhere.`,
       );
     return verdict;
   }, holds);
@@ -55,10 +55,10 @@ export const refusingLostReasons = <Arguments extends readonly unknown[]>(
 /** What to do about an answer that is no verdict. */
 function noVerdict(answer: unknown): string {
   if (answer === undefined)
-    return 'the answer is undefined. Return true, false or because(…): a function with braces needs return.';
+    return 'the predicate returned undefined. Return true, false or because(…); a function body in braces needs a return statement.';
   if (typeof answer === 'function')
-    return `the answer is ${inWords(answer)}, not true, false or because(…). Call it.`;
+    return `the predicate returned ${inWords(answer)} instead of true, false or because(…). Did you forget to call it?`;
   const isLater =
     typeof answer === 'object' && answer !== null && ('then' in answer || 'next' in answer);
-  return `the answer is ${inWords(answer)}. Return true, false or because(…): ${isLater ? 'a predicate cannot be an async function or a generator' : 'compare the value with something, such as value !== undefined'}.`;
+  return `the predicate returned ${inWords(answer)}. Return true, false or because(…): ${isLater ? 'a predicate cannot be an async function or a generator' : 'use an explicit comparison, such as value !== undefined'}.`;
 }

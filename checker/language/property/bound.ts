@@ -31,7 +31,7 @@ function toNumber(size: Size): number {
   const number = isRising(size) ? Rising.numberOf(size) : size;
   if (typeof number === 'number' && !Number.isNaN(number)) return number;
   throw new TypeError(
-    `it measured ${number === undefined ? 'undefined' : inWords(number)}, which is no number.`,
+    `its measure returned ${number === undefined ? 'undefined' : inWords(number)}, which is not a number.`,
   );
 }
 

@@ -79,7 +79,7 @@ const MADE = a(
     ['role', 'action', 'environment', 'oneOf', 'anyStep'].some((field) => field in value),
 );
 const TERM: Expected = either(
-  'the name of an action or of another transition, or made by stepsOf, action, environment or oneOf',
+  'the name of an action or another transition, or created with stepsOf, action, environment or oneOf',
   aText,
   MADE,
 );
@@ -101,7 +101,7 @@ export const action = (name: string, ...of: [of?: unknown]): ActionTerm => {
   // A member that was looked up and not found; fairness for all of them would assume more than was meant.
   if (of[0] === undefined)
     throw new ModelError(
-      `action "${name}": the second argument is undefined. Give it a member, a process or a role, or leave it out for each on its own.`,
+      `action "${name}": the second argument is undefined. Pass a member, a process or a role, or omit the argument to apply fairness to each one separately.`,
     );
   return { action: name, of: canonicalForm(of[0]) };
 };

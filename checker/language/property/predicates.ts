@@ -72,7 +72,8 @@ export function noTwo<Key, Value>(
   refuseUnlike('noTwo', NO_TWO, { all, is });
   const found = Array.from(all.entries()).filter(([key, value]) => {
     const answer: unknown = is(value, key);
-    if (answer === undefined) refuseUnlike('noTwo', { is: returning('return') }, { is });
+    if (answer === undefined)
+      refuseUnlike('noTwo', { is: returning('Return true or false') }, { is });
     return answer;
   });
   const names = found.map(([key]) => readable(canonicalForm(key)));
@@ -81,7 +82,7 @@ export function noTwo<Key, Value>(
 
 const NO_TWO = {
   all: a(
-    'a Map or List of Immutable.js, or an array',
+    'an array, or an Immutable.js Map or List',
     (value) => Array.isArray(value) || Map.isMap(value) || List.isList(value),
   ),
   is: aFunction,

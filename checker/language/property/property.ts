@@ -342,7 +342,7 @@ const placeOf = (kind: string, name: unknown): string => {
 
 const FAIRNESS = madeBy('weak or strong', 'strength', 'terms');
 export const SOME_FAIRNESS: Expected = optional(
-  either('made by weak or strong, or an array of such', FAIRNESS, listOf(FAIRNESS)),
+  either('created with weak or strong, or an array of those', FAIRNESS, listOf(FAIRNESS)),
 );
 const ASSUMING = fields({ fairness: SOME_FAIRNESS });
 
@@ -354,7 +354,10 @@ const predicateOver = (words: string, ...over: readonly unknown[]): Expected =>
   );
 
 const OVER_STATE = predicateOver('a function of the state, each(…) or eachPair(…)', 'each', 'pair');
-const OVER_STEP = predicateOver('a function of the state before and after, or eachStep(…)', 'step');
+const OVER_STEP = predicateOver(
+  'a function of the states before and after a step, or eachStep(…)',
+  'step',
+);
 
 /** @param over what the predicate is about if it is a function. @param others the arguments behind it */
 function propertyOf(

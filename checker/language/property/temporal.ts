@@ -65,7 +65,7 @@ export const formula = <S extends Subject>(
 };
 
 const PART: Expected = a(
-  'a function of the state, or made by always, eventually or another word of the formula',
+  'a function of the state, or created with always, eventually or another temporal operator',
   (value) => typeof value === 'function' || (isObject(value) && 'is' in value),
 );
 

@@ -14,5 +14,5 @@ export function exclusionOf({ assume }: Spec, values: ParameterValues): string |
   if (assume(observed)) return undefined;
   const chosen = [...read].map((name) => `${name}=${values[name]}`).join(' ');
   const condition = String(assume).replaceAll(/\s+/g, ' ');
-  return `${chosen} is excluded by the spec, which assumes ${condition}. Choose other values.`;
+  return `${chosen} violates the spec's assumption ${condition}. Choose other values.`;
 }

@@ -32,13 +32,13 @@ function conflictOf(
   const { capacity, ignored, equalMessages } = choices;
   const isFinite = equalMessages === 'merged' || capacity !== Infinity;
   if (synchronous && ignored === 'kept')
-    return "synchronous=true with ignored: 'kept': a tick waits until no message is in flight, and ignored messages stay in flight for ever. Leave ignored out, or set synchronous=false.";
+    return "synchronous=true cannot be combined with ignored: 'kept', because a tick waits until no message is in flight, and ignored messages stay in flight forever. Remove ignored, or set synchronous=false.";
   if (network === 'fifo' && ignored === 'kept')
-    return "network=fifo with ignored: 'kept': an ignored message would block all later ones for ever. Leave ignored out, or set network=unordered.";
+    return "network=fifo cannot be combined with ignored: 'kept', because an ignored message would block all later ones forever. Remove ignored, or set network=unordered.";
   if (isFinite && Object.values(bounds).some(({ measure }) => measure.over === 'in-flight'))
-    return "messagesInFlight does not go with equalMessages: 'merged' or a capacity, which keep the number of messages finite; leave the bound out.";
+    return "messagesInFlight cannot be combined with equalMessages: 'merged' or a capacity, which already keep the number of messages finite. Remove the bound.";
   if (capacity !== Infinity && network !== 'fifo')
-    return `capacity=${capacity} needs network: 'fifo': in an unordered network it is not defined which message finds the channel full.`;
+    return `capacity=${capacity} requires network: 'fifo', because an unordered network does not define which message finds the channel full.`;
   return undefined;
 }
 
@@ -56,14 +56,16 @@ export function refuseUnlikeClocks(
     };
     if (!rising.includes(family))
       refuse(
-        `which never stops. Say how far the times in one state may be apart: rising: { ${family}: 4 }.`,
+        `which advances forever. Bound how far apart the times in one state may be: rising: { ${family}: 4 }.`,
       );
     if (synchronous)
-      refuse('and synchronous=true: no tick of a clock waits for messages. Use timers instead.');
+      refuse(
+        'which cannot be combined with synchronous=true, because clock ticks do not wait for messages. Use timers instead.',
+      );
     const free = properties.find(({ kind }) => kind === 'deadlock-free');
     if (free !== undefined)
       refuse(
-        `so something can always happen, and "${free.name}" would hold in any case. Say with eventually or leadsTo what must happen.`,
+        `so a step is always possible and "${free.name}" would hold vacuously. Use eventually or leadsTo to state what must happen.`,
       );
   }
 }

@@ -142,7 +142,7 @@ function refuseRoles(spec: string, properties: readonly Property<Subject>[]): vo
     for (const one of predicatesOf(property))
       if ('role' in one)
         throw new ModelError(
-          `${spec}: property "${property.name}" is about each ${one.role}, but a plain system has no roles. Write a function of the whole state.`,
+          `${spec}: property "${property.name}" refers to each ${one.role}, but a state-machine model has no roles. Write it as a function of the whole state.`,
         );
 }
 
@@ -185,7 +185,7 @@ function made<Result>(name: string, make: () => Result): Result {
   try {
     return make();
   } catch (error) {
-    throw new ModelError(`${name} cannot be made with these parameters: ${saidBy(error)}`);
+    throw new ModelError(`${name} cannot be built with these parameters: ${saidBy(error)}`);
   }
 }
 
@@ -226,13 +226,13 @@ const ownMember = <T>(members: Readonly<Record<string, T>>, name: string): T | u
 function noParameter({ name: spec, model, parameters }: Spec, name: string): UsageError {
   if (Object.hasOwn(model.rules, name))
     return new UsageError(
-      `"${name}" is a rule of ${spec}, not a parameter. Replace it in a variant of the spec: variants: { other: { set: { ${name}: … }, violates: '…' } }.`,
+      `"${name}" is a rule of ${spec}, not a parameter. To override it, add a variant to the spec: variants: { other: { set: { ${name}: … }, violates: '…' } }.`,
     );
   const declaration = model.kind === 'protocol' ? DECLARATIONS.get(name) : undefined;
   return declaration === undefined
     ? noSuch(`parameter of ${spec}`, name, parameters)
     : new UsageError(
-        `There is no parameter of ${spec} "${name}". To have it, write ${declaration} in the spec.`,
+        `There is no parameter of ${spec} named "${name}". To enable it, add ${declaration} to the spec.`,
       );
 }
 

@@ -51,7 +51,7 @@ export function propertiesOf<S extends Subject, Parameters>(
       const one = all[number];
       if (one?.name !== name || one.kind !== kind || all.length !== first.length)
         throw new ModelError(
-          'properties must return the same names in the same order for all parameters. Put the parameter into the predicate.',
+          'properties must return the same names in the same order for all parameter values. Test the parameter inside the predicate instead.',
         );
       return 'at' in one ? one.at(values, model) : one;
     },

@@ -317,7 +317,7 @@ function refuseNames(spec: string, settings: readonly string[], names: readonly 
   const reserved = names.find((name) => settings.includes(name));
   if (reserved !== undefined)
     throw new ModelError(
-      `${spec}: a parameter or bound cannot be named ${reserved}, which is a setting of Holds itself; rename it.`,
+      `${spec}: a parameter or bound cannot be named ${reserved}, because that is a built-in setting. Rename it.`,
     );
 }
 
@@ -328,11 +328,11 @@ function refuseDefaults(
   for (const [name, parameter] of parameters) {
     if (typeof parameter !== 'object')
       throw new ModelError(
-        `${spec}: the parameter ${name} is ${inWords(parameter)}; declare it with its range, as in ${name}: integer(2, { from: 1, to: 5 }).`,
+        `${spec}: the parameter ${name} is ${inWords(parameter)}. Declare it with a range, as in ${name}: integer(2, { from: 1, to: 5 }).`,
       );
     if (valueIn(parameter, String(parameter.default)) === undefined)
       throw new ModelError(
-        `${spec}: ${name}=${parameter.default} is not possible as a default: ${name} is ${rangeOf(parameter)}.`,
+        `${spec}: the default ${name}=${parameter.default} is invalid: ${name} must be ${rangeOf(parameter)}.`,
       );
   }
 }
@@ -340,5 +340,7 @@ function refuseDefaults(
 function refuseRepeated(model: string, what: string, names: readonly string[]): void {
   const repeated = names.find((name, index) => names.indexOf(name) !== index);
   if (repeated !== undefined)
-    throw new ModelError(`${model}: there are two of the ${what} "${repeated}"; rename one.`);
+    throw new ModelError(
+      `${model}: the ${what} name "${repeated}" is used twice. Rename one of them.`,
+    );
 }

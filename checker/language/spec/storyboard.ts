@@ -65,7 +65,7 @@ export const cells = (items: Iterable<unknown>, framed = 0): Cells => {
 };
 
 const ITERABLE = a(
-  'an array, or another collection',
+  'an array or another collection',
   (value) => typeof Reflect.get(Object(value), Symbol.iterator) === 'function',
 );
 

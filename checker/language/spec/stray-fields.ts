@@ -24,7 +24,7 @@ const aProperty: Expected = (value, place) =>
   Array.isArray(value)
     ? listOf(aProperty)(value, place)
     : madeBy(
-        'invariant, reachable, eventually, … or an array of such',
+        'invariant, reachable, eventually, … or an array of those',
         'kind',
         'name',
       )(value, place);
@@ -34,7 +34,7 @@ export const PROPERTIES = listOf(aProperty);
 const anything: Expected = () => undefined;
 const SETTINGS = named(
   a(
-    'a number, a word, true or false',
+    'a number, a string, true or false',
     (value) => value === undefined || ['number', 'string', 'boolean'].includes(typeof value),
   ),
 );
@@ -86,7 +86,7 @@ const oneOf = (...words: readonly string[]): Expected =>
     words.some((word) => word === value)
       ? undefined
       : unknownName(
-          `choice of ${place}`,
+          `option for ${place}`,
           typeof value === 'string' ? value : inWords(value),
           words,
         ),
@@ -112,7 +112,7 @@ const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Expected
   ),
   connections: optional(
     either(
-      "'all' or an array of kinds of messages",
+      "'all' or an array of message kinds",
       listOf(aText),
       a('', (value) => value === 'all'),
     ),
@@ -142,14 +142,14 @@ export function refuseStray(
     if (!known.includes(name)) throw new ModelError(`${spec}: ${unknownName(what, name, known)}`);
   };
   const given = Object.keys(definition);
-  for (const field of given) refuse('field of a spec', field, Object.keys(ALL));
+  for (const field of given) refuse('spec field', field, Object.keys(ALL));
   const { faults = {} } = definition;
   const isItsOwn = (field: string) =>
     Object.hasOwn(COMMON, field) ||
     (field === 'faults' && Object.keys(faults).every((fault) => Object.hasOwn(parameters, fault)));
   if (kind === 'system' && !given.every(isItsOwn))
     throw new ModelError(
-      `${spec}: a plain system has no network and no processes that crash; leave faults out.`,
+      `${spec}: a state-machine model has no network and no processes that could crash. Remove faults from the spec.`,
     );
   for (const fault of Object.keys(faults)) refuse('fault', fault, FAULTS);
   refuseUnlike(spec, ALL, { ...definition });

@@ -171,7 +171,7 @@ function refuseIdentity(collection: object, place: string): void {
   for (const member of members)
     if (isComparedByIdentity(member))
       throw new ModelError(
-        `${place === '' ? 'A state or message' : `State or message at ${place}`} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${textOf(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Write value({ … }) for an object, which compares it by what it contains, and a List for an array.`,
+        `${place === '' ? 'A state or message' : `The state or message at ${place}`} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${textOf(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
       );
 }
 
@@ -197,5 +197,5 @@ const notData = (place: string, what: string): ModelError =>
 
 const refused = (place: string, why: string): ModelError =>
   new ModelError(
-    `${place === '' ? 'A state or message' : `State or message at ${place}`} is ${why}.`,
+    `${place === '' ? 'A state or message' : `The state or message at ${place}`} is ${why}.`,
   );

@@ -10,7 +10,7 @@ const MOST = 10_000;
 type Items<Item> = readonly Item[] | Set<Item> | List<Item>;
 
 const ITEMS: Expected = a(
-  'an array, or a Set or List of Immutable.js',
+  'an array, or an Immutable.js Set or List',
   (value) => Array.isArray(value) || Set.isSet(value) || List.isList(value),
 );
 
@@ -53,7 +53,7 @@ export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   refuseUnlike('allOrders', { items: ITEMS }, { items });
   const all = distinct(items);
   const count = all.reduce((product, _, before) => product * (before + 1), 1);
-  refuseMany('allOrders', `orders of ${all.length} items`, count);
+  refuseMany('allOrders', `permutations of ${all.length} items`, count);
   const ordersOf = (some: readonly Item[]): readonly (readonly Item[])[] =>
     some.length === 0
       ? [[]]
@@ -70,6 +70,6 @@ const distinct = <Item>(items: Items<Item>): readonly Item[] =>
 function refuseMany(word: string, what: string, count: number): void {
   if (count > MOST)
     throw new ModelError(
-      `${word}: there are ${count} ${what}; at most ${MOST} can be listed. Give fewer, or let actions choose them one after the other.`,
+      `${word}: there are ${count} ${what}, but at most ${MOST} can be listed. Pass fewer items, or let actions choose them one at a time.`,
     );
 }

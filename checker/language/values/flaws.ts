@@ -17,37 +17,37 @@ export function isLiteral(value: object): boolean {
 /** @param fields the number of enumerable fields of the object */
 export function flawOfObject(value: object, fields: number): string | undefined {
   if ('__ownerID' in value)
-    return 'a Record taken apart by { ...record }, which copies none of its fields. Write { ...record.toObject() }, or record.set';
+    return 'a Record spread with { ...record }, which copies none of its fields. Use { ...record.toObject() } or record.set';
   if (Object.getOwnPropertySymbols(value).length > 0)
-    return 'an object with a symbol as the name of a field. Use a text as the name';
+    return 'an object with a symbol key. Use a string key instead';
   if (Object.getOwnPropertyNames(value).length > fields)
-    return 'an object with a hidden field, one that is not enumerable. Declare it like the others';
+    return 'an object with a non-enumerable field. Make it an ordinary field';
   return undefined;
 }
 
 export function flawOfArray(value: readonly unknown[]): string | undefined {
   if (Object.getPrototypeOf(value) !== Array.prototype && !isLiteral(Object.getPrototypeOf(value)))
-    return 'an array of a class of its own. Use a Record, or a plain array';
+    return 'an instance of an Array subclass. Use a Record or a plain array';
   for (let index = 0; index < value.length; index++)
     if (!(index in value))
-      return `an array with nothing at index ${index}, which is not the same as undefined there. Fill it: Array.from({ length: ${value.length} }, () => undefined)`;
+      return `a sparse array with a hole at index ${index}, which is not the same as undefined. Fill it: Array.from({ length: ${value.length} }, () => undefined)`;
   // Each item is a property, and so is the length.
   if (Reflect.ownKeys(value).length > value.length + 1)
-    return 'an array with fields of its own. Copy its items: [...array]';
+    return 'an array with extra properties. Copy only its items: [...array]';
   return undefined;
 }
 
 export function flawOfRecord(value: object): string | undefined {
   // Immutable.js sets two properties: the values, and the owner that may change them.
   if (Reflect.ownKeys(value).length > 2 + ownFieldsOf(value))
-    return 'a Record with a field that its class adds, which the next set would lose. Give it to Record() with a default';
+    return 'a Record with a field added by a subclass, which the next set would lose. Declare the field in Record(), with a default';
   return flawOfOwner(value);
 }
 
 export function flawOfCollection(value: object): string | undefined {
   for (const name of Object.keys(value))
     if (!name.startsWith('_') && name !== 'size')
-      return `a collection with a field "${name}" of its own, which the next change would lose. Put both into an object`;
+      return `a collection with an extra property "${name}", which the next update would lose. Put the collection and the property into an object`;
   return flawOfOwner(value);
 }
 

@@ -24,12 +24,12 @@ const USES_ANSWERS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|
 export function mistakeInCall(of: object, method: string, first: unknown): string | undefined {
   if (LOOKS_UP.test(method) && isNameOfProcess(of, first)) {
     const kind = Map.isMap(of) ? 'a Map whose keys are' : 'a collection of';
-    return `"${first}" of ${kind} the ids of processes, not their names. Write some((one) => …), or give it an id.`;
+    return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
   }
   if (LOOKS_UP_KEY.test(method) && isObject(first) && (Array.isArray(first) || isPlain(first)))
-    return `${inWords(first)} of a ${of.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or a List for an array.`;
+    return `${inWords(first)} from a ${of.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
   if (USES_ANSWERS.test(method) && typeof first === 'function' && lacksReturn(String(first)))
-    return `the answers of a function that returns nothing. Write ${method}((one) => { return …; }), or leave out the braces.`;
+    return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;
   return undefined;
 }
 

@@ -44,7 +44,7 @@ export function recordTypeOf(record: Record<object>): RecordType {
   );
   if (method !== undefined)
     throw new ModelError(
-      `a Record has a field "${method}", but record.${method} is a method of every Record, not the field. Rename the field.`,
+      `a Record has a field "${method}", but record.${method} refers to the built-in Record method of that name. Rename the field.`,
     );
   const looks = JSON.stringify([name, ...fields.toSorted()]);
   const number = (classes.get(looks) ?? 0) + 1;

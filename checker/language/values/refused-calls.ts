@@ -47,7 +47,7 @@ export function answeringCalls<Result>(run: () => Result): Result {
 function refuse(what: string): void {
   if (running === undefined) return;
   running.refused ??= new ModelError(
-    `${running.place} uses ${what}. A model must be pure: the same input must always give the same answer.`,
+    `${running.place} uses ${what}. A model must be pure: the same input must always produce the same result.`,
   );
   throw running.refused;
 }
@@ -66,7 +66,7 @@ function refuseCopy(text: string): void {
   const id = [...idsInJson].find((one) => text.includes(`"${one}"`));
   if (id !== undefined)
     throw new ModelError(
-      `copies process ids through JSON, which makes ${id} a text that equals no id. Copy with { ...state }: equal parts can be shared, since nothing changes them.`,
+      `copies process ids through JSON, which turns ${id} into a string that equals no id. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
     );
 }
 
@@ -108,7 +108,7 @@ function refusePresentDate(): () => void {
     get(this: Intl.DateTimeFormat) {
       const format = own.get!.call(this);
       return (date?: Date | number) => {
-        if (date === undefined) refuse('the present date, in Intl.DateTimeFormat');
+        if (date === undefined) refuse('the current date, through Intl.DateTimeFormat');
         return format(date);
       };
     },
@@ -231,7 +231,7 @@ function checked(name: string, own: Method): Method {
     if (!refusesVainSearches || (found !== false && found !== -1)) return found;
     if (isNew(sought) && hasEqual(this, sought))
       throw new ModelError(
-        `looks for a new object with ${name}, which finds only the same object, not an equal one. Compare fields: some((one) => one.kind === …). Or use a List, and make the objects by value({ … }).`,
+        `searches for a new object with ${name}, which compares by identity and so misses equal objects. Compare fields with some((one) => one.kind === …), or use a List of objects created with value({ … }).`,
       );
     return found;
   };

@@ -40,7 +40,7 @@ export class Rising<Family extends string = string> {
   static begin(family: string, from: 0 | 1): void {
     if ((Rising.#beginnings.get(family) ?? from) !== from)
       throw new RangeError(
-        `numbers of ${family} begin with 0 and with 1; let them begin with one, or rename a family`,
+        `the rising numbers ${family} are declared to start at both 0 and 1; choose one start, or rename one family`,
       );
     Rising.#beginnings.set(family, from);
   }
@@ -79,7 +79,7 @@ export class Rising<Family extends string = string> {
   get next(): Rising<Family> {
     if (this[NUMBER] === BELOW_ALL)
       throw new TypeError(
-        `${this.family} none has no next one; begin with the first ${this.family}`,
+        `${this.family} none has no next value; start from the first ${this.family}`,
       );
     return Rising.at(this.family, this[NUMBER] + 1);
   }
@@ -108,7 +108,7 @@ export class Rising<Family extends string = string> {
     if (hint === 'string') return this.toString();
     if (hint === 'number') return this[NUMBER];
     throw new TypeError(
-      `${this.family} ${this} was added or compared with ==; a number that rises can only be compared with < and ===, and has a next one`,
+      `${this.family} ${this} was used in an addition or compared with ==; a rising number supports only <, === and next`,
     );
   }
 }
@@ -120,9 +120,7 @@ const MOST_KNOWN = 10_000;
 
 function checked(family: string, number: number): number {
   if (number === BELOW_ALL || (Number.isSafeInteger(number) && number >= 0)) return number;
-  throw new RangeError(
-    `${family} ${number} is not possible; numbers that rise are whole, from 0 up`,
-  );
+  throw new RangeError(`${family} ${number} is invalid; rising numbers are non-negative integers`);
 }
 
 /** A family of rising numbers. Made by `rising`. */

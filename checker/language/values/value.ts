@@ -24,11 +24,13 @@ const ownFields = new WeakMap<object, number>();
  */
 export function value<Given extends object>(fields: Given): Given {
   if (typeof fields !== 'object' || fields === null)
-    throw new ModelError(`value: it is given ${String(fields)}. Give it an object with fields.`);
+    throw new ModelError(
+      `value: the argument is ${String(fields)}; it must be an object with fields.`,
+    );
   const names = Object.keys(fields);
   if (names.length === 0 && Object.getPrototypeOf(fields) !== Object.prototype)
     throw new ModelError(
-      `value: ${fields.constructor.name} has no fields to compare. Give it an object with fields, or use a List, Set or Map of Immutable.js.`,
+      `value: ${fields.constructor.name} has no fields to compare. Pass an object with fields, or use an Immutable.js List, Set or Map.`,
     );
   // It has the same fields, and nobody can change them.
   return makerFor(names)(fields) as Given;
@@ -61,7 +63,7 @@ function makerOf(names: readonly string[]): Maker {
   const taken = names.find((name) => METHODS.test(name));
   if (taken !== undefined)
     throw new ModelError(
-      `value: a field cannot have the name ${taken}, which Records need. Give it another one; and copy a Record by { ...record.toObject() }.`,
+      `value: a field cannot be named ${taken}, because Records reserve that name. Rename the field. To copy a Record, write { ...record.toObject() }.`,
     );
   const prototype: object = Reflect.get(Record({}), 'prototype');
   const equalsOther: (other: unknown) => boolean = Reflect.get(prototype, 'equals');

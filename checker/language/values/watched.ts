@@ -71,7 +71,7 @@ function watchedObject<Value extends object>(
       // Lists may be compared by their text, as `sort` does.
       if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
         return (hint: string) => {
-          const misuse = () => `${inWords(value)} as a number. Write size.`;
+          const misuse = () => `${inWords(value)} as a number. Use its size instead.`;
           if (hint === 'number') note({ name: hint, of: value, misuse });
           return String(value);
         };

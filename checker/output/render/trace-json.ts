@@ -162,7 +162,7 @@ const TRACE: Readonly<Record<keyof Trace, Expected>> = {
   format: oneOf('holds-trace/1'),
   spec: aText,
   module: optional(aText),
-  variant: either('a text or null', aText, oneOf(null)),
+  variant: either('a string or null', aText, oneOf(null)),
   parameters: settings,
   instead: optional(settings),
   rules: optional(texts),

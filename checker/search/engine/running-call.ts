@@ -61,7 +61,7 @@ export function noted<Result>(place: string, run: () => Result): Result {
 
 /**
  * Records what the checker does from now on, so that another thread can show it if it takes long, and name it if it does not end in time.
- * @param activity such as `the search`; undefined if the checker waits
+ * @param activity such as `searching raft`; undefined if the checker waits
  */
 export function nowIn(activity: string | undefined): void {
   shared[ACTIVITY] = activity === undefined ? 0 : (numbers.get(activity) ?? newNumber(activity));

@@ -98,7 +98,7 @@ async function compare(
   result: CheckResult,
   secondRun: () => Promise<SecondRun>,
 ): Promise<void> {
-  nowIn('the comparison with a new start of the model');
+  nowIn('comparing with a freshly loaded model');
   const [{ samples = [] } = result] = result.scopes ?? [];
   const deep = await betweenEvents(() => deepStates(configuration, samples).flatMap(dataOf));
   for (const data of [...deep, undefined]) {

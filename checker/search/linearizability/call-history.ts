@@ -59,11 +59,13 @@ export function changeBy(event: CallEvent, pending: unknown): CallEvent | undefi
   const { client, ends, call } = event;
   if (pending === null) {
     if (ends !== 'answered') return { client, ends: null, call };
-    throw new ModelError(`${client} ends a call, but has invoked none. Look at \`answered\`.`);
+    throw new ModelError(
+      `${client} completes a call that it never invoked. Check the function \`answered\`.`,
+    );
   }
   if (ends === null)
     throw new ModelError(
-      `${client} invokes a call while another is pending; a client has one at a time. Look at \`answered\`.`,
+      `${client} invokes a call while another is pending, but a client can have only one at a time. Check the function \`answered\`.`,
     );
   return ends === 'abandoned' && call !== undefined && isSame(pending, call) ? undefined : event;
 }

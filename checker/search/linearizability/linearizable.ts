@@ -37,7 +37,7 @@ export const sequentiallyConsistent = <Locals, Parameters>(
   const { observation } = protocol;
   if (observation.keep === 'monitor')
     throw new ModelError(
-      `"${name}": a monitor only keeps what linearizability needs; observe the calls with keep: 'history'.`,
+      `"${name}": a monitor keeps only enough to check linearizability. Observe the calls with keep: 'history'.`,
     );
   return ordered(name, observation, 'program');
 };

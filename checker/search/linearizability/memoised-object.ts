@@ -98,7 +98,7 @@ export class MemoisedObject {
 export class NoAnswer extends ModelError {
   constructor({ name }: SomeObject, call: Call) {
     super(
-      `object "${name}" answers ${callText(call)} with undefined, which means that there is no answer yet. Let it answer null, as register(null) does, or 'ok' if the call returns no value.`,
+      `object "${name}" returns undefined for ${callText(call)}, but undefined means that the call is still pending. Return null, as register(null) does, or 'ok' if the call has no result.`,
     );
   }
 }

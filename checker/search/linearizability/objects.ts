@@ -108,5 +108,5 @@ export const lock = (): SequentialObject<LockCall, Ok | boolean, ProcessId | nul
 
 /** The compiler finds such calls in models, but not in recorded calls. */
 function unknownCall({ kind }: Call): never {
-  throw new Error(`it has no call ${kind}`);
+  throw new Error(`it has no operation named ${kind}`);
 }

@@ -116,7 +116,7 @@ export class OrderSearch {
     }
     // Each configuration is left once for each candidate. Without this test a mistake here would let the search run for ever.
     if (this.#retracted++ > 2 * this.#threads.length * this.#known.size)
-      throw new Error('the search for an order of calls takes the same step back twice');
+      throw new Error('the linearization search backtracked over the same step twice');
     const changed = this.#states.pop() !== this.#states.at(-1);
     const { length } = this.#threads;
     this.#tried = ((thread - this.#first + length) % length) + 1 + (changed ? length : 0);

@@ -74,9 +74,7 @@ export function* automatonOf(formula: Formula, name: string): Generator<void, Au
     const known = numbers.get(key);
     if (known !== undefined) return known;
     if (states.length === MOST)
-      throw new ModelError(
-        `formula "${name}" is too large. Write its parts as properties of their own.`,
-      );
+      throw new ModelError(`formula "${name}" is too large. Split it into several properties.`);
     numbers.set(key, states.length);
     return states.push([...all.values()]) - 1;
   };

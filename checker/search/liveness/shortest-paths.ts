@@ -58,7 +58,7 @@ export class ShortestPaths {
   ): readonly number[] {
     const path = this.#search([start], isInside, isEnd);
     if (path !== undefined) return path;
-    throw new Error('a strongly connected component has a path between any two of its states');
+    throw new Error('found no path between two states of a strongly connected component');
   }
 
   #search(

@@ -58,7 +58,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   if (keeps === undefined) {
     if (fairness === undefined) return steps;
     throw new ModelError(
-      `refines ${JSON.stringify(name)}: fairness without keeps has no effect. Say in keeps which fairness of the abstract system must be kept.`,
+      `refines ${JSON.stringify(name)}: fairness has no effect without keeps. Use keeps to state which fairness conditions of the abstract system the model must preserve.`,
     );
   }
   const kept = fairnessOf('refines', name, { fairness: keeps });

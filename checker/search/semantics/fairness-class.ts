@@ -147,7 +147,7 @@ export function refuseUnknownTerms(
       among('action', action, names) ??
       (of === undefined
         ? undefined
-        : among(`action ${action} for`, readable(of), subjects.map(readable)))
+        : among(`subject of action ${action}`, readable(of), subjects.map(readable)))
     );
   };
   for (const { name, fairness = [] } of properties) {
@@ -156,7 +156,7 @@ export function refuseUnknownTerms(
       .map(faultIn)
       .find((one) => one !== undefined);
     if (fault !== undefined)
-      throw new ModelError(`${model.name}: the fairness of property "${name}": ${fault}`);
+      throw new ModelError(`${model.name}: in the fairness of property "${name}": ${fault}`);
   }
 }
 

@@ -214,12 +214,14 @@ export function afterCrash(local: unknown, initial: unknown, durable: Durable<un
   const stray = durable.find((field) => !hasField(initial, field) && !hasField(local, field));
   if (stray !== undefined && isWithFields(initial))
     throw new ModelError(
-      `the durable field "${stray}" is none of the local state. If it comes later, begin with null there.`,
+      `the durable field "${stray}" is not a field of the local state. If it is set later, initialise it to null.`,
     );
   const kept = Object.fromEntries(durable.map((field) => [field, fieldOf(local, field)]));
   if (Record.isRecord(initial)) return initial.merge(kept);
   if (!isWithFields(initial))
-    throw new ModelError(`durable fields ${durable.join(', ')}: the local state has no fields.`);
+    throw new ModelError(
+      `the fields ${durable.join(', ')} are declared durable, but the local state has no fields.`,
+    );
   return { ...initial, ...kept };
 }
 

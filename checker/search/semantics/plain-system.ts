@@ -90,7 +90,7 @@ export function alternativesIn(place: string, changes: unknown): readonly object
   const all = alternativesAmong(changes);
   if (all.every(isChange)) return all;
   throw new ModelError(
-    `${place} returned ${inWords(all.find((one) => !isChange(one)))}. Return the fields that change, an array of such, or nothing.`,
+    `${place} returned ${inWords(all.find((one) => !isChange(one)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
   );
 }
 

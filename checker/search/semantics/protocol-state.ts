@@ -56,7 +56,7 @@ export function numberOfProcess(processes: ProtocolInstance['processes'], asked:
   const number = processes.findIndex(({ id }) => id === asked);
   if (number >= 0 || asked === null || asked === undefined) return number;
   throw new ModelError(
-    `isUp, isCut, remaining and the like are asked about ${inWords(asked)}, which is no process of this protocol. Give them the id of a process, such as a key of the map of its role.`,
+    `isUp, isCut, remaining or a similar function was called with ${inWords(asked)}, which is not a process of this protocol. Pass a process id, such as a key of a role's map.`,
   );
 }
 

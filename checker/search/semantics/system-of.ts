@@ -23,7 +23,7 @@ export function refuseInitialBeyond(configuration: Configuration): void {
     if (bound === undefined) continue;
     const { name, limit } = bound;
     throw new ModelError(
-      `${configuration.spec}: an initial state is beyond the bound ${name}=${limit}: ${readable(system.form(state))}. Raise the bound with --set ${name}=…, or begin within it.`,
+      `${configuration.spec}: an initial state exceeds the bound ${name}=${limit}: ${readable(system.form(state))}. Raise the bound with --set ${name}=…, or change the initial state.`,
     );
   }
 }

@@ -170,7 +170,7 @@ export function sentBy(
   const stray = sends.find(({ to }) => !processes.some(({ id }) => id === to));
   if (stray !== undefined)
     throw new ModelError(
-      `${from} sends ${stray.message.kind} to ${stray.to}, which is no process.`,
+      `${from} sends ${stray.message.kind} to ${stray.to}, which is not a process.`,
     );
   return sends.map(({ to, message }) => ({ from, to, message }));
 }

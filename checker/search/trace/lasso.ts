@@ -38,7 +38,7 @@ export function examineLasso(
   const { system } = run;
   const states = statesOf(run);
   const back = states[loop];
-  if (back === undefined) return `there is no state after ${loop} steps`;
+  if (back === undefined) return `the loop starts after step ${loop}, which does not exist`;
   const isStop = loop === run.steps.length;
   const rises = risesBetween(configuration, back, endOf(run));
   const lowered = new Map([...rises].map(([family, by]) => [family, -by]));
@@ -46,11 +46,11 @@ export function examineLasso(
     return `the last step does not lead back to the state after step ${loop}`;
   const bound = isStop ? boundAt(configuration, run, back) : undefined;
   if (bound !== undefined)
-    return `the run does not stop at its end: what may follow there is cut by the bound ${bound}`;
+    return `the execution does not stop in its last state: the bound ${bound} only prunes the steps that follow`;
   const risen = new Set(rises.keys());
   const checks = checkFairness(configuration, property.fairness ?? [], run, loop, risen);
   const unfair = checks.find(({ isSatisfied }) => !isSatisfied);
-  if (unfair !== undefined) return `the run is not fair: ${unfair.text}`;
+  if (unfair !== undefined) return `the execution is not fair: ${unfair.text}`;
   const views = states.map((state) => system.view(state));
   const { predicate } = property;
   const reason =
@@ -64,7 +64,7 @@ export function examineLasso(
           ),
         })
       : violationOf(property, views, loop);
-  if (reason === undefined) return `the run does not violate "${property.name}"`;
+  if (reason === undefined) return `the execution does not violate "${property.name}"`;
   const still = standingTime(configuration, run, loop);
   return {
     reason,

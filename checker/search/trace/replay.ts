@@ -40,7 +40,7 @@ export function replayTrace(trace: Trace, configuration: Configuration): ReplayR
 }
 
 const MESSAGES_WAIT =
-  'This may be a trace of an earlier version of Holds: there a tick took the messages that wait for a paused process.';
+  'This trace may come from an earlier version of Holds, in which a tick consumed the messages waiting for a paused process.';
 
 function replay(trace: Trace, configuration: Configuration): ReplayResult {
   const runs = runsOfTrace(trace, configuration);
@@ -80,7 +80,8 @@ function differsInStep(
 ): Difference {
   const step = trace.steps[number - 1]!;
   const text = descriptionOf(step.transition);
-  if (choices.length === 0) return differsBy(number, `${text}: not possible here, ${obstacle}`);
+  if (choices.length === 0)
+    return differsBy(number, `${text}: this step is not possible, because ${obstacle}`);
   const all = choices.map((run) =>
     mismatches(effectOf(step), effectOf(traceStep(run, number - 1, refinement)), ''),
   );
@@ -93,11 +94,11 @@ function replayProperty(trace: Trace, configuration: Configuration, run: Run): R
   if (name === NO_EXCEPTION) {
     const reason = exceptionAt(configuration, run);
     return reason === undefined
-      ? differsBy('property', 'nothing throws an exception in the last state')
+      ? differsBy('property', 'no function throws an exception in the last state')
       : compare(trace, traceOfRun(configuration, run, { name, kind: 'invariant', reason }));
   }
   const property = configuration.properties.find((one) => one.name === name);
-  if (property === undefined) return differsBy('property', `there is no property "${name}"`);
+  if (property === undefined) return differsBy('property', `there is no property named "${name}"`);
   if (isLiveness(property.kind)) return replayLiveness(trace, configuration, run, property);
   const reason =
     property.kind === 'deadlock-free' && !isDeadlock(run.system.successors(endOf(run)))
@@ -122,7 +123,7 @@ function replayLiveness(
   if (loop === undefined)
     return differsBy(
       'property',
-      `"${name}" is about runs for ever; the trace does not say where it loops`,
+      `"${name}" is a liveness property, but the trace does not say where its loop starts`,
     );
   const examined = examineLasso(configuration, property, run, loop);
   if (typeof examined === 'string') return differsBy('property', examined);

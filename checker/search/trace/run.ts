@@ -108,12 +108,12 @@ function obstacleTo(
   cut: Run | undefined,
 ): string {
   const bound = cut && boundAtEnd(configuration, cut);
-  if (bound !== undefined) return `it leads beyond the bound ${bound.name}=${bound.limit}`;
+  if (bound !== undefined) return `it would exceed the bound ${bound.name}=${bound.limit}`;
   const process = 'process' in transition ? transition.process : undefined;
   const possible = run.system
     .successors(endOf(run))
     .map((successor) => successor.transition)
     .filter((one) => process === undefined || ('process' in one && one.process === process));
   const texts = [...new Set(possible.map(descriptionOf))];
-  return `where ${process ?? 'the model'} can do ${texts.length === 0 ? 'nothing' : `only this: ${texts.join('; ')}`}`;
+  return `${process ?? 'the model'} can do ${texts.length === 0 ? 'nothing' : `only this: ${texts.join('; ')}`}`;
 }

@@ -34,7 +34,7 @@ export function stateGraphOf(configuration: Configuration): StateGraph {
     if (known !== undefined) return known;
     if (states.length === MOST_STATES)
       throw new UsageError(
-        `a graph of more than ${MOST_STATES} states cannot be read; choose a scope, or make parameters and bounds smaller with --set`,
+        `a graph of more than ${MOST_STATES} states would be unreadable; choose a scope, or reduce the parameters and bounds with --set`,
       );
     numbers.set(key, states.length);
     return states.push(state) - 1;

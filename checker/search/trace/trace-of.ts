@@ -86,7 +86,9 @@ export function runsOf(
   const { initial, steps } = path;
   const starts = possible.filter(({ system, start }) => isSameForm(system.form(start), initial));
   if (starts.length === 0)
-    throw new ModelError(`${configuration.spec}: a path starts in a state that is not initial.`);
+    throw new ModelError(
+      `${configuration.spec}: a trace starts in a state that is not an initial state.`,
+    );
   const runs = follow(
     configuration,
     starts,
@@ -234,12 +236,12 @@ function unconfirmed(
   const [choice] = choices;
   const why =
     choice === undefined || found === undefined
-      ? `it is not possible, ${obstacle}.`
-      : `the model functions lead to another state than was found.\n${[
+      ? `it is not possible, because ${obstacle}.`
+      : `the model now produces a different state than it did during the search.\n${[
           `  from: ${readable(choice.system.form(choice.steps.at(-2)?.target ?? choice.start))}`,
           `  found: ${readable(found.state)}`,
           `  now: ${readable(choice.system.form(endOf(choice)))}`,
           LOOK_FOR_MEMORY,
         ].join('\n')}`;
-  return new ModelError(`${spec}: step ${number}${step} of a path could not be replayed: ${why}`);
+  return new ModelError(`${spec}: step ${number}${step} of a trace could not be replayed: ${why}`);
 }

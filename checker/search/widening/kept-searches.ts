@@ -105,7 +105,7 @@ export function keptIn(path: string, files: Pick<Files, 'read'>): Content {
   }
   if (isContent(content)) return content;
   throw new UsageError(
-    `--keep ${path} would replace a file that has no results of searches. Name another, or remove it.`,
+    `--keep ${path} would overwrite a file that does not contain saved searches. Choose another file, or delete this one.`,
   );
 }
 

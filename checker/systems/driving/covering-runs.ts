@@ -56,7 +56,7 @@ export function scopeOf(configuration: Configuration, cover: Parts = {}): Scope 
   const { model: protocol, properties } = configuration;
   if (protocol.kind !== 'protocol')
     throw new ModelError(
-      `${configuration.spec}: a plain system has no processes that an implementation could replace. Write the model with protocol; what gets no messages, such as a cache, is a role with only actions.`,
+      `${configuration.spec}: a state-machine model has no processes for an implementation to replace. Write the model with protocol, and model a component that receives no messages, such as a cache, as a role with only actions.`,
     );
   const witnesses = properties.filter(({ kind }) => isWitness(kind));
   return {

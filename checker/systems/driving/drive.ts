@@ -130,9 +130,9 @@ function handlerAt(
   const handler = [role, ...at].reduce<unknown>((part, name) => Object(part)[name], roles);
   if (typeof handler === 'function') return () => handler(...input);
   if (isOptional) return undefined;
-  const orElse = at.length > 1 ? '' : `, or leave the fault out: { set: { ${at[0]}: 0 } }`;
+  const orElse = at.length > 1 ? '' : `, or disable the fault: { set: { ${at[0]}: 0 } }`;
   throw new UsageError(
-    `The run comes to "${descriptionOf(transition)}", and the driver does not say what the implementation does then: add roles.${[role, ...at].join('.')}${orElse}.`,
+    `The trace contains the step "${descriptionOf(transition)}", but the driver has no function for it. Add roles.${[role, ...at].join('.')}${orElse}.`,
   );
 }
 
@@ -166,7 +166,7 @@ function placeOf(
       return undefined;
     default:
       throw new UsageError(
-        `The run comes to "${descriptionOf(transition)}", which an implementation cannot be made to do. Leave the fault out with \`set\`, or the role ${id.role} out of the driver.`,
+        `The trace contains the step "${descriptionOf(transition)}", which a driver cannot make an implementation perform. Disable the fault with \`set\`, or remove the role ${id.role} from the driver.`,
       );
   }
 }
@@ -176,12 +176,12 @@ function refuseUnknown({ roles }: ProtocolInstance, driver: Driver): void {
   const refuse = (what: string, given: object = {}, known: object = {}) => {
     const stray = Object.keys(given).find((name) => !Object.hasOwn(known, name));
     if (stray !== undefined)
-      throw new UsageError(`The driver: ${unknownName(what, stray, Object.keys(known))}`);
+      throw new UsageError(`Invalid driver: ${unknownName(what, stray, Object.keys(known))}`);
   };
   refuse('role', driver.roles, roles);
   for (const [name, role] of Object.entries<RoleDriver | undefined>(driver.roles)) {
     refuse(`action of role ${name}`, role?.actions, roles[name]?.actions);
-    refuse(`handler of role ${name} for`, role?.on, roles[name]?.on);
+    refuse(`message handler of role ${name}`, role?.on, roles[name]?.on);
     refuse(`timer of role ${name}`, role?.timers, roles[name]?.timers);
   }
 }

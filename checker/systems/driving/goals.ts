@@ -125,4 +125,4 @@ const isWord = (value: unknown, path: string): boolean =>
       /^(string|boolean)$/.test(typeof value);
 
 const kindOf = (value: unknown): string =>
-  typeof value === 'string' ? 'a text' : value instanceof ProcessId ? 'a process' : 'none';
+  typeof value === 'string' ? 'a string' : value instanceof ProcessId ? 'a process' : 'none';

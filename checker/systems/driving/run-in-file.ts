@@ -13,17 +13,17 @@ import { type CoveringRun, scopeOf } from './covering-runs.ts';
 export function runInFile(spec: Spec, file: string): CoveringRun {
   if (!existsSync(file))
     throw new UsageError(
-      `runsToDrive: there is no file ${file}. Its path begins in the folder in which the tests run.`,
+      `runsToDrive: the file ${file} does not exist. The path is relative to the folder in which the tests run.`,
     );
   const trace = traceFromJson(readFileSync(file, 'utf8'));
   if (trace.spec !== spec.name)
-    throw new UsageError(`runsToDrive: ${file} is a run of ${trace.spec}, not of ${spec.name}.`);
+    throw new UsageError(`runsToDrive: ${file} is a trace of ${trace.spec}, not of ${spec.name}.`);
   const { variant, parameters: set, property } = trace;
   const configuration = configure(spec, { variant: variant ?? undefined, set });
   const runs = runsOfTrace(trace, configuration);
   if ('verdict' in runs)
     throw new UsageError(
-      `runsToDrive: ${file} is no run of the model any more: ${runs.differences.join(' ')} Check the model again, which writes the file anew.`,
+      `runsToDrive: the trace in ${file} no longer matches the model: ${runs.differences.join(' ')} Check the model again to regenerate the file.`,
     );
   return { ...scopeOf(configuration), run: runs[0]!, covers: [property.name] };
 }

@@ -48,7 +48,7 @@ export interface DrivableRun<S extends Subject = Subject, M extends Message = Me
 
 const EXPECTED = {
   model: aModel(),
-  spec: a('made by spec', isSpec),
+  spec: a('created with spec', isSpec),
   options: fields({
     scope: optional(aText),
     set: optional(named(() => undefined)),
@@ -88,7 +88,7 @@ export async function runsToDrive<
   const { file, ...others } = options;
   if (file !== undefined && Object.keys(others).length > 0)
     throw new UsageError(
-      `runsToDrive: the run in ${file} has its own parameters. Leave out ${Object.keys(others).join(', ')}.`,
+      `runsToDrive: the trace in ${file} has its own parameters. Remove ${Object.keys(others).join(', ')} from the options.`,
     );
   const runs = file === undefined ? await coveringRuns(spec, options) : [runInFile(spec, file)];
   return runs.map((run) => ({

@@ -17,7 +17,7 @@ export function checkFile(
       ? checkHistory(calls, module.object, options)
       : {
           outcome: 'holds',
-          text: 'no call was answered, so none was answered wrongly.',
+          text: 'no operation completed, so the history is trivially linearizable.',
           contradiction: [],
         };
   const checked = check(history.calls);
@@ -28,14 +28,14 @@ export function checkFile(
 function keysIn({ calls }: FileHistory, { object }: HistoryModule): readonly string[] {
   const keys = new Set(calls.map(({ key, call }) => keyOf(key ?? object.key?.(call))));
   return keys.size > 1
-    ? [`The calls are of ${keys.size} keys, each of which was checked alone.`]
+    ? [`The history has ${keys.size} keys, which were checked independently.`]
     : [];
 }
 
 function serversIn({ others }: FileHistory): readonly string[] {
   const names = [...new Set(others.map(({ process }) => process))].join(', ');
   return others.length > 0
-    ? [`${counted(others.length, 'line')} about the servers, by ${names}.`]
+    ? [`Ignored ${counted(others.length, 'line')} from processes that are not clients: ${names}.`]
     : [];
 }
 
@@ -50,6 +50,6 @@ function cutIn(
   );
   if (check(without).outcome === 'violated') return [];
   return [
-    `Line ${cut.line} has no end: if the file was cut there, the verdict may be another one.`,
+    `Line ${cut.line} is not terminated. If the file was truncated there, the verdict may be wrong.`,
   ];
 }

@@ -43,7 +43,7 @@ export interface CheckedHistory {
 const MOST_POSSIBLE = 2 ** 24 - 1;
 
 const aCall = a(
-  'a recorded call, as in the history of a recorder',
+  'a recorded operation, as in the history of a recorder',
   (value) => isObject(value) && isObject(value['call']) && typeof value['from'] === 'number',
 );
 const EXPECTED = {
@@ -87,19 +87,19 @@ export function checkHistory<C extends Call, Answer, State>(
 function checked(calls: readonly RecordedCall[], object: SomeObject, most: number): CheckedHistory {
   const answered = calls.filter(({ to }) => to !== undefined).length;
   if (answered === 0)
-    return { outcome: 'inconclusive', text: 'no call was answered.', contradiction: [] };
+    return { outcome: 'inconclusive', text: 'no operation completed.', contradiction: [] };
   const contradiction = contradictionIn(calls, object, most);
   if (contradiction === undefined) {
-    const text = `undecided after ${count(most)} states. Record fewer calls at the same time or on one key, or allow more states.`;
+    const text = `undecided after ${count(most)} states. Record fewer concurrent operations or fewer per key, or raise the state limit.`;
     return { outcome: 'inconclusive', text, contradiction: [] };
   }
   if (contradiction.length === 0) {
-    const text = `an order of the calls explains ${counted(answered, 'answer')}.`;
+    const text = `linearizable, with ${counted(answered, 'completed operation')}.`;
     return { outcome: 'holds', text, contradiction };
   }
   const these =
-    contradiction.length === 1 ? 'this answer' : `these ${contradiction.length} answers`;
-  const title = `no order of the ${counted(calls.length, 'call')} explains ${these}`;
+    contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
+  const title = `not linearizable, because no ordering of the ${counted(calls.length, 'operation')} produces ${these}`;
   const rows = contradiction.map(({ from, to, client, call, answer }) => {
     const text = clip(answeredText(call, answer), 200);
     return [`${from}–${to}`, client, text];
@@ -125,7 +125,7 @@ function otherTypes(
     );
     if (typeof answer !== 'object' && answer !== OK && other !== undefined)
       return [
-        `  The answer ${readableValue(answer)} is a ${typeof answer}, but a call has the ${typeof other} ${readableValue(other)}: convert what the store answers.`,
+        `  The response ${readableValue(answer)} is a ${typeof answer}, but an operation has the ${typeof other} ${readableValue(other)}. Convert the values that the store returns.`,
       ];
   }
   return [];

@@ -59,7 +59,8 @@ export function valueOf(form: Form, text: string): unknown {
         [...fieldsOf(form, text)].map(([name, value]) => [name, valueOf(value, text)]),
       );
   }
-  if (form.type.isError) throw new Error(own === '' ? 'it has no end' : `${own} is no EDN`);
+  if (form.type.isError)
+    throw new Error(own === '' ? 'it is incomplete' : `${own} is not valid EDN`);
   return own;
 }
 

@@ -172,13 +172,13 @@ function* mapsIn(text: string, first: number, mayBeCut: boolean): Generator<Foun
 const STRAY = new RegExp(`${TYPED.source}|(^|\\s):(invoke|ok|fail|info)\\s`);
 
 function refuseStray(): never {
-  throw new Error('it has a type, but is no map in EDN or JSON');
+  throw new Error('it has a type, but is not an EDN map or a JSON object');
 }
 
 const isList = ({ name }: Form): boolean => name === 'Vector' || name === 'List';
 
 function entryIn(form: Form, text: string): Omit<Entry, 'line'> {
-  if (isOpen(form)) throw new Error('it has no end');
+  if (isOpen(form)) throw new Error('it is incomplete');
   const own = text.slice(form.from, form.to);
   // A map in JSON has text keys only.
   if (/^\{\s*"/.test(own)) return jsonEntry(exactJson(own) as Fields);
@@ -225,4 +225,4 @@ export function checked(fields: Fields, isClient: boolean): Omit<Entry, 'line'> 
   return { ...fields, process, type, f: String(f), isClient };
 }
 
-const NEEDED = `it needs a process, a type (${TYPES.join(', ')}) and f, the called function`;
+const NEEDED = `it needs a process, a type (${TYPES.join(', ')}) and f, the name of the operation`;

@@ -31,7 +31,9 @@ const EXPORTED = {
 export function historyModule(path: string, exported: object = {}): HistoryModule {
   const { object, line, call, answer }: Partial<Record<keyof HistoryModule, unknown>> = exported;
   if (object == null)
-    throw new ModelError(`${path} exports no object, as in: export const object = register(0);`);
+    throw new ModelError(
+      `${path} must export a sequential specification named object, as in: export const object = register(0);`,
+    );
   refuseUnlike(path, EXPORTED, { object, line, call, answer });
   return exported as HistoryModule;
 }
@@ -61,7 +63,7 @@ export function historyIn(
     : entriesIn(file, lines);
   if (written.length === 0)
     throw new UsageError(
-      `${file} has no calls. It needs lines such as {"process": 1, "type": "invoke", "f": "write", "value": 3}: see docs/histories.md.`,
+      `${file} contains no operations. Expected lines such as {"process": 1, "type": "invoke", "f": "write", "value": 3}. See docs/histories.md.`,
     );
   const { object, call = callIn, answer } = module;
   const entries = timed(module.call ? written : withKeys(written));
@@ -69,7 +71,9 @@ export function historyIn(
   const reading = readingOf(file, lines);
   const begunBy = (entry: Entry): Call => {
     if (entry.type === 'invoke') return call(entry);
-    throw new Error(`process ${entry.process} has begun no call; it needs a line of type invoke`);
+    throw new Error(
+      `process ${entry.process} has no pending operation; it needs a preceding line of type invoke`,
+    );
   };
   const callOf = ({ begun, ended }: PairedEntries): RecordedCall | readonly [] => {
     if (begun.type === 'info') return [];

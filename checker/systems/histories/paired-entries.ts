@@ -35,7 +35,7 @@ export function pairedEntries(
     }
     if (begun !== undefined)
       throw new Error(
-        `process ${client} has not ended its call of line ${begun.line}; processes that call at the same time need different names`,
+        `process ${client} has not completed its operation from line ${begun.line}; concurrent processes need different names`,
       );
     running.set(client, at);
     calls.push({ begun: entry });

@@ -23,17 +23,17 @@ export function saysOk({ initial, apply }: SomeObject, call: Call): boolean {
 export function meaningOf(object: SomeObject, call: Call, answer: unknown): unknown {
   if (answer === undefined) return undefined;
   if (!object.okIsAnything || !saysOk(object, call))
-    return asData(answer, `${callText(call)} was answered with`);
+    return asData(answer, `${callText(call)} returned`);
   if (call.kind === 'acquire' && !answer)
     throw new ModelError(
-      `acquire was answered with ${readableValue(answer)}: the client has no lock. Record tryAcquire, which answers whether it has.`,
+      `acquire returned ${readableValue(answer)}, so the client did not get the lock. Record the operation as tryAcquire, which returns whether it succeeded.`,
     );
   return undefined;
 }
 
 /** A recorded call with the answer that its object would give: 'ok' if it returns no value, and null for undefined. */
 export function answeredBy(object: SomeObject, one: RecordedCall): RecordedCall {
-  const call = asData(one.call, 'A call has');
+  const call = asData(one.call, 'An operation contains');
   if (one.to === undefined) return { ...one, call };
   const answer = meaningOf(object, call, one.answer) ?? (saysOk(object, call) ? OK : null);
   return { ...one, call, answer };
@@ -45,7 +45,9 @@ export const withRealAnswers = (object: SomeObject): SomeObject => ({
   initial: asData(object.initial, 'The initial state is'),
   apply: (state, call, client) => {
     const effect = object.apply(state, call, client);
-    return effect && [effect[0], asData(effect[1] ?? null, 'An answer of the object is')];
+    return (
+      effect && [effect[0], asData(effect[1] ?? null, 'The sequential specification returned')]
+    );
   },
 });
 
@@ -64,7 +66,7 @@ export function asData<Value>(value: Value, subject: string): Value {
   };
   const refused = (part: unknown) =>
     new ModelError(
-      `${subject} ${inWords(part)}, which cannot be compared. Record data: a text, a number, a plain object such as { ...row }, or only the part that matters.`,
+      `${subject} ${inWords(part)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
     );
   // Objects only hand on the parts whose types change.
   return dataOf(value) as Value;

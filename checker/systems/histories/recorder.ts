@@ -50,10 +50,10 @@ export function recorder<C extends Call, Answer, State>(
     async call(client, call, run) {
       if (busy.has(client))
         throw new UsageError(
-          `${client} begins a call before its last one has ended. Clients that call at the same time need names of their own.`,
+          `${client} starts an operation before its previous one has completed. Concurrent clients need different names.`,
         );
       busy.add(client);
-      const begun = { client, call: asData(call, 'The call has'), from: now++ };
+      const begun = { client, call: asData(call, 'The operation contains'), from: now++ };
       calls.set(begun.from, begun);
       try {
         const result = await run();

@@ -40,8 +40,7 @@ export function answerIn(
   begun: HistoryLine,
   isOk: boolean,
 ): unknown {
-  if (begun.f !== f)
-    throw new Error(`it ends a call of ${f}, but the process has called ${begun.f}`);
+  if (begun.f !== f) throw new Error(`it completes ${f}, but the process invoked ${begun.f}`);
   if (type === 'fail') return undefined;
   if (f === 'cas' && typeof value !== 'boolean') return true;
   return isOk && (value === null || isSame(value, begun.value)) ? undefined : value;

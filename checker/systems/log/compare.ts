@@ -47,8 +47,8 @@ export function compareLog(
   if (lines === skipped)
     throw new UsageError(
       lines === 0
-        ? ['The log has no lines.', ...source.notes].join(' ')
-        : `No line was compared: the mapping skips all ${lines}, since line returns undefined.`,
+        ? ['The log is empty.', ...source.notes].join(' ')
+        : `Nothing was compared, because the mapping's function line returned undefined for every line (${lines} in total).`,
     );
   return { configuration, protocol, explanation, judged, source };
 }
@@ -73,6 +73,6 @@ function inOrder(
   return List(numbered(log)).sortBy(([number, line]) => {
     const rank = order(line);
     if (typeof rank === 'number' && !Number.isNaN(rank)) return rank;
-    throw new ModelError(`${placeOf(number)}: order returned ${rank}; return a number.`);
+    throw new ModelError(`${placeOf(number)}: order returned ${rank}; it must return a number.`);
   });
 }

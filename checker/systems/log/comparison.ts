@@ -180,7 +180,7 @@ export class Comparison {
       }
       if (all.size > MOST_CANDIDATES)
         throw new ModelError(
-          `more than ${MOST_CANDIDATES} states fit, since the log tells too little. Log the actions that are unlogged: ${hidden.join(', ')}.`,
+          `more than ${MOST_CANDIDATES} states match, because the log contains too little information. Log the actions listed in unlogged: ${hidden.join(', ')}.`,
         );
     }
     return [...all.values()];

@@ -127,7 +127,7 @@ export class Replay {
   add(number: number, text: unknown): void {
     this.#lines++;
     const hint = Array.isArray(text)
-      ? ' This line is a list: write each of its elements on a line of its own.'
+      ? ' This line is an array; put each element on its own line.'
       : '';
     const read = this.#at(number, () => this.#mapping.line(text), hint);
     const readings: readonly Shown[] =
@@ -138,13 +138,13 @@ export class Replay {
     }
     if (readings[0].process === undefined)
       throw new ModelError(
-        `${this.#placeOf(number)}: this line shows no process. To skip it, line returns undefined.${hint}`,
+        `${this.#placeOf(number)}: this line does not name a process. To skip it, return undefined from the mapping's function line.${hint}`,
       );
     const name = String(readings[0].process);
     const writer = this.#byName.get(name);
     if (writer === undefined)
       throw new ModelError(
-        `${this.#placeOf(number)}: ${unknownName('process', name, [...this.#byName.keys()])} If the log has other names than the model, give them: names: { … }.`,
+        `${this.#placeOf(number)}: ${unknownName('process', name, [...this.#byName.keys()])} If the log uses different names from the model, map them with names: { … }.`,
       );
     writer.hasLines = true;
     const line = { number, text, readings, next: undefined, isAgain: false };

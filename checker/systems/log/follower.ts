@@ -143,7 +143,7 @@ export class Follower {
     const known = [...(from[0]?.steps ?? []), ...this.#past].findLast(
       ({ received }) => received !== undefined && this.#projection.keyOf(received) === key,
     );
-    if (receives !== undefined) return known ? nameOfStep(known) : 'receive what nobody sent';
+    if (receives !== undefined) return known ? nameOfStep(known) : 'receive an unsent message';
     if (act === undefined) return 'restart';
     return this.#actions.includes(act) ? nameOfAction(act) : `timer ${act}`;
   }

@@ -48,7 +48,7 @@ export class Judged {
     const isJudged = ({ kind }: AnyProperty) => !isLiveness(kind) && kind !== 'deadlock-free';
     this.#open = new Set(properties.filter(isJudged));
     for (const { name } of properties.filter((one) => !isJudged(one)))
-      this.findings.set(name, { unjudged: 'a log is finite' });
+      this.findings.set(name, { unjudged: 'a finite log cannot decide it' });
     const locals = protocol.processes.map((_, at) => startsOfProcess(protocol, at)[0]!.next);
     this.#state = {
       processes: locals.map((local) => ({ local, ...RUNNING })),

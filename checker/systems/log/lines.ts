@@ -36,7 +36,9 @@ export class LogLines implements Iterable<unknown> {
     return [
       ...(first === undefined
         ? []
-        : [`Left out since they are not JSON: ${this.#others.length}, the first is ${first}.`]),
+        : [
+            `Lines skipped because they are not JSON: ${this.#others.length}, starting at ${first}.`,
+          ]),
       ...this.#cut,
     ];
   }
@@ -54,7 +56,7 @@ export class LogLines implements Iterable<unknown> {
       const line = this.#parse(text);
       if (isLast && !/[\])}"]\s*$/.test(text))
         this.#cut.push(
-          `${this.placeOf(number)} has no end: if the file was cut there, the verdict may be another one.`,
+          `${this.placeOf(number)} is not terminated. If the file was truncated there, the verdict may be wrong.`,
         );
       return line;
     } catch (error) {
@@ -66,12 +68,12 @@ export class LogLines implements Iterable<unknown> {
       }
       if (isLast) {
         this.#cut.push(
-          `${this.placeOf(number)} has no end, and is left out: with it, the verdict may be another one.`,
+          `${this.placeOf(number)} is incomplete and was skipped. The complete line might change the verdict.`,
         );
         return undefined;
       }
       throw new UsageError(
-        `${this.placeOf(number)} cannot be read: ${saidBy(error)}. If the lines are not JSON, logOf needs parse: (text) => ….`,
+        `${this.placeOf(number)} cannot be read: ${saidBy(error)}. If the lines are not JSON, give logOf a parser: parse: (text) => ….`,
       );
     }
   }

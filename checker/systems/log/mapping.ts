@@ -102,7 +102,7 @@ export interface LogMapping
 
 const DEFINITION = fields({
   set: optional(named(() => undefined)),
-  names: optional(named(optional(listOf(either('a text or a number', aText, aNumber))))),
+  names: optional(named(optional(listOf(either('a string or a number', aText, aNumber))))),
   state: named(optional(aFunction)),
   message: aFunction,
   line: optional(aFunction),
@@ -141,12 +141,12 @@ export function logOf<
 ): LogMapping {
   refuseUnlike(
     'logOf',
-    { model: aModel('protocol'), spec: a('made by spec', isSpec), definition: DEFINITION },
+    { model: aModel('protocol'), spec: a('created with spec', isSpec), definition: DEFINITION },
     { model, spec, definition },
   );
   if (spec.model.name !== model.name)
     throw new ModelError(
-      `logOf: the spec ${spec.name} is of the model ${spec.model.name}, not of ${model.name}.`,
+      `logOf: ${spec.name} is a spec of ${spec.model.name}, not of ${model.name}.`,
     );
   const itself = (step: unknown) => step;
   const write =
@@ -154,7 +154,7 @@ export function logOf<
       ? itself
       : () => {
           throw new ModelError(
-            'logOf has `line`, so it needs `write: (step) => …` to write such lines.',
+            'The mapping defines `line`, so generating a log also requires `write: (step) => …`.',
           );
         };
   const defaults = { set: {}, names: {}, unlogged: [], line: itself, write };

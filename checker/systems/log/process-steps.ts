@@ -74,7 +74,7 @@ export class ProcessSteps {
     const timed = protocol.processes.find(({ role }) => role.clock !== undefined);
     if (timed !== undefined)
       throw new ModelError(
-        `${protocol.name}: role ${timed.roleName} has a clock, and a log does not say what it showed. Logs are compared with models without clocks.`,
+        `${protocol.name}: role ${timed.roleName} has a clock, but a log does not record clock readings. Trace validation supports only models without clocks.`,
       );
     this.#protocol = protocol;
     const ids = [...protocol.processes.map(({ id }) => id), ...protocol.symmetricValues.flat()];

@@ -98,7 +98,7 @@ function namesOf({ processes, roles }: ProtocolInstance, { names, spec }: LogMap
     const given = names[role] ?? ids.map(String);
     if (given.length !== ids.length)
       throw new ModelError(
-        `names.${role} has ${given.length} names, and ${spec.name} has ${ids.length} such processes. Set their number: set: { … }.`,
+        `names.${role} lists ${given.length} names, but ${spec.name} has ${ids.length} processes of that role. Adjust the count with set: { … }.`,
       );
     return ids.map((id, at) => [id, given[at]!] as const);
   });
@@ -106,6 +106,7 @@ function namesOf({ processes, roles }: ProtocolInstance, { names, spec }: LogMap
   if (stray !== undefined) throw new ModelError(unknownName('role', stray, Object.keys(roles)));
   const texts = all.map(([, name]) => String(name));
   const twice = texts.find((text, at) => texts.indexOf(text) < at);
-  if (twice !== undefined) throw new ModelError(`two processes have the name ${twice} in the log.`);
+  if (twice !== undefined)
+    throw new ModelError(`two processes share the name ${twice} in the log.`);
   return new Map(all);
 }

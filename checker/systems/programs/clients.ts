@@ -46,8 +46,8 @@ function refusingOthers(place: string, own: object, members: object): object {
   const refused = (name: string | symbol): never =>
     refuse(
       Object.hasOwn(own, name)
-        ? `${place}.${String(name)} is a field of the stand-in, which only its methods can use. A getter, or a method that gets a function, runs in the code: let it ask another method.`
-        : `${place}.${String(name)} is not part of the stand-in: add a method ${String(name)} to its class, or to one that extends it.`,
+        ? `${place}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead.`
+        : `${place}.${String(name)} is not implemented by the fake. Add a method ${String(name)} to its class, or to a subclass.`,
     );
   return new Proxy(members, {
     get: (target, name, client) => {

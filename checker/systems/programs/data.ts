@@ -34,9 +34,9 @@ const DEEPEST = 100;
  */
 export function dataOf(value: unknown, place: string, depth = 0): unknown {
   if (typeof value === 'function' || typeof value === 'symbol')
-    throw new ModelError(`${place} is ${inWords(value)}, which is no data.`);
+    throw new ModelError(`${place} is ${inWords(value)}, which cannot be stored in a state.`);
   if (typeof value !== 'object' || value === null) return value;
-  if (depth > DEEPEST) throw new ModelError(`${place} is circular, or nested too deeply.`);
+  if (depth > DEEPEST) throw new ModelError(`${place} is circular or nested too deeply.`);
   const inner = (item: unknown) => dataOf(item, `a part of ${place}`, depth + 1);
   if (Array.isArray(value)) return value.map(inner);
   if (value instanceof Date) return { [CLASS]: 'Date', time: value.getTime() };
@@ -78,7 +78,7 @@ function refuseHidden(prototype: object, place: string): void {
   const { constructor } = prototype;
   if (hasPrivateFields(prototype) || isNative(constructor))
     throw new ModelError(
-      `${place} is an instance of ${constructor.name}, whose data is private. Pass texts, numbers, arrays and plain objects.`,
+      `${place} is an instance of ${constructor.name}, which has private data. Use strings, numbers, arrays and plain objects.`,
     );
 }
 
@@ -150,7 +150,7 @@ function instance(name: string, fields: Fields): object {
   if (name === 'Uint8Array') return new Uint8Array(Buffer.from(String(fields['hex']), 'hex'));
   const prototype = prototypes.get(name);
   // Another thread may have made it. The search then goes on in one thread.
-  if (prototype === undefined) throw new ModelError(`the class ${name} is not known here.`);
+  if (prototype === undefined) throw new ModelError(`the class ${name} is unknown in this thread.`);
   const made: object = Object.create(prototype);
   if (!(made instanceof Error)) return Object.assign(made, fields);
   const { message, cause, ...others } = fields;

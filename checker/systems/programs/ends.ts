@@ -21,7 +21,7 @@ export class Ends {
       this.#done.has(name)
         ? []
         : [
-            `Every run of ${name} failed: ${[...messages].sort()[0]}. What it does after that is untested.`,
+            `Task ${name} failed in every execution: ${[...messages].sort()[0]}. The code after that point was not tested.`,
           ],
     );
   }

@@ -86,7 +86,9 @@ class Execution implements Surroundings {
     }
     const continuation = this.#continuations.get(about);
     if (continuation === undefined)
-      throw new ModelError(`${this.#name} waits for nothing of the number ${about}.`);
+      throw new ModelError(
+        `${this.#name} has no pending request or timer with the number ${about}.`,
+      );
     this.#current = (this.#requests.get(about) ?? this.#timers.get(about))?.call ?? '';
     this.#requests.delete(about);
     if (this.#timers.get(about)?.repeats) this.restartTimer(about);
@@ -139,7 +141,9 @@ class Execution implements Surroundings {
     try {
       return dataOf(value, `the result of ${call || this.#name}`);
     } catch (error) {
-      return refuse(`${error instanceof Error ? error.message : error} Return data, or nothing.`);
+      return refuse(
+        `${error instanceof Error ? error.message : error} Return plain data, or nothing.`,
+      );
     }
   }
 

@@ -42,7 +42,7 @@ const FRESH_MODULES = {
     "a URL, such as new URL('../src/booking.ts', import.meta.url)",
     (value) => isObject(value) && 'href' in value,
   ),
-  instead: named(a('an object with what the module exports', isObject)),
+  instead: named(a("an object with the module's exports", isObject)),
 };
 
 const starts = shared('holds.modules', () => new Recent<Start>());
@@ -53,7 +53,7 @@ const withoutExtension = (path: string): string => path.replace(/\.[cm]?[jt]sx?$
 
 function bundled(url: URL, names: readonly string[]): Start {
   const module = globalThis.process?.getBuiltinModule?.('node:module');
-  if (module === undefined) throw new ModelError('freshModules works in Node.js only.');
+  if (module === undefined) throw new ModelError('freshModules works only in Node.js.');
   const load = module.createRequire(url);
   const { fileURLToPath } = load('node:url');
   const { resolve } = load('node:path');
@@ -74,7 +74,7 @@ function bundled(url: URL, names: readonly string[]): Start {
   const unused = names.find((name) => !imported.some(({ path }) => nameOf(path) === name));
   if (unused !== undefined)
     throw new ModelError(
-      `freshModules: neither ${url.pathname} nor what it imports has an import of '${unused}'. Give the path from that file.`,
+      `freshModules: '${unused}' is not imported by ${url.pathname} or by its dependencies. Give the path relative to that file.`,
     );
   // A default import of a module that is given is its field \`default\`, as that of any other module in TypeScript.
   const text = outputFiles[0]!.text.replaceAll(/(__toESM\(require\("[^"]+"\)), 1\)/g, '$1)');

@@ -112,13 +112,15 @@ export function inEveryOrder<
   const shared = Object.keys(definition.runs).find((run) => Object.hasOwn(world, run));
   if (shared !== undefined)
     throw new ModelError(
-      `${name}: "${shared}" is a stand-in and a run. Properties see both by their names; rename one.`,
+      `${name}: "${shared}" names both a fake and a task. Properties refer to both by name, so rename one of them.`,
     );
   const taken = Object.keys(definition.parameters ?? {}).find((own) =>
     Object.hasOwn(FAULTS_AND_BOUNDS, own),
   );
   if (taken !== undefined)
-    throw new ModelError(`${name}: "${taken}" is a parameter of its surroundings. Rename yours.`);
+    throw new ModelError(
+      `${name}: "${taken}" is a built-in setting of inEveryOrder. Rename your parameter.`,
+    );
   const standIns = new Map(
     Object.entries<object>(world).map(([of, own]) => [of, new StandIn(of, own)]),
   );
@@ -206,7 +208,9 @@ const DEFINITION = fields({
  */
 function replacedBy(of: string, object: object, standIn: StandIn | undefined): readonly Replaced[] {
   if (standIn === undefined)
-    throw new ModelError(`replaces: world has no stand-in ${of}. Give both the same name.`);
+    throw new ModelError(
+      `replaces: world has no fake named ${of}. Use the same name in replaces and in world.`,
+    );
   const parts = Object.entries(standIn.parts).flatMap(([part, methods]): readonly Replaced[] => {
     const own: unknown = Reflect.get(object, part);
     if (!isObject(own)) return [];

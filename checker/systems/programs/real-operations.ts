@@ -1,19 +1,19 @@
 /** The error for what code may not use: its answers would not come, or would be others each time. */
 export const refusalOf = (what: string): string =>
-  `the code uses ${what}, which Holds cannot run in every order. Give the code a stand-in for it, or let one replace the object that it imports: replaces: { … }.`;
+  `the code uses ${what}, which Holds cannot control. Pass the code a fake instead, or substitute one for the imported object with replaces: { … }.`;
 
 /** What Node.js calls operations that end in a later event, and what they are. */
 const OPERATIONS: readonly (readonly [RegExp, string])[] = [
-  [/^(FS|FILE|STATWATCHER)/, 'a file'],
+  [/^(FS|FILE|STATWATCHER)/, 'the file system'],
   [/^(TCP|TLS|UDP|PIPE|GETADDRINFO|GETNAMEINFO|QUERY|HTTPCLIENT|HTTP2)/, 'the network'],
   [/^(PROCESSWRAP|WORKER)$/, 'another process or thread'],
-  [/REQUEST$|^ZLIB$/, 'a function that computes in another thread, such as crypto.subtle.digest'],
+  [/REQUEST$|^ZLIB$/, 'a function that runs in another thread, such as crypto.subtle.digest'],
 ];
 
 const SAVED =
-  'Some module has saved the function in a variable before the search began, such as const sleep = promisify(setTimeout). Load this module with freshModules.';
-const TIMER = `the code starts a timer of Node.js, which Holds cannot let pass. ${SAVED}`;
-const CHANCE = `the code asks Node.js for random numbers, which are others each time. ${SAVED}`;
+  'A module captured the original function before the search started, as in const sleep = promisify(setTimeout). Load that module with freshModules.';
+const TIMER = `the code starts a real Node.js timer, which Holds cannot control. ${SAVED}`;
+const CHANCE = `the code gets real random numbers from Node.js, which differ on every replay. ${SAVED}`;
 
 /**
  * Calls a function, and finds operations that it begins in the real world: while Holds runs the code, they would never end, and the code would

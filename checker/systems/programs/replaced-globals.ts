@@ -21,7 +21,7 @@ export const replaceGlobals = (): void => {
 export function refuseFakeTimers(): void {
   if (!isReplaced(globalThis.setTimeout))
     throw new ModelError(
-      'Something has replaced setTimeout, such as the fake timers of a test. Holds has its own clock for the code: call vi.useRealTimers() before the check.',
+      "setTimeout has been replaced, for example by a test's fake timers. Holds provides its own clock, so call vi.useRealTimers() before the check.",
     );
 }
 

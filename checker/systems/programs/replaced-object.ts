@@ -25,7 +25,7 @@ export function replaceObject(object: object, place: string, methods: readonly s
     const isDone = Reflect.defineProperty(object, name, { ...other, configurable: true });
     if (!isDone || (!isField && Reflect.get(object, name) !== other.value))
       throw new ModelError(
-        `replaces: ${place}.${name} cannot be replaced, since ${place} is frozen or a Proxy. Load the code with freshModules, and give it a stand-in for the module that exports ${place}.`,
+        `replaces: ${place}.${name} cannot be replaced, because ${place} is frozen or a Proxy. Load the code with freshModules, and pass a fake for the module that exports ${place}.`,
       );
   }
 }

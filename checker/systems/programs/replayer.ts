@@ -37,7 +37,7 @@ export class Replayer {
     const [first, then] = [situation, run()].map(textOf);
     if (first !== then)
       throw new ModelError(
-        `${this.#name} does something else when it runs again with the same answers, so its code remembers something outside of the run, such as a variable of a module.\n  first: ${first}\n  then: ${then}\nMake what it remembers within the run: server: (world) => { const cache = new Cache(); return { ann: () => … }; }. Or load the modules with freshModules.`,
+        `${this.#name} behaved differently when it was replayed with the same responses, so it has hidden mutable state, such as a module-level variable.\n  first: ${first}\n  then: ${then}\nCreate that state inside the task, as in server: (world) => { const cache = new Cache(); return { ann: () => … }; }, or load the modules with freshModules.`,
       );
     return situation;
   }
@@ -48,12 +48,12 @@ function textOf({ requests, timers, ended, shown = {}, died }: Situation): strin
   const parts = [
     ...Array.from(
       requests.values(),
-      ({ of, method, given }) => `asks ${of}.${method}${written(given)}`,
+      ({ of, method, given }) => `calls ${of}.${method}${written(given)}`,
     ),
     ...Array.from(timers.values(), ({ wait }) => `waits ${wait} ms`),
     ...Array.from(ended, ([call, outcome]) => `${call} ends with ${written(outcome)}`.trim()),
     ...Object.entries(shown).map(([name, one]) => `${name} is ${written(one)}`),
-    ...(died === undefined ? [] : [`dies of ${written(died)}`]),
+    ...(died === undefined ? [] : [`fails with uncaught ${written(died)}`]),
   ];
   return parts.length === 0 ? 'nothing' : parts.join(', ');
 }

@@ -28,9 +28,7 @@ export function settle(onError: (error: unknown) => void): void {
     }
   }
   if (!isSettled)
-    throw new Error(
-      'Async code has to be run between two events, not within the job of a promise.',
-    );
+    throw new Error('Async code must be run from a macrotask, not from a promise callback.');
 }
 
 /** Runs a function whose promises `settle` can settle. */

@@ -45,7 +45,7 @@ export class StandIn {
     this.parts = partsOf(own);
     if (hasPrivateFields(Object.getPrototypeOf(own)))
       throw new ModelError(
-        `${name}: the fields of a stand-in are its state, and private ones such as #rows cannot be read. Write them without #.`,
+        `${name}: Holds stores a fake's fields in the state, and cannot read private fields such as #rows. Remove the #.`,
       );
     this.#functions = Object.fromEntries(
       Object.entries(own).filter(([, one]) => typeof one === 'function'),
@@ -72,7 +72,7 @@ export class StandIn {
     const [one, another] = answers.map((answer) => canonicalKey({ ...answer }));
     if (one !== another)
       throw new ModelError(
-        `${this.#name}.${method} gives another answer when it is called again: it remembers something outside of its fields, such as a variable of a function.`,
+        `${this.#name}.${method} returns a different result when it is called again, so it has mutable state outside its fields, such as a closure variable. Move that state into a field.`,
       );
     return answers[0]!;
   }
@@ -92,13 +92,13 @@ export class StandIn {
     const returned = (value: unknown) => {
       if (isObject(value) && Object.values(value).some((one) => typeof one === 'function'))
         refuse(
-          `the answer of ${place} has functions, which are no data. Write a getter, which runs in the code: get ${method}() { return () => … }.`,
+          `the result of ${place} contains functions, which cannot be stored in a state. Use a getter, which runs as part of the calling task: get ${method}() { return () => … }.`,
         );
-      outcome = { returned: dataOf(value, `the answer of ${place}`) };
+      outcome = { returned: dataOf(value, `the result of ${place}`) };
     };
     const threw = (error: unknown) => {
       if (error instanceof ModelError) refuse(error.message);
-      outcome = { threw: dataOf(error, `the error of ${place}`) };
+      outcome = { threw: dataOf(error, `the error thrown by ${place}`) };
     };
     within(calm, () => {
       const call = () => Reflect.apply(Reflect.get(self, name), self, given.map(valueOf));
@@ -106,10 +106,10 @@ export class StandIn {
       settle((error) => calm.uncaught(error));
     });
     if (calm.failure !== undefined)
-      throw new ModelError(`${place}: nothing has caught the error "${saidBy(calm.failure)}".`);
+      throw new ModelError(`${place}: the error "${saidBy(calm.failure)}" was not caught.`);
     if (canonicalKey(this.#dataIn(this.own)) !== canonicalKey(this.initial))
       throw new ModelError(
-        `${place} changes the object that it was made in, not the copy that a state has: it is an arrow function. Write it as a method.`,
+        `${place} is an arrow function, so it mutates the original fake instead of the copy in the current state. Write it as a method.`,
       );
     const after = this.#dataIn(copy);
     const isRead = canonicalKey(after) === canonicalKey(data);
@@ -155,10 +155,12 @@ class Calm implements Surroundings {
   }
 
   ask(of: string): never {
-    return refuse(`a stand-in asks ${of}; only the code can do that.`);
+    return refuse(`a fake calls ${of}, but only the code under test may do that.`);
   }
   instead(): never {
-    return refuse('a stand-in uses an object that is replaced; only the code can do that.');
+    return refuse(
+      'a fake uses an object listed in replaces, but only the code under test may do that.',
+    );
   }
   startTimer(fire: () => void): number {
     queueMicrotask(fire);

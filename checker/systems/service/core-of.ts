@@ -102,7 +102,7 @@ export function coreOf<
   type Local = Locals[Role];
   if (spec.model.name !== model.name)
     throw new ModelError(
-      `coreOf: the spec ${spec.name} is of the model ${spec.model.name}, not of ${model.name}.`,
+      `coreOf: ${spec.name} is a spec of ${spec.model.name}, not of ${model.name}.`,
     );
   // The spec is of a protocol.
   const protocol = configure(withoutRanges(spec), { set }).model as ProtocolInstance;
@@ -153,7 +153,7 @@ export function coreOf<
       const missing = always.filter((name) => !fieldsOf(local).includes(name));
       if (missing.length > 0)
         throw new ModelError(
-          `${spec.name}: the stored state has no ${missing.join(', ')}. An older model wrote it, or it was not saved whole; add what is missing.`,
+          `${spec.name}: the stored state lacks these fields: ${missing.join(', ')}. Either an older model wrote it, or it was only partly saved. Add them before reading it.`,
         );
       return local as Local;
     },

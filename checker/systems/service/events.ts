@@ -69,7 +69,7 @@ export function reactionsOf(
     const timers = Object.hasOwn(actions, act) ? from.timers : { ...from.timers, [act]: 0 };
     return possible.act({ ...from, timers }, act, 0, () => {
       if (input === undefined)
-        throw new ModelError(`${act} takes something from outside: { act: '${act}', input: … }.`);
+        throw new ModelError(`${act} requires external input: { act: '${act}', input: … }.`);
       return input;
     });
   };

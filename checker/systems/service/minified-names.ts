@@ -19,6 +19,6 @@ export const refuseMinifiedNames = (value: unknown): void =>
     const name = isTyped(part) ? Record.getDescriptiveName(part) : '';
     if (isMadeUp(name, part.constructor))
       throw new ModelError(
-        `the type of the Record with ${Object.keys(Object(part).toObject()).join(', ')} was named "${name}" by the minifier of this build. The next build may choose another name, and could not read what is stored. Give it one that stays: Record({ … }, 'Account').`,
+        `the Record type with the fields ${Object.keys(Object(part).toObject()).join(', ')} was named "${name}" by the minifier. The next build may choose another name, and would then be unable to read stored data. Give the type a stable name: Record({ … }, 'Account').`,
       );
   });

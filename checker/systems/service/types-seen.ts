@@ -26,7 +26,9 @@ export class TypesSeen {
     for (const [part, type] of typesIn(value, place)) {
       const seen = this.#types.get(part);
       if (type !== 'null' && seen?.has(type) === false)
-        throw new ModelError(`${part} is ${type}; in the model it is ${[...seen].join(' or ')}.`);
+        throw new ModelError(
+          `${part} is ${type}, but in the model it is ${[...seen].join(' or ')}.`,
+        );
     }
   }
 }
@@ -54,7 +56,7 @@ export function* typesIn(
 function typeOf(value: unknown): string {
   if (value === null) return 'null';
   if (typeof value !== 'object') return `a ${typeof value}`;
-  if (value instanceof ProcessId) return 'the id of a process';
+  if (value instanceof ProcessId) return 'a process id';
   if (isRising(value)) return `a rising ${value.family}`;
   if (Record.isRecord(value)) return `a ${Record.getDescriptiveName(value)}`;
   if (isPlain(value)) return 'an object';

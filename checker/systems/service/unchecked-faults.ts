@@ -36,7 +36,7 @@ export function refuseUncheckedFaults(
   const missing = uncheckedFaults(spec, role).filter((fault) => !never.includes(fault));
   if (missing.length > 0)
     throw new ModelError(
-      `${spec.name} was never checked with ${missing.join(', ')} of role ${role}, which any service has to expect. Add a scope with these faults. If they cannot happen in yours, say so: never: [${missing.map((fault) => `'${fault}'`).join(', ')}].`,
+      `${spec.name} was never checked with ${missing.join(', ')} for role ${role}, although any service must expect such faults. Add a scope that allows them. If they cannot happen in your service, declare that with never: [${missing.map((fault) => `'${fault}'`).join(', ')}].`,
     );
 }
 
@@ -44,18 +44,18 @@ export function refuseUncheckedFaults(
 export function warnOfOrderlyNetwork(spec: Spec, never: readonly ServiceFault[]): void {
   const warn = (fault: ServiceFault, text: string) => {
     if (never.includes(fault)) return;
-    const warning = `${spec.name} ${text} If this cannot happen in your service, say so: never: ['${fault}'].`;
+    const warning = `${spec.name} ${text} If this cannot happen in your service, declare that with never: ['${fault}'].`;
     // A browser has no process.
     (globalThis.process?.emitWarning ?? console.warn)(warning);
   };
   if (inScopes(spec, 'network').every((order) => order === 'fifo'))
     warn(
       'overtaking',
-      "was never checked with messages that overtake each other, as a queue delivers them after a failure. Add a scope: unordered: { network: 'unordered' }.",
+      "was never checked with reordered messages, which a queue can deliver after a failure. Add a scope such as unordered: { network: 'unordered' }.",
     );
   if (spec.choices.connections.length > 0 && isPossible(spec, 'crash'))
     warn(
       'outliving',
-      'was never checked with messages that outlive a crash of their sender or receiver, as in a queue or an outbox: its scopes have connections, which end with a crash. Give coreOf a spec of the model without connections.',
+      'was never checked with messages that survive a crash of their sender or receiver, as they do in a queue or an outbox. Its scopes use connections, which drop messages on a crash, so pass coreOf a spec without connections.',
     );
 }

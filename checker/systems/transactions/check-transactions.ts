@@ -27,7 +27,7 @@ export const aLevel = a(`one of '${LEVELS.join("', '")}'`, (value) =>
 const EXPECTED = {
   history: listOf(
     a(
-      'a recorded transaction, as transactions returns them',
+      'a recorded transaction, as returned by transactions',
       (value) =>
         isObject(value) && Array.isArray(value['operations']) && typeof value['from'] === 'number',
     ),
@@ -52,19 +52,19 @@ export function checkTransactions(
     return {
       outcome: 'inconclusive',
       strongest: undefined,
-      text: 'no read was answered.',
+      text: 'no read completed.',
       ...proof,
     };
   const { strongest, anomaly } = strongestLevel(history);
   const all = counted(history.length, 'transaction');
-  const promise = level.endsWith('serializable') ? level : `isolated as ${level} promises`;
+  const promise = level.endsWith('serializable') ? level : `valid under ${level}`;
   const best = strongest
-    ? `The strongest level that explains the answers is ${strongest}.`
-    : 'No level explains the answers.';
+    ? `The strongest level that the history satisfies is ${strongest}.`
+    : 'The history satisfies no isolation level.';
   if (anomaly === undefined || rankOf(level) <= rankOf(strongest))
     return { outcome: 'holds', strongest, text: `${all}, ${promise}. ${best}`, ...proof };
   if (rankOf(level) < rankOf(ANOMALIES[anomaly.name].forbiddenBy)) {
-    const text = `${all}, undecided whether ${promise}: nobody read the last appends. Read all lists in the end.`;
+    const text = `${all}, undecided whether ${promise}, because the last appends were never read. Read every list at the end of the test.`;
     return { outcome: 'inconclusive', strongest, text, ...proof };
   }
   return {
@@ -95,7 +95,7 @@ function rowOf(one: RecordedTransaction): string {
     if (value !== undefined) return `append ${value} to ${key}`;
     return answers?.[at] ? `read ${key}: ${listText(answers[at])}` : `read ${key}`;
   });
-  const end = isRefused(one) ? ' (refused)' : to === undefined ? ' (no answer)' : '';
+  const end = isRefused(one) ? ' (aborted)' : to === undefined ? ' (no response)' : '';
   return visible(`${client}${end}: ${steps.join(', ')}`);
 }
 

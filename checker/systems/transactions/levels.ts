@@ -27,18 +27,18 @@ const kind = (forbiddenBy: Level, hint: string, alias?: string): Kind => ({
 
 const never = (
   alias?: string,
-  hint = 'Does your code run a part of a transaction twice, or on another connection?',
-): Kind => kind('read committed', `No level allows this. ${hint}`, alias);
+  hint = 'Does your code run part of a transaction twice, or on another connection?',
+): Kind => kind('read committed', `No isolation level allows this. ${hint}`, alias);
 const uncommitted = (alias: string): Kind =>
   kind(
     'read committed',
-    'Only READ UNCOMMITTED allows this, or a statement on another connection.',
+    'Only READ UNCOMMITTED allows this. Does your code run a statement on another connection?',
     alias,
   );
 const committed = (alias?: string): Kind =>
   kind(
     'snapshot isolation',
-    'READ COMMITTED allows this, snapshot isolation (REPEATABLE READ in PostgreSQL) does not.',
+    'READ COMMITTED allows this, but snapshot isolation (REPEATABLE READ in PostgreSQL) does not.',
     alias,
   );
 
@@ -49,31 +49,31 @@ export const ANOMALIES = {
   'early append': never('internal'),
   'two orders': never(
     'incompatible order',
-    'Does your code read a list and write it back, or run a part of a transaction on another connection?',
+    'Does your code read a list and write it back, or run part of a transaction on another connection?',
   ),
   'mixed writes': never('G0'),
   'half a transaction': uncommitted('G1b'),
   'dirty read': kind(
     'read committed',
-    'Only READ UNCOMMITTED allows this. Or was the transaction committed, and your code reported an error?',
+    'Only READ UNCOMMITTED allows this. Did your code report an error for a transaction that committed?',
     'G1a',
   ),
   'circular reads': uncommitted('G1c'),
   'lost append': never(
     undefined,
-    'Does your code read a list and write it back? Otherwise a commit was lost, or had failed.',
+    'Does your code read a list and write it back? If not, a commit was lost, or it failed without an error.',
   ),
   'lost update': committed(),
   'read skew': committed('G-single'),
   'long fork': committed('G-nonadjacent'),
   'write skew': kind(
     'serializable',
-    'Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, SERIALIZABLE does not.',
+    'Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, but SERIALIZABLE does not.',
     'G2-item',
   ),
   'stale read': kind(
     'strictly serializable',
-    'SERIALIZABLE allows this where a transaction may read old data, such as from a replica.',
+    'SERIALIZABLE allows this if a transaction may read stale data, for example from a replica.',
   ),
   'effect before its cause': kind(
     'strictly serializable',

@@ -85,7 +85,7 @@ function addAppend(
   if (other !== undefined) {
     const [one, another] = [other, append].map(({ by }) => history[by]!.client);
     throw new UsageError(
-      `${append.value} is appended to ${key} twice, by ${one} and ${another}. Append each value once, so that reads show whose it is.`,
+      `${append.value} is appended to ${key} twice, by ${one} and ${another}. Append each value only once, because values identify the transaction that wrote them.`,
     );
   }
   if (append.earlier !== undefined) append.earlier.later = append;

@@ -19,7 +19,7 @@ export function proofOf(orders: readonly Before[]): Anomaly {
 function lostAppend(orders: readonly Before[]): Anomaly {
   const transactions = transactionsOf(orders);
   const [{ append } = {}, ...others] = orders;
-  const why = `T2 appended ${append?.value} to ${append?.key}. In the end T1 read it without.`;
+  const why = `T2 appended ${append?.value} to ${append?.key}, but the value is missing from T1's final read.`;
   return { name: 'lost append', transactions, why: [...reasons(others, transactions), why] };
 }
 
@@ -32,7 +32,7 @@ export function lateProof(orders: readonly Before[]): Anomaly {
     transactions,
     why: [
       ...reasons(orders, transactions),
-      `So T1 would have to come before ${last}, which had ended when T1 began.`,
+      `So T1 would have to come before ${last}, which ended before T1 began.`,
     ],
   };
 }
@@ -71,10 +71,10 @@ function reasonOf({ reason, append }: Before, first: string, second: string): st
   if (reason === 'did not see')
     return `${first} did not see ${second}'s append of ${value} to ${key}.`;
   if (reason === 'appended without')
-    return `${first} appended to ${key} without ${second}'s append of ${value}.`;
+    return `${first} appended to a version of ${key} that lacks ${second}'s append of ${value}.`;
   if (reason === 'either way')
-    return `${first} and ${second} both appended to ${key}, so one had ended before the other one began.`;
+    return `${first} and ${second} both appended to ${key}, so one must have ended before the other began.`;
   return reader !== undefined
-    ? `${second} appended ${value} to ${key} after an append of ${first}.`
-    : `${first} appended to ${key} before ${second}'s append of ${value}, which nobody read.`;
+    ? `${second} appended ${value} to ${key} after an append by ${first}.`
+    : `${first} appended to ${key} before ${second}'s append of ${value}, which was never read.`;
 }

@@ -38,7 +38,7 @@ export function transactionsIn(
   );
   if (history.length === 0)
     throw new UsageError(
-      `${file} has no transactions. It needs lines such as {"process": 1, "type": "invoke", "f": "txn", "value": [["append", "x", 1], ["r", "y", null]]}: see docs/transactions.md.`,
+      `${file} contains no transactions. Expected lines such as {"process": 1, "type": "invoke", "f": "txn", "value": [["append", "x", 1], ["r", "y", null]]}. See docs/transactions.md.`,
     );
   return history;
 }
@@ -59,8 +59,8 @@ function operationOf([f, name, value]: Step): Operation {
   if (f === 'append' && typeof value === 'number') return { kind: 'append', key, value };
   throw new Error(
     f === 'w'
-      ? 'it writes (w); only appends are checked'
-      : `${f} is neither r nor append with a number`,
+      ? 'it contains a write (w), but only reads and appends are supported'
+      : `${f} is neither a read (r) nor an append of a number`,
   );
 }
 
@@ -68,5 +68,5 @@ function answerOf([f, , value]: Step): Answer {
   if (f !== 'r') return undefined;
   const list = value ?? [];
   if (Array.isArray(list) && list.every((one) => typeof one === 'number')) return list;
-  throw new Error('a read must answer with a list of numbers');
+  throw new Error('a read must return a list of numbers');
 }

@@ -18,10 +18,7 @@ export interface TransactionOptions {
   readonly isRefusal?: (error: unknown) => boolean;
 }
 
-const aCount = a(
-  'a whole number from 1 on',
-  (value) => Number.isSafeInteger(value) && Number(value) > 0,
-);
+const aCount = a('a positive integer', (value) => Number.isSafeInteger(value) && Number(value) > 0);
 const EXPECTED = {
   run: aFunction,
   options: fields({
@@ -139,9 +136,9 @@ async function repeated<Result>(run: () => Promise<Result>, until: number): Prom
 /** @throws ModelError if `run` did not return an answer for each operation, and a list for each `read` */
 function answersIn(given: unknown, operations: readonly Operation[]): readonly Answer[] {
   if (!Array.isArray(given) || given.length !== operations.length) {
-    const what = Array.isArray(given) ? counted(given.length, 'answer') : inWords(given);
+    const what = Array.isArray(given) ? counted(given.length, 'result') : inWords(given);
     throw new ModelError(
-      `transactions: run returned ${what}; it must return an array with an answer for each of the ${operations.length} operations, whatever it is for an append.`,
+      `transactions: run returned ${what}; it must return an array with one result for each of the ${operations.length} operations. The result of an append is ignored.`,
     );
   }
   return operations.map(({ kind }, at) => {
@@ -151,7 +148,7 @@ function answersIn(given: unknown, operations: readonly Operation[]): readonly A
     if (Array.isArray(list) && list.every((one) => /^-?\d+$/.test(String(one))))
       return list.map(Number);
     throw new ModelError(
-      `transactions: run returned ${inWords(list)} for a read; it must be the list of numbers, such as [1, 2], or undefined if there is none.`,
+      `transactions: run returned ${inWords(list)} for a read; it must return a list of numbers, such as [1, 2], or undefined if the list does not exist.`,
     );
   });
 }

@@ -28,7 +28,7 @@ function wrongPlace(
   for (const value of read.values) {
     const append = appends.get(value);
     if (append === undefined) {
-      const why = `T1 read ${value} in ${key}, which nobody appended.`;
+      const why = `T1 read ${value} in ${key}, but no transaction appended it.`;
       return wrong('unknown value', [read.by], why);
     }
     const found = wrongAppend(history, append, read) ?? misplaced(append, previous, read, next);
@@ -44,9 +44,9 @@ function wrongAppend(
   { by, at }: Read,
 ): Anomaly | undefined {
   if (writer === by && appended > at)
-    return wrong('early append', [by], `T1 read ${value} in ${key} before it appended it.`);
+    return wrong('early append', [by], `T1 read ${value} in ${key} before appending it.`);
   if (!isRefused(history[writer]!)) return undefined;
-  const why = `T1 read ${value} in ${key}. T2 appended it, and was refused.`;
+  const why = `T1 read ${value} in ${key}, but T2, which appended it, was aborted.`;
   return wrong('dirty read', [by, writer], why);
 }
 
@@ -74,7 +74,7 @@ function otherPlace({ key, value, ...known }: Append, previous: Place, { by, val
     return wrong(
       'repeated append',
       [by],
-      `T1 read ${value} in ${key} twice. It was appended once.`,
+      `T1 read ${value} in ${key} twice, but it was appended only once.`,
     );
   const [one, other] = [previous, known.previous].map((place) =>
     typeof place === 'object' ? `after ${place.value}` : 'first',
@@ -102,7 +102,7 @@ function wrongEnd(list: List, read: Read): Anomaly | undefined {
     return wrong(
       'forgotten append',
       [by],
-      `T1 appended ${own.value} to ${list.key}, and then read it without.`,
+      `T1 appended ${own.value} to ${list.key}, but its next read did not contain that value.`,
     );
   const end = endOf(list, read);
   return end !== START && end.by !== by && end.later ? half(by, end, end.later) : undefined;
@@ -113,7 +113,7 @@ function half(by: number, one: Append, other: Append): Anomaly {
   return wrong(
     'half a transaction',
     [by, one.by],
-    `${who} appended ${one.value} and then ${other.value} to ${one.key}. T1 did not read them side by side.`,
+    `${who} appended ${one.value} and then ${other.value} to ${one.key}, but T1 did not read them next to each other.`,
   );
 }
 

@@ -146,12 +146,12 @@ test('a faulty model: 2, in one line that names it', async () => {
 
 test('a spec that is faulty in itself: 2', async () => {
   const load = async () => {
-    throw new ModelError('room: there are two of the property "x"; rename one.');
+    throw new ModelError('room: the property name "x" is used twice. Rename one of them.');
   };
   const { code, err } = await run(['check', 'room'], load);
   expect({ code, err }).toEqual({
     code: 2,
-    err: 'room: there are two of the property "x"; rename one.\n',
+    err: 'room: the property name "x" is used twice. Rename one of them.\n',
   });
 });
 

@@ -32,7 +32,7 @@ test('it searches for violations and witnesses', async () => {
   });
   query.delete('variant');
   expect(await found(respond, String(query))).toEqual({
-    none: `There is no such state in any scope: ${property}`,
+    none: `No scope contains such a state: ${property}`,
   });
 });
 
@@ -43,9 +43,7 @@ test('it begins with a written counterexample', async () => {
   const page = await (await explored(`explore ${file}`, files))('/', '');
   expect(page).toContain('"choices":[0,0],"taken":2,"shows":"at most one guest is inside"');
   files.set(file, (files.get(file) ?? '').replaceAll('enter', 'leave'));
-  await expect(explored(`explore ${file}`, files)).rejects.toThrow(
-    'not a run of the present model',
-  );
+  await expect(explored(`explore ${file}`, files)).rejects.toThrow('no longer matches the model');
 });
 
 test('the server refuses requests for another host name', async () => {

@@ -42,7 +42,7 @@ describe('--all reports what cannot be checked, and goes on: 2', () => {
     expect(withoutTimes(out)).toMatchInlineSnapshot(`
       "✗ specs/broken.ts  not checked
           specs/broken.ts could not be loaded: ReferenceError: nosuch is not defined
-          The compiler may name the mistake: npx --yes -p typescript tsc --noEmit
+          The type checker may find the cause: npx --yes -p typescript tsc --noEmit
       ✗ clock            not checked
           clock: action "tick": A state or message is an instance of Date. Use Immutable.js collections,
             plain data and process ids.
@@ -73,12 +73,12 @@ describe('--all reports what cannot be checked, and goes on: 2', () => {
       {
         "complete": false,
         "error": "specs/broken.ts could not be loaded: ReferenceError: nosuch is not defined
-      The compiler may name the mistake: npx --yes -p typescript tsc --noEmit",
+      The type checker may find the cause: npx --yes -p typescript tsc --noEmit",
         "files": [],
         "outcome": "inconclusive",
         "problems": [
           "specs/broken.ts could not be loaded: ReferenceError: nosuch is not defined
-      The compiler may name the mistake: npx --yes -p typescript tsc --noEmit",
+      The type checker may find the cause: npx --yes -p typescript tsc --noEmit",
         ],
         "properties": [],
         "seconds": 0,
@@ -168,7 +168,7 @@ test('another module that cannot be loaded is only mentioned', async () => {
   const { code, out, err } = await checked('room');
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  room');
-  expect(err).toMatch(/^Left out: specs\/broken\.ts could not be loaded: ReferenceError/);
+  expect(err).toMatch(/^Skipped: specs\/broken\.ts could not be loaded: ReferenceError/);
 });
 
 test('the list has the other specs: 2', async () => {
@@ -190,15 +190,15 @@ test('two specs with one name are both left out, and the others are checked: 2',
     'specs/a.ts': () => ({ roomSpec }),
     'specs/b.ts': () => ({ a: { ...roomSpec }, mildSpec }),
   };
-  const said = 'There are two specs named room, in specs/a.ts and specs/b.ts';
+  const said = 'There are two specs named room (in specs/a.ts and specs/b.ts)';
   const all = await run(['check', '--all'], twins);
   expect(all.code).toBe(2);
   expect(all.out).toContain(said);
   expect(all.out).toMatch(/^✗ mild /m);
   const one = await run(['check', 'room'], twins);
   expect({ code: one.code, out: one.out }).toEqual({ code: 2, out: '' });
-  expect(one.err).toMatch(/^There are two specs named room, [^\n]*\n$/);
-  expect((await run(['check', 'mild'], twins)).err).toContain(`Left out: ${said}`);
+  expect(one.err).toMatch(/^There are two specs named room [^\n]*\n$/);
+  expect((await run(['check', 'mild'], twins)).err).toContain(`Skipped: ${said}`);
 });
 
 test('files of specs that could not be loaded are kept by --update', async () => {

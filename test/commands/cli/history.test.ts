@@ -25,12 +25,12 @@ const checked = (text: string, object: unknown = casRegister(null), options = ''
 test('a linearizable history: 0; another: 1, with a picture', async () => {
   expect(await checked(wrote + read(3))).toMatchObject({
     code: 0,
-    out: '  HOLDS  logs/one.log: an order of the calls explains 2 answers.\n',
+    out: '  HOLDS  logs/one.log: linearizable, with 2 completed operations.\n',
   });
   const { code, out, files } = await checked(wrote + read(null));
   expect(code).toBe(1);
   expect(out).toMatchInlineSnapshot(`
-    "  VIOLATED  logs/one.log: no order of the 2 calls explains these 2 answers:
+    "  VIOLATED  logs/one.log: not linearizable, because no ordering of the 2 operations produces these 2 responses:
       1–2  1  write 3
       3–4  2  read: none
       written  counterexamples/histories/logs/one.svg
@@ -69,7 +69,7 @@ test.each([
 ])('%s can be read', async (_, text, answers) => {
   const { code, out } = await checked(text);
   expect({ code, out }).toMatchObject({ code: 0 });
-  expect(out).toContain(` ${answers} answer`);
+  expect(out).toContain(` ${answers} completed operation`);
 });
 
 test('the report says what else a file has, and whether the verdict may rest on a line that was cut', async () => {
@@ -78,40 +78,40 @@ test('the report says what else a file has, and whether the verdict may rest on 
     (await checked(`${nemesis}1 :invoke :read nil\n${text}`)).out;
   expect(await report('1 :ok :read 12')).toBe(
     [
-      '  VIOLATED  logs/one.log: no order of the 1 call explains this answer:',
+      '  VIOLATED  logs/one.log: not linearizable, because no ordering of the 1 operation produces this response:',
       '  3–4  1  read: 12',
-      '  2 lines about the servers, by nemesis.',
-      '  Line 4 has no end: if the file was cut there, the verdict may be another one.',
+      '  Ignored 2 lines from processes that are not clients: nemesis.',
+      '  Line 4 is not terminated. If the file was truncated there, the verdict may be wrong.',
       '  written  counterexamples/histories/logs/one.svg\n\n',
     ].join('\n'),
   );
-  expect(await report('1 :ok :read 12\n')).not.toContain('has no end');
+  expect(await report('1 :ok :read 12\n')).not.toContain('is not terminated');
   expect(await report('1 :ok :read 12\n2 :invoke :read nil\n2 :ok :read 3')).not.toContain(
-    'has no end',
+    'is not terminated',
   );
-  expect(await report('1 :ok :re')).toContain('HOLDS  logs/one.log: no call was answered');
-  expect(await report('1 :ok :re')).toContain('Line 4 has no end');
+  expect(await report('1 :ok :re')).toContain('HOLDS  logs/one.log: no operation completed');
+  expect(await report('1 :ok :re')).toContain('Line 4 is not terminated');
 });
 
 test('a history in which every call failed is linearizable', async () => {
   const text = '1 :invoke :write 3\n1 :fail :write 3\n';
   expect(await checked(text)).toMatchObject({
     code: 0,
-    out: '  HOLDS  logs/one.log: no call was answered, so none was answered wrongly.\n',
+    out: '  HOLDS  logs/one.log: no operation completed, so the history is trivially linearizable.\n',
   });
 });
 
 test.each([
   ['{"process": 1, "type": "invoke"}\n', 'logs/one.log:1 cannot be read: it needs a process'],
-  ['\n{"process": 1,\n\n', 'logs/one.log:2 cannot be read: it has no end'],
-  ['1 :ok :read 3\n', 'process 1 has begun no call'],
+  ['\n{"process": 1,\n\n', 'logs/one.log:2 cannot be read: it is incomplete'],
+  ['1 :ok :read 3\n', 'process 1 has no pending operation'],
+  ['1 :invoke :write 3\n1 :ok :read 3\n', 'it completes read, but the process invoked write'],
   [
-    '1 :invoke :write 3\n1 :ok :read 3\n',
-    'it ends a call of read, but the process has called write',
+    '1 :invoke :read nil\n1 :invoke :read nil\n',
+    'process 1 has not completed its operation from line 1',
   ],
-  ['1 :invoke :read nil\n1 :invoke :read nil\n', 'process 1 has not ended its call of line 1'],
   ['{"process":1,"type":"invoke","f":"write"}\n', 'write needs a value'],
-  ['nothing\n', 'logs/one.log has no calls. It needs lines such as'],
+  ['nothing\n', 'logs/one.log contains no operations. Expected lines such as'],
 ])('a file that cannot be read, %j: 2', async (text, said) => {
   const { code, out, err } = await checked(text);
   expect({ code, out }).toEqual({ code: 2, out: '' });
@@ -119,8 +119,10 @@ test.each([
 });
 
 test('a call that the object does not have, or a module without an object: 2', async () => {
-  expect((await checked(wrote, keyValueMap())).err).toContain('it has no call write');
-  expect((await checked(wrote, null)).err).toContain('etcd.ts exports no object');
+  expect((await checked(wrote, keyValueMap())).err).toContain('it has no operation named write');
+  expect((await checked(wrote, null)).err).toContain(
+    'etcd.ts must export a sequential specification named object',
+  );
   expect((await checked(wrote, 3)).code).toBe(2);
 });
 

@@ -17,8 +17,8 @@ const compared = (second: string, options = '') =>
 test('a log that is a run of the model: 0', async () => {
   const { code, out } = await compared(textOf(RUN.slice(4)));
   expect({ code, out }).toMatchObject({ code: 0 });
-  expect(out).toContain('EXPLAINED  the log is a run of lock-server');
-  expect(out).toContain('8 of 8 lines explained');
+  expect(out).toContain('EXPLAINED  the log matches lock-server');
+  expect(out).toContain('8 of 8 lines matched');
 });
 
 test('a log that differs: 1, with the file and the line, a picture and a page', async () => {
@@ -67,9 +67,9 @@ test('--format json prints one object, with all figures', async () => {
           "process": "client-2",
           "step": "leave",
           "text": [
-            "phase: the log has inside. The model: done.",
+            "phase: the log has inside, but the model has done.",
           ],
-          "what": "shows a state to which this step does not lead in the model",
+          "what": "ends this step in a different state from the model",
         },
       ],
       "explained": 7,
@@ -95,9 +95,9 @@ test('--format json prints one object, with all figures', async () => {
         ],
         "process": "client-2",
         "text": [
-          "phase: the log has inside. The model: done.",
+          "phase: the log has inside, but the model has done.",
         ],
-        "what": "shows a state to which this step does not lead in the model",
+        "what": "ends this step in a different state from the model",
       },
       "isUnclear": false,
       "judgedStates": 5,
@@ -155,13 +155,13 @@ test.each([
     'an unknown process',
     'log logs/lock.ts one.log',
     '{"host":"c","event":"ask"}',
-    'one.log:1: There is no process "c"',
+    'one.log:1: There is no process named "c"',
   ],
   [
     'an unknown action',
     'log logs/lock.ts one.log',
     '{"host":"a","event":"aks"}',
-    'one.log:1: There is no action of client "aks"',
+    'one.log:1: There is no action of client named "aks"',
   ],
   [
     'a line without what the mapping reads',
@@ -169,9 +169,9 @@ test.each([
     '{"host":"a"}',
     'one.log:1: the mapping failed',
   ],
-  ['only a part of a line', 'log logs/lock.ts one.log', '{', 'one.log:1 has no end'],
-  ['an empty log', 'log logs/lock.ts one.log', '', 'The log has no lines.'],
-  ['no file', 'log logs/lock.ts', '', 'Name the files of the log'],
+  ['only a part of a line', 'log logs/lock.ts one.log', '{', 'one.log:1 is incomplete'],
+  ['an empty log', 'log logs/lock.ts one.log', '', 'The log is empty.'],
+  ['no file', 'log logs/lock.ts', '', 'No log file was given'],
 ])('%s: 2, in one line', async (_, line, text, said) => {
   const files = new Map([['one.log', text]]);
   const { code, out, err } = await run(line.split(' '), MODULES, { files });

@@ -129,22 +129,25 @@ test('all checks are test cases of one file; an expected violation passes', asyn
 
 describe('invalid options are refused in one line:', () => {
   test.each([
-    ['check room --output junti=a', 'There is no output format "junti". Did you mean junit?'],
-    ['check room --output junit', '--output junit is not possible: write --output junit=FILE.'],
-    ['check room --output junit=', '--output junit= is not possible: write --output junit=FILE.'],
+    ['check room --output junti=a', 'There is no output format named "junti". Did you mean junit?'],
+    ['check room --output junit', '--output junit is invalid: write --output junit=FILE.'],
+    ['check room --output junit=', '--output junit= is invalid: write --output junit=FILE.'],
     [
       'check room --output junit=a --output sarif=a',
-      '--output sarif=a is not possible: a is written already.',
+      '--output sarif=a is invalid: another --output already writes to a.',
     ],
-    ['check --all --output itf=a', '--output itf does not go with --all: it is for one check.'],
-    ['check room --sweep guests=1,2 --output junit=a', '--output does not go with --sweep.'],
-    ['check room --sweep guests=1,2 --report a', '--report does not go with --sweep.'],
+    [
+      'check --all --output itf=a',
+      '--output itf cannot be combined with --all, because it describes a single check.',
+    ],
+    ['check room --sweep guests=1,2 --output junit=a', '--output cannot be combined with --sweep.'],
+    ['check room --sweep guests=1,2 --report a', '--report cannot be combined with --sweep.'],
     [
       'check --all --report a',
-      '--report does not go with --all, which checks everything as it is declared.',
+      '--report cannot be combined with --all, which always uses the settings declared in the spec.',
     ],
-    ['check room --ablate --output junit=a', '--output does not go with --ablate.'],
-    ['check --output junit=a', '--output needs the name of a spec: npm run check NAME -- …'],
+    ['check room --ablate --output junit=a', '--output cannot be combined with --ablate.'],
+    ['check --output junit=a', '--output requires a spec name: npm run check NAME -- …'],
   ])('%s', async (line, said) => {
     const { code, out, err } = await ran(line);
     expect({ code, out, err }).toEqual({ code: 2, out: '', err: `${said}\n` });

@@ -10,13 +10,13 @@ test('the list of specs', async () => {
 });
 
 test.each([
-  [['rft'], 'There is no spec "rft". Did you mean raft?'],
-  [['raft', '--set', 'servers=zero'], 'Nearest: servers=3.'],
-  [['raft', '--set', 'servers=99'], 'Nearest: servers=5.'],
-  [['raft', '--variant', 'nosuch'], 'There is no variant of raft "nosuch".'],
-  [['raft', '--', '--max-states', '-5'], 'Nearest: --max-states 1.'],
-  [['raft', '--set', 'nosuch=1'], 'There is no parameter of raft "nosuch".'],
-  [['raft', '--format', 'xml'], '--format xml is not possible'],
+  [['rft'], 'There is no spec named "rft". Did you mean raft?'],
+  [['raft', '--set', 'servers=zero'], 'Try servers=3.'],
+  [['raft', '--set', 'servers=99'], 'Try servers=5.'],
+  [['raft', '--variant', 'nosuch'], 'There is no variant of raft named "nosuch".'],
+  [['raft', '--', '--max-states', '-5'], 'Try --max-states 1.'],
+  [['raft', '--set', 'nosuch=1'], 'There is no parameter of raft named "nosuch".'],
+  [['raft', '--format', 'xml'], '--format xml is invalid'],
 ])('%j: 2, in one line and without a stack trace', async (args, said) => {
   const { code, out, err } = await started(args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
@@ -71,7 +71,10 @@ test('a project that cannot be written, as in a container, can be checked', asyn
   // No folder can be made in a file.
   writeFileSync(join(here, 'node_modules'), '');
   const { code, err } = await started(['rft'], 'check', {}, here);
-  expect({ code, err }).toEqual({ code: 2, err: 'There is no spec "rft". Did you mean raft?\n' });
+  expect({ code, err }).toEqual({
+    code: 2,
+    err: 'There is no spec named "rft". Did you mean raft?\n',
+  });
 });
 
 test('no program: 2', async () => {

@@ -49,7 +49,7 @@ test('a violation is reported although a later scope would never return', async 
 test('a function that never returns in a child process is named, and an interruption ends it: 130', {
   timeout: 240_000,
 }, async () => {
-  const interrupt = interruptAt(/ends the check\.\n/);
+  const interrupt = interruptAt(/to stop the check\.\n/);
   const args = [stuckAfter('holds', 20), '--workers', '2'];
   const { code, err } = await started(args, 'check', {}, folder, interrupt);
   expect(code).toBe(130);

@@ -194,7 +194,7 @@ describe('the results of all specs', () => {
     const { code, out, err } = await all('room --all --update', [other, roomSpec], files);
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(err).toBe(
-      `counterexamples/results.json is ${state}, and the results of the other specs would be lost. Restore it, or write it anew: npm run check -- --all --update\n`,
+      `counterexamples/results.json is ${state}, so updating one spec would lose the results of the others. Restore the file, or regenerate it with npm run check -- --all --update\n`,
     );
     expect(files).toEqual(before);
     expect((await all('--all --update', [other, roomSpec], files)).code).toBe(0);

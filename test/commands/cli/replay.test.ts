@@ -48,9 +48,14 @@ test.each([
 test.each([
   ['no JSON', '{', '', 'This is no trace file: '],
   ['another format', 'holds-trace/1', 'holds-trace/9', 'This is no trace file: trace.format'],
-  ['no such spec', '"spec": "room"', '"spec": "rom"', 'There is no spec "rom". Did you mean room?'],
-  ['no such variant', '"unlocked"', '"unloked"', 'There is no variant of room "unloked".'],
-  ['no such parameter', '"guests"', '"gests"', 'There is no parameter of room "gests".'],
+  [
+    'no such spec',
+    '"spec": "room"',
+    '"spec": "rom"',
+    'There is no spec named "rom". Did you mean room?',
+  ],
+  ['no such variant', '"unlocked"', '"unloked"', 'There is no variant of room named "unloked".'],
+  ['no such parameter', '"guests"', '"gests"', 'There is no parameter of room named "gests".'],
 ])('%s in the file: 2, in one line', async (_, from, to, said) => {
   const { code, out, err } = await replayed(from, to);
   expect({ code, out }).toEqual({ code: 2, out: '' });
@@ -65,6 +70,6 @@ test.each([PATH, 'counterexamples/house/room/unlocked.json'])(
     const files = new Map([[path, '{}']]);
     const { code, err } = await run(['replay', nearly], smallSpecs, { files });
     expect(code).toBe(2);
-    expect(err).toBe(`There is no file ${nearly}. Did you mean ${path}?\n`);
+    expect(err).toBe(`The file ${nearly} does not exist. Did you mean ${path}?\n`);
   },
 );

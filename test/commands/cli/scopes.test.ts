@@ -37,7 +37,7 @@ test('--scope searches one scope, where a missing witness is no failure', async 
   expect({ code, scope }).toEqual({ code: 0, scope: 'deep' });
   expect(parameters).toMatchObject({ buyers: 3, crash: 1 });
   expect((await checked('tickets --scope depp')).err).toContain(
-    'There is no scope of tickets "depp". Did you mean deep?',
+    'There is no scope of tickets named "depp". Did you mean deep?',
   );
 });
 

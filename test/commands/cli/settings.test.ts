@@ -42,5 +42,5 @@ test.each([
 ])('%s is refused with the right form, %s', async (typed, right) => {
   const { code, err } = await run(['check', 'shop', '--set', typed], [shopSpec]);
   expect(code).toBe(2);
-  expect(err).toMatch(new RegExp(`^${typed} is not possible: .* Nearest: ${right}.\n$`));
+  expect(err).toMatch(new RegExp(`^${typed} is invalid: .* Try ${right}.\n$`));
 });

@@ -103,7 +103,7 @@ describe('a sweep goes on over combinations that are impossible: 2', () => {
 
         voters  quorum      outcome  states  steps
              1       1        holds       2
-             1       2  not checked                 vote: the model cannot be made with these parameters:
+             1       2  not checked                 vote: the model cannot be built with these parameters:
                                                     no quorum of 2 among 1
              2       1        holds       2
              2       2        holds       3
@@ -121,7 +121,7 @@ describe('a sweep goes on over combinations that are impossible: 2', () => {
     expect(combinations[1]).toMatchInlineSnapshot(`
       {
         "complete": false,
-        "error": "vote: the model cannot be made with these parameters: no quorum of 2 among 1",
+        "error": "vote: the model cannot be built with these parameters: no quorum of 2 among 1",
         "outcome": "inconclusive",
         "property": null,
         "settings": {
@@ -147,7 +147,7 @@ describe('what a spec excludes by assume', () => {
     const { code, err } = await run('check vote --set voters=4'.split(' '), [majoritySpec]);
     expect(code).toBe(2);
     expect(err).toMatch(
-      /^vote: voters=4 quorum=2 is excluded by the spec, which assumes \(.* \* 2 > .*\. Choose other values\.\n$/,
+      /^vote: voters=4 quorum=2 violates the spec's assumption \(.* \* 2 > .*\. Choose other values\.\n$/,
     );
   });
 
@@ -156,7 +156,7 @@ describe('what a spec excludes by assume', () => {
     const { code, out } = await run(line, [majoritySpec]);
     expect(code).toBe(2);
     expect(out).toMatch(/^ +3 +holds +3$/m);
-    expect(out).toMatch(/^ +4 +not checked +vote: voters=4 quorum=2 is excluded/m);
+    expect(out).toMatch(/^ +4 +not checked +vote: voters=4 quorum=2 violates/m);
   });
 
   test('is allowed in variants, which may break it on purpose', async () => {

@@ -12,115 +12,121 @@ async function complaint(line: string): Promise<string> {
 }
 
 test.each([
-  ['check rom', 'There is no spec "rom". Did you mean room?'],
-  ['check specs/rom.ts', 'There is no file specs/rom.ts.'],
-  ['check specs/rom.ts --all', 'There is no file specs/rom.ts.'],
+  ['check rom', 'There is no spec named "rom". Did you mean room?'],
+  ['check specs/rom.ts', 'The file specs/rom.ts does not exist.'],
+  ['check specs/rom.ts --all', 'The file specs/rom.ts does not exist.'],
   [
     'check room --variant unlokced',
-    'There is no variant of room "unlokced". Did you mean unlocked?',
+    'There is no variant of room named "unlokced". Did you mean unlocked?',
   ],
   [
     'check room --set guests=zero',
-    'guests=zero is not possible: guests is a whole number from 1 to 4. Nearest: guests=2.',
+    'guests=zero is invalid: guests must be an integer from 1 to 4. Try guests=2.',
   ],
   [
     'check room --set guests=99',
-    'guests=99 is not possible: guests is a whole number from 1 to 4. Nearest: guests=4.',
+    'guests=99 is invalid: guests must be an integer from 1 to 4. Try guests=4.',
   ],
-  ['check room --set guest=1', 'There is no parameter of room "guest". Did you mean guests?'],
+  ['check room --set guest=1', 'There is no parameter of room named "guest". Did you mean guests?'],
   [
     'check room --set guests',
-    '--set guests is not possible: write --set guests=VALUE, without blanks around the =.',
+    '--set guests is invalid: write --set guests=VALUE, with no spaces around the =.',
   ],
   [
     'check room --sweep guests=3..1',
-    '--sweep guests=3..1 is not possible: write --sweep guests=1..3 or --sweep guests=1,2,5, without blanks.',
+    '--sweep guests=3..1 is invalid: write --sweep guests=1..3 or --sweep guests=1,2,5, with no spaces.',
   ],
   [
     'check room --sweep guests',
-    '--sweep guests is not possible: write --sweep guests=1..3, without blanks around the =.',
+    '--sweep guests is invalid: write --sweep guests=1..3, with no spaces around the =.',
   ],
   [
     'check room --sweep inside=1..999 --sweep guests=1..2',
-    '--sweep guests=1..2 makes more than 1000 combinations.',
+    '--sweep guests=1..2 exceeds the limit of 1000 combinations.',
   ],
   [
     'check room --sweep guests=3..5',
-    'guests=5 is not possible: guests is a whole number from 1 to 4. Nearest: guests=4.',
+    'guests=5 is invalid: guests must be an integer from 1 to 4. Try guests=4.',
   ],
   [
     'check room --sweep guests=1, 2',
-    '--sweep guests=1, is not possible: write --sweep guests=1..3 or --sweep guests=1,2,5, without blanks.',
+    '--sweep guests=1, is invalid: write --sweep guests=1..3 or --sweep guests=1,2,5, with no spaces.',
   ],
   [
     'check room --set guests = 2',
-    '--set guests is not possible: write --set guests=VALUE, without blanks around the =.',
+    '--set guests is invalid: write --set guests=VALUE, with no spaces around the =.',
   ],
   [
     'check room --set guests= 2',
-    '--set guests= is not possible: write --set guests=VALUE, without blanks around the =.',
+    '--set guests= is invalid: write --set guests=VALUE, with no spaces around the =.',
   ],
-  ['check room --set guests=2 locked=false', '--set goes before each setting: --set locked=false'],
-  ['check room –all', '–all begins with a long dash, as texts are printed: write --all.'],
-  ['check ROOM', 'There is no spec "ROOM". Did you mean room?'],
+  [
+    'check room --set guests=2 locked=false',
+    'Each setting needs its own --set: --set locked=false',
+  ],
+  ['check room –all', '–all starts with a typographic dash. Use two hyphens: --all.'],
+  ['check ROOM', 'There is no spec named "ROOM". Did you mean room?'],
   [
     'check room --max-states 10,000',
-    '--max-states 10,000 is not possible: it takes a whole number, at least 1. Nearest: --max-states 10000.',
+    '--max-states 10,000 is invalid: expected an integer of at least 1. Try --max-states 10000.',
   ],
-  ['check room --sweep guest=1,2', 'There is no parameter of room "guest". Did you mean guests?'],
-  ['check room --sweep guests=1,2 --show everybody', '--show does not go with --sweep.'],
-  ['check room --sweep guests=1,2 --disk folder', '--disk does not go with --sweep.'],
+  [
+    'check room --sweep guest=1,2',
+    'There is no parameter of room named "guest". Did you mean guests?',
+  ],
+  ['check room --sweep guests=1,2 --show everybody', '--show cannot be combined with --sweep.'],
+  ['check room --sweep guests=1,2 --disk folder', '--disk cannot be combined with --sweep.'],
   [
     'check room --strategy dfs --disk folder',
-    '--disk goes with breadth-first search by the fast engine.',
+    '--disk requires a breadth-first search with the fast engine.',
   ],
   [
     'check room --max-states -5',
-    '--max-states -5 is not possible: it takes a whole number, at least 1. Nearest: --max-states 1.',
+    '--max-states -5 is invalid: expected an integer of at least 1. Try --max-states 1.',
   ],
   [
     'check room --max-depth deep',
-    '--max-depth deep is not possible: it takes a whole number, at least 1. Nearest: --max-depth 1.',
+    '--max-depth deep is invalid: expected an integer of at least 1. Try --max-depth 1.',
   ],
   [
     'check room --max-seconds 0',
-    '--max-seconds 0 is not possible: it takes a whole number, at least 1. Nearest: --max-seconds 1.',
+    '--max-seconds 0 is invalid: expected an integer of at least 1. Try --max-seconds 1.',
   ],
   [
     'check room --seed 4294967296',
-    '--seed 4294967296 is not possible: it takes a whole number, at most 4294967295. Nearest: --seed 4294967295.',
+    '--seed 4294967296 is invalid: expected an integer of at most 4294967295. Try --seed 4294967295.',
   ],
   [
     'check room --workers 2 --strategy dfs',
-    '--workers 2 does not go with --strategy dfs, which uses one thread.',
+    '--workers 2 cannot be combined with --strategy dfs, which is single-threaded.',
   ],
   [
     'check room --strategy dfss',
-    '--strategy dfss is not possible: it is bfs or dfs or random. Did you mean dfs?',
+    '--strategy dfss is invalid: expected bfs or dfs or random. Did you mean dfs?',
   ],
-  ['check room --symmetry yes', '--symmetry yes is not possible: it is on or off.'],
-  ['check room --format xml', '--format xml is not possible: it is text or json.'],
-  ['check room --disk ', '--disk is empty: it takes the name of a folder.'],
+  ['check room --symmetry yes', '--symmetry yes is invalid: expected on or off.'],
+  ['check room --format xml', '--format xml is invalid: expected text or json.'],
+  ['check room --disk ', '--disk is empty: expected a folder name.'],
   ['check room --formt json', "Unknown option '--formt'. Did you mean --format?"],
   ['check room --zzzzzzzzzz', "Unknown option '--zzzzzzzzzz'. See --help."],
   ['check room --variant', "Option '--variant <name>' argument missing."],
   [
     'check room 1000',
-    'There is more than one name. Options go after --, as in: npm run check raft -- --max-states 1000',
+    'Too many arguments. Put options after --, as in: npm run check raft -- --max-states 1000',
   ],
-  ['check --update', '--update goes with --all.'],
-  ['check --max-states 5', '--max-states needs the name of a spec: npm run check NAME -- …'],
+  ['check --update', '--update requires --all.'],
+  ['check --max-states 5', '--max-states requires a spec name: npm run check NAME -- …'],
   [
     'check --all --set guests=1',
-    '--set does not go with --all, which checks everything as it is declared.',
+    '--set cannot be combined with --all, which always uses the settings declared in the spec.',
   ],
-  ['check rom --all', 'There is no spec "rom". Did you mean room?'],
+  ['check rom --all', 'There is no spec named "rom". Did you mean room?'],
   ['explore', "Missing required argument 'name'."],
-  ['explore rom', 'There is no spec "rom". Did you mean room?'],
-  ['explore room --scope nosuch', 'There is no scope of room "nosuch". There are none.'],
+  ['explore rom', 'There is no spec named "rom". Did you mean room?'],
+  ['explore room --scope nosuch', 'There is no scope of room named "nosuch". None are available.'],
   ['replay', "Missing required argument 'file'."],
-  ['replay nothing.json', 'There is no file nothing.json.'],
-  ['chekc room', 'There is no command "chekc". Did you mean check?'],
+  ['replay nothing.json', 'The file nothing.json does not exist.'],
+  ['chekc room', 'There is no command named "chekc". Did you mean check?'],
 ])('%s', async (line, said) => {
   expect(await complaint(line)).toBe(said);
 });
@@ -129,10 +135,10 @@ test.each(['toString', 'constructor', '__proto__'])(
   '%s is no parameter and no variant',
   async (name) => {
     expect(await complaint(`check room --set ${name}=1`)).toContain(
-      `There is no parameter of room "${name}".`,
+      `There is no parameter of room named "${name}".`,
     );
     expect(await complaint(`check room --variant ${name}`)).toContain(
-      `There is no variant of room "${name}".`,
+      `There is no variant of room named "${name}".`,
     );
   },
 );
@@ -143,7 +149,7 @@ test('an option that npm has taken is reported', async () => {
   });
   expect(code).toBe(2);
   expect(err).toBe(
-    'npm took --variant=unlocked for itself. Options go after --: npm run check room -- --variant=unlocked\n',
+    'npm consumed --variant=unlocked instead of passing it on. Put options after --: npm run check room -- --variant=unlocked\n',
   );
 });
 
@@ -167,7 +173,7 @@ test('help without a command names all commands', async () => {
     expect(commands?.join(' ')).toBe('check explore replay log runs history worker init');
   }
   expect(await complaint('nosuch')).toContain(
-    'There are: check, explore, replay, log, runs, history, worker, init.',
+    'Choose from: check, explore, replay, log, runs, history, worker, init.',
   );
 });
 
@@ -198,7 +204,7 @@ test('two specs with one name: 2, because only the first would be found', async 
   const { code, out, err } = await run(['check', 'room'], [roomSpec, { ...roomSpec }]);
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatchInlineSnapshot(`
-    "There are two specs named room; a spec has the name of its model, unless it gives another: spec(model, { name: '…', … }).
+    "There are two specs named room. A spec takes the name of its model by default; to give it another, write spec(model, { name: '…', … }).
     "
   `);
 });

@@ -154,8 +154,8 @@ test('with --keep, what was violated is searched first the next time, until it h
 });
 
 test.each([
-  ['{"name":"my-package"}', 'would replace a file that has no results of searches'],
-  ['no JSON', 'would replace a file that has no results of searches'],
+  ['{"name":"my-package"}', 'would overwrite a file that does not contain saved searches'],
+  ['no JSON', 'would overwrite a file that does not contain saved searches'],
 ])('--keep does not replace another file: %s', async (text, message) => {
   const files = new Map([['mine.json', text]]);
   const { code, out, err } = await widened(stairsSpec(9), '--keep mine.json', { files });
@@ -167,13 +167,13 @@ test.each([
 });
 
 test.each([
-  ['--for 10', 'write a whole number with its unit'],
-  ['--for 0s', 'write a whole number with its unit'],
-  ['--for 600h', 'the longest is --for 576h'],
-  ['--keep night.json', '--keep goes with --for'],
-  ['--for 10s --sweep top=1,2', '--for does not go with'],
-  ['--for 10s --strategy dfs', '--for goes with breadth-first search'],
-  ['--for 10s --all', '--for does not go with --all'],
+  ['--for 10', 'expected an integer with a unit'],
+  ['--for 0s', 'expected an integer with a unit'],
+  ['--for 600h', 'the maximum is --for 576h'],
+  ['--keep night.json', '--keep requires --for'],
+  ['--for 10s --sweep top=1,2', '--for cannot be combined with'],
+  ['--for 10s --strategy dfs', '--for requires a breadth-first search'],
+  ['--for 10s --all', '--for cannot be combined with --all'],
 ])('%s is refused: 2', async (options, message) => {
   const { code, err } = await run(`check stairs ${options}`.split(' '), [stairsSpec(9)]);
   expect(code).toBe(2);
@@ -203,5 +203,5 @@ test('more processes are tried, and a model that is not pure with them is refuse
   });
   const { code, out } = await run('check nodes --for 60s'.split(' '), [nodesSpec]);
   expect(code).toBe(2);
-  expect(out).toMatch(/not checked .*gave different answers for the same input/);
+  expect(out).toMatch(/not checked .*returned different results for the same input/);
 });

@@ -80,10 +80,10 @@ test.each([
 );
 
 test.each([
-  ['no JSON', { 'package.json': '{ "name": ' }, 'package.json is no JSON: '],
-  ['UTF-16', { 'package.json': Buffer.from(MANIFEST, 'utf16le') }, 'it is saved as UTF-16'],
+  ['no JSON', { 'package.json': '{ "name": ' }, 'package.json is not valid JSON: '],
+  ['UTF-16', { 'package.json': Buffer.from(MANIFEST, 'utf16le') }, 'it is encoded as UTF-16'],
   ['no room for a folder', { specs: '' }, 'specs/lock-server.ts cannot be written: '],
-  ['an example', { 'specs/lock-server.ts': '' }, 'specs/lock-server.ts is there already. '],
+  ['an example', { 'specs/lock-server.ts': '' }, 'specs/lock-server.ts already exists. '],
 ])('%s in the way: 2, in one line, and nothing is written', (_, files, said) => {
   const { code, out, err, names } = init(files);
   expect({ code, out }).toEqual({ code: 2, out: '' });

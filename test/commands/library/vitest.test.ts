@@ -12,7 +12,7 @@ test('a spec holds, and a variant does not', async () => {
 
 test('nothing can be expected of a search that was cut short', async () => {
   const options = { limits: { states: 1 } };
-  const said = 'the search was cut short after 1 states';
+  const said = 'the search is inconclusive: it stopped after 1 states';
   await expect(expect(roomSpec).toHold(options)).rejects.toThrow(said);
   await expect(expect(roomSpec).not.toHold(options)).rejects.toThrow(said);
   await expect(expect(roomSpec).toBeViolated(options)).rejects.toThrow(said);
@@ -25,7 +25,7 @@ test('a log is a run of a model, or the first difference is shown', () => {
   const wrong = RUN.with(7, { ...RUN[7]!, phase: 'done' });
   expect(wrong).not.toBeARunOf(lockServerLog);
   expect(() => expect(wrong).toBeARunOf(lockServerLog)).toThrow(
-    'phase: the log has done. The model: inside.',
+    'phase: the log has done, but the model has inside.',
   );
   expect(() => expect(3).toBeARunOf(lockServerLog)).toThrow('it must be the lines of a log');
 });

@@ -44,7 +44,7 @@ describe.skipIf(missing)('a queue', { timeout: 120_000 }, () => {
   test.each([
     ['a wrong password', () => redis.url.replace('p%40w', 'nosuch'), 'WRONGPASS'],
     ['no server', () => 'redis://127.0.0.1:1', 'ECONNREFUSED'],
-    ['no URL', () => 'localhost', 'takes the URL of a Redis server: redis://HOST'],
+    ['no URL', () => 'localhost', 'expects a Redis URL: redis://HOST'],
   ])('%s: 2, in one line', async (_, url, said) => {
     const { code, out, err } = await started([SPECS, '--queue', url()]);
     expect({ code, out }).toEqual({ code: 2, out: '' });

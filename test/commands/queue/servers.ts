@@ -143,5 +143,5 @@ export const worker = (url: string, ...args: readonly string[]): Promise<ChildPr
   running(
     process.execPath,
     [resolve(HOLDS), 'worker', '--queue', url, '--searches', '1', ...args],
-    'Searches for',
+    'Running searches from',
   );

@@ -27,7 +27,7 @@ test('a server that is not Redis is named so', async () => {
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   expect(await said(`redis://127.0.0.1:${port}`)).toMatchInlineSnapshot(
-    `"The queue at URL cannot be used: Unknown RESP type 72 "H". It is no Redis server."`,
+    `"The queue at URL cannot be used: Unknown RESP type 72 "H". The server does not speak the Redis protocol."`,
   );
   server.close();
 });
@@ -51,7 +51,7 @@ describe.skipIf(missing)('a server that answers PING', { timeout: 120_000 }, () 
   test('may give no rights', async () => {
     redis.command('ACL', 'SETUSER', 'guest', 'on', '>pw', '~*', '+@all', '-info');
     expect(await said(`redis://guest:pw@127.0.0.1:${redis.port}`)).toMatchInlineSnapshot(
-      `"The queue at URL cannot be used: NOPERM this user has no permissions to run the 'info' command. Let its user do more: ACL SETUSER name ~{holds}:* +@all -@dangerous +info"`,
+      `"The queue at URL cannot be used: NOPERM this user has no permissions to run the 'info' command. Grant the Redis user more permissions: ACL SETUSER name ~{holds}:* +@all -@dangerous +info"`,
     );
     expect(await said(redis.url)).toBe('');
   });
@@ -59,11 +59,11 @@ describe.skipIf(missing)('a server that answers PING', { timeout: 120_000 }, () 
   test('may have no memory left, or drop keys then', async () => {
     redis.command('CONFIG', 'SET', 'maxmemory', '1');
     expect(await said(redis.url)).toMatchInlineSnapshot(
-      `"The queue at URL cannot be used: OOM command not allowed when used memory > 'maxmemory'. Its memory is full: raise its maxmemory."`,
+      `"The queue at URL cannot be used: OOM command not allowed when used memory > 'maxmemory'. The server is out of memory. Raise its maxmemory."`,
     );
     redis.command('CONFIG', 'SET', 'maxmemory', '1gb', 'maxmemory-policy', 'allkeys-lru');
     expect(await said(redis.url)).toMatchInlineSnapshot(
-      `"The queue at URL may lose searches when its memory is full: set its maxmemory-policy to noeviction, not allkeys-lru."`,
+      `"The queue at URL may lose searches when Redis runs out of memory. Change its maxmemory-policy from allkeys-lru to noeviction."`,
     );
     redis.command('CONFIG', 'SET', 'maxmemory', '0', 'maxmemory-policy', 'noeviction');
     expect(await said(redis.url)).toBe('');
@@ -74,7 +74,7 @@ describe.skipIf(missing)('a server that answers PING', { timeout: 120_000 }, () 
     replica.command('REPLICAOF', '127.0.0.1', `${redis.port}`);
     const line = await said(replica.url);
     expect(line).toMatchInlineSnapshot(
-      `"The queue at URL cannot be used: READONLY You can't write against a read only replica. It is a replica: use the URL of its primary server."`,
+      `"The queue at URL cannot be used: READONLY You can't write against a read only replica. The server is a replica. Use the URL of its primary."`,
     );
     for (const [args, script] of [
       [['test/commands/queue/slow.ts'], 'check'],

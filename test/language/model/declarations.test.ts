@@ -52,7 +52,7 @@ describe('the count of a role', () => {
 
   test('is refused with the role and the remedy', () => {
     expect(() => withRoles({ clerk: Number('3 clerks') })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: offices: the model cannot be made with these parameters: role clerk cannot have NaN processes; give a whole number from 0 to 1000.]`,
+      `[ModelError: offices: the model cannot be built with these parameters: role clerk cannot have NaN processes. The count must be an integer from 0 to 1000.]`,
     );
   });
 });
@@ -60,7 +60,7 @@ describe('the count of a role', () => {
 describe('the name of a role', () => {
   test('cannot be the name of a process of another role', () => {
     expect(() => withRoles({ a: 2, 'a-1': 1 })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: offices: the model cannot be made with these parameters: role a-1 is named like a process of a role a; rename it, without the number at the end.]`,
+      `[ModelError: offices: the model cannot be built with these parameters: the role name a-1 looks like the id of a process of role a. Remove the trailing number.]`,
     );
     expect(() => processes('a-1', 1)).toThrow(ModelError);
     expect(() => processes('a', 2)[0]?.as('b-2')).toThrow(ModelError);
@@ -75,7 +75,7 @@ describe('the name of a role', () => {
 
   test('cannot be the name of another part of the state', () => {
     expect(() => withRoles({ network: 1 })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: offices: the model cannot be made with these parameters: a role cannot be named network, which is a part of every state; rename it.]`,
+      `[ModelError: offices: the model cannot be built with these parameters: a role cannot be named network, because every state already has a part with that name. Rename the role.]`,
     );
   });
 });
@@ -85,7 +85,7 @@ describe('an id cannot be in two symmetric families', () => {
     expect(() =>
       withRoles({ clerk: 2 }, [processes('clerk', 2)]),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: offices: the model cannot be made with these parameters: clerk-1 is in two families of processes or symmetric values; give each family a name of its own.]`,
+      `[ModelError: offices: the model cannot be built with these parameters: the id clerk-1 belongs to two families of processes or symmetric values. Give each family a different name.]`,
     );
     expect(() => withRoles({ clerk: 2 }, [processes('form', 2)])).not.toThrow();
   });
@@ -94,7 +94,7 @@ describe('an id cannot be in two symmetric families', () => {
     expect(() =>
       withSymmetric(processes('vote', 3), processes('vote', 2)),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: votes: the model cannot be made with these parameters: vote-1 is in two families of processes or symmetric values; give each family a name of its own.]`,
+      `[ModelError: votes: the model cannot be built with these parameters: the id vote-1 belongs to two families of processes or symmetric values. Give each family a different name.]`,
     );
     expect(() => withSymmetric(processes('vote', 3), processes('voter', 3))).not.toThrow();
   });
@@ -118,25 +118,25 @@ describe('what a compiler would refuse, in a model in JavaScript', () => {
       'a misspelt field of a role',
       { action: {} },
       {},
-      'There is no field of role clerk "action". Did you mean actions?',
+      'There is no field of role clerk named "action". Did you mean actions?',
     ],
     [
       'a misspelt field beside it',
       {},
       { symetric: true },
-      'role clerk "symetric". Did you mean symmetric?',
+      'role clerk named "symetric". Did you mean symmetric?',
     ],
     [
       'a durable field that there is not',
       { durable: ['vot'] },
       {},
-      'the durable field "vot" is none of the local state',
+      'the durable field "vot" is not a field of the local state',
     ],
     [
       'a message that is not sent to anybody',
       { actions: { tell: () => step(0, { kind: 'none' } as never) } },
       {},
-      'an effect of a step is neither made by send nor by start or stop',
+      'a step has an effect that was not created with send, start or stop',
     ],
   ])('%s', async (_, role, population, said) => {
     await expect(checked(role, population)).rejects.toThrow(said);

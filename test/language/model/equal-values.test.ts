@@ -31,7 +31,8 @@ async function answerOf(faulty: Spec, engine: EngineName): Promise<string> {
     return `${outcome}${properties.map(({ path }) => (path ? ` after ${path.steps.length}` : '')).join('')}`;
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;
-    const [, remedy] = /(compare with equals|may have another order)/.exec(error.message) ?? [];
+    const [, remedy] =
+      /(compare them with equals|may iterate in different orders)/.exec(error.message) ?? [];
     return remedy ?? error.message;
   }
 }
@@ -39,8 +40,8 @@ async function answerOf(faulty: Spec, engine: EngineName): Promise<string> {
 const answersOf = (faulty: Spec) =>
   Promise.all([answerOf(faulty, 'fast'), answerOf(faulty, 'reference')]);
 
-const IDENTITY = 'compare with equals';
-const ORDER = 'may have another order';
+const IDENTITY = 'compare them with equals';
+const ORDER = 'may iterate in different orders';
 
 const replicas = processes('replica', 3);
 type Logs = Map<ProcessId, List<string>>;
@@ -387,7 +388,7 @@ test.each<[string, <State>(state: State) => State]>([
   const properties = [
     invariant<SystemSubject<Lease>>('nobody renews', ({ isRenewed }) => !isRenewed),
   ];
-  const refusal = expect.stringMatching(new RegExp(`${by}, .* Copy with \\{ \\.\\.\\.state \\}`));
+  const refusal = expect.stringMatching(new RegExp(`${by}, .* Use \\{ \\.\\.\\.state \\}`));
   expect(await answersOf(spec(leases, { about: 'leases', properties }))).toEqual([
     refusal,
     refusal,

@@ -68,7 +68,7 @@ test.each([
   [
     'a kind of facts',
     { node: () => ({ led: 1, lead: 1 }) },
-    'There is no kind of facts "lead". Did you mean led?',
+    'There is no fact kind named "lead". Did you mean led?',
   ],
 ])('%s that does not exist is refused', async (_, by, message) => {
   const leaders = remember(nodes, { facts: { led: Set<unknown>() }, by });

@@ -21,7 +21,7 @@ test('a declaration has a default and a range', () => {
   expect(flag).toEqual({ type: 'flag', default: true });
   expect(parameterOf(servers)).toBe(servers);
   expect([servers, order, flag].map(rangeOf)).toEqual([
-    'a whole number from 1 to 5',
+    'an integer from 1 to 5',
     'one of unordered, fifo',
     'true or false',
   ]);
@@ -54,36 +54,36 @@ describe('what is refused, and how', () => {
 
   test('a number out of range', () => {
     expect(refusal('servers', servers, 99)).toMatchInlineSnapshot(
-      `"servers=99 is not possible: servers is a whole number from 1 to 5. Nearest: servers=5."`,
+      `"servers=99 is invalid: servers must be an integer from 1 to 5. Try servers=5."`,
     );
     expect(refusal('servers', servers, '-5')).toMatchInlineSnapshot(
-      `"servers=-5 is not possible: servers is a whole number from 1 to 5. Nearest: servers=1."`,
+      `"servers=-5 is invalid: servers must be an integer from 1 to 5. Try servers=1."`,
     );
   });
 
   test('what is no whole number', () => {
     expect(refusal('servers', servers, 'zero')).toMatchInlineSnapshot(
-      `"servers=zero is not possible: servers is a whole number from 1 to 5. Nearest: servers=3."`,
+      `"servers=zero is invalid: servers must be an integer from 1 to 5. Try servers=3."`,
     );
     expect(refusal('servers', servers, '2.5')).toMatchInlineSnapshot(
-      `"servers=2.5 is not possible: servers is a whole number from 1 to 5. Nearest: servers=3."`,
+      `"servers=2.5 is invalid: servers must be an integer from 1 to 5. Try servers=3."`,
     );
     for (const text of ['', ' 2', '0x2', '1e0', 'Infinity', '٣', '+2', true])
-      expect(refusal('servers', servers, text)).toContain('is not possible');
+      expect(refusal('servers', servers, text)).toContain('is invalid');
   });
 
   test('an unknown word', () => {
     expect(refusal('network', order, 'fifi')).toMatchInlineSnapshot(
-      `"network=fifi is not possible: network is one of unordered, fifo. Nearest: network=fifo."`,
+      `"network=fifi is invalid: network must be one of unordered, fifo. Try network=fifo."`,
     );
   });
 
   test('what is neither true nor false', () => {
     expect(refusal('broken', flag, 'ture')).toMatchInlineSnapshot(
-      `"broken=ture is not possible: broken is true or false. Nearest: broken=true."`,
+      `"broken=ture is invalid: broken must be true or false. Try broken=true."`,
     );
     expect(refusal('broken', flag, 1)).toMatchInlineSnapshot(
-      `"broken=1 is not possible: broken is true or false. Nearest: broken=true."`,
+      `"broken=1 is invalid: broken must be true or false. Try broken=true."`,
     );
   });
 });

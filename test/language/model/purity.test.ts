@@ -106,7 +106,7 @@ test('a pure model is accepted', async () => {
 });
 
 describe('a handler that changes its input is named', () => {
-  const place = /notes.*"note".*reader.*changes its input/;
+  const place = /notes.*"note".*reader.*mutates its input/;
 
   test('a field of its state', async () => {
     const receive: Handler = (state) => {
@@ -159,7 +159,7 @@ describe('a handler that changes its input is named', () => {
       return step(state);
     };
     expect(await complaint(notesSpec({ act }))).toMatch(
-      /notes.*"think".*reader.*changes its input/,
+      /notes.*"think".*reader.*mutates its input/,
     );
   });
 });
@@ -208,7 +208,7 @@ describe('a handler that uses the clock or random numbers is named', () => {
 });
 
 describe('a handler that answers differently for equal inputs is named', () => {
-  const place = /notes.*"note".*reader.*gave different answers for the same input/;
+  const place = /notes.*"note".*reader.*returned different results for the same input/;
 
   test('by a counter that it keeps', async () => {
     let calls = 0;
@@ -314,7 +314,7 @@ describe('a reason that counts as true is reported', () => {
   const complainedOf = (holds: (state: State) => boolean | ReturnType<typeof because>) =>
     complaint(spec(pairs, { about: '', properties: [invariant('both', holds)] }));
   const refused =
-    /pairs: property "both": the answer is true, though because\("\d is no \d"\) was called/;
+    /pairs: property "both": the predicate returned true although it called because\("\d is no \d"\)/;
 
   test.each([
     ['every', ({ a, b }: State) => [a, b].every((one) => one < 2 || because(`${one} is no 2`))],
@@ -342,7 +342,7 @@ describe('a reason that counts as true is reported', () => {
     for (const property of all) {
       const said = await complaint(spec(reader, { about: '', properties: [property as never] }));
       expect(said).toContain(
-        `property "${property.name}": the answer is true, though because("never")`,
+        `property "${property.name}": the predicate returned true although it called because("never")`,
       );
     }
   });
@@ -391,7 +391,7 @@ describe('a property that is impure is named', () => {
     ['of what is final', (holds: () => boolean) => deadlockFree('odd', { final: holds })],
   ])('%s', async (_, property) => {
     const [changing, chance] = await withProperty(property as never);
-    expect(changing).toMatch(/notes.*"odd".*different answers/);
+    expect(changing).toMatch(/notes.*"odd".*different results/);
     expect(chance).toMatch(/notes.*"odd".*Math\.random/);
   });
 
@@ -404,7 +404,7 @@ describe('a property that is impure is named', () => {
       }),
     );
     const said = await complaint(spec(reader, { about: '', properties: [property] }));
-    expect(said).toMatch(/notes.*"odd".*changes its input/);
+    expect(said).toMatch(/notes.*"odd".*mutates its input/);
   });
 });
 
@@ -463,7 +463,7 @@ describe('an action of a plain system is named', () => {
         return { list };
       }),
     );
-    expect(said).toMatch(/counting.*"count".*changes its input/);
+    expect(said).toMatch(/counting.*"count".*mutates its input/);
   });
 
   test('if it sets a field of its input', async () => {
@@ -473,7 +473,7 @@ describe('an action of a plain system is named', () => {
         return state;
       }),
     );
-    expect(said).toMatch(/counting.*"count".*changes its input/);
+    expect(said).toMatch(/counting.*"count".*mutates its input/);
   });
 
   test('if it uses random numbers, or answers differently', async () => {
@@ -485,6 +485,6 @@ describe('an action of a plain system is named', () => {
     expect(await complaint(counting(() => ({ at: Math.random() })))).toMatch(
       /counting.*"count".*Math\.random/,
     );
-    expect(await complaint(counting(fickle))).toMatch(/counting.*"count".*different answers/);
+    expect(await complaint(counting(fickle))).toMatch(/counting.*"count".*different results/);
   });
 });

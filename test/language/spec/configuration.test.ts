@@ -149,22 +149,22 @@ describe('an unknown name is refused with the most similar known one', () => {
 
   test('a variant', () => {
     expect(refusal('stuk')).toMatchInlineSnapshot(
-      `"There is no variant of clocks "stuk". Did you mean stuck?"`,
+      `"There is no variant of clocks named "stuk". Did you mean stuck?"`,
     );
     expect(refusal('zzzzzz')).toMatchInlineSnapshot(
-      `"There is no variant of clocks "zzzzzz". There are: stuck."`,
+      `"There is no variant of clocks named "zzzzzz". Choose from: stuck."`,
     );
   });
 
   test('a parameter', () => {
     expect(refusal(undefined, { clock: 3 })).toMatchInlineSnapshot(
-      `"There is no parameter of clocks "clock". Did you mean clocks?"`,
+      `"There is no parameter of clocks named "clock". Did you mean clocks?"`,
     );
     expect(refusal(undefined, { QQQQQQ: 3 })).toMatchInlineSnapshot(
-      `"There is no parameter of clocks "QQQQQQ". There are: clocks, stuck, mode, latest, inFlight, loss, duplication, crash, restart, network."`,
+      `"There is no parameter of clocks named "QQQQQQ". Choose from: clocks, stuck, mode, latest, inFlight, loss, duplication, crash, restart, network."`,
     );
     expect(refusal(undefined, { pause: 1 })).toMatchInlineSnapshot(
-      `"There is no parameter of clocks "pause". To have it, write faults: { pause: 0 } in the spec."`,
+      `"There is no parameter of clocks named "pause". To enable it, add faults: { pause: 0 } to the spec."`,
     );
     for (const name of ['constructor', 'toString', '__proto__', 'hasOwnProperty'])
       expect(refusal(undefined, Object.fromEntries([[name, 1]]))).toContain('There is no');
@@ -172,17 +172,17 @@ describe('an unknown name is refused with the most similar known one', () => {
 
   test('a value', () => {
     expect(refusal(undefined, { clocks: 99 })).toMatchInlineSnapshot(
-      `"clocks=99 is not possible: clocks is a whole number from 1 to 4. Nearest: clocks=4."`,
+      `"clocks=99 is invalid: clocks must be an integer from 1 to 4. Try clocks=4."`,
     );
     expect(refusal(undefined, { latest: 'no' })).toMatchInlineSnapshot(
-      `"latest=no is not possible: latest is a whole number from 0 to 1000. Nearest: latest=3."`,
+      `"latest=no is invalid: latest must be an integer from 0 to 1000. Try latest=3."`,
     );
     expect(refusal(undefined, { loss: -1 })).toMatchInlineSnapshot(
-      `"loss=-1 is not possible: loss is a whole number from 0 to 30, or unlimited. Nearest: loss=0."`,
+      `"loss=-1 is invalid: loss must be an integer from 0 to 30, or unlimited. Try loss=0."`,
     );
-    expect(refusal(undefined, { loss: 'Unlimited' })).toContain('Nearest: loss=unlimited.');
+    expect(refusal(undefined, { loss: 'Unlimited' })).toContain('Try loss=unlimited.');
     expect(refusal(undefined, { network: 'lifo' })).toMatchInlineSnapshot(
-      `"network=lifo is not possible: network is one of fifo, unordered. Nearest: network=fifo."`,
+      `"network=lifo is invalid: network must be one of fifo, unordered. Try network=fifo."`,
     );
   });
 
@@ -200,7 +200,7 @@ describe('a spec is refused', () => {
     const one = invariant<never>('twice', () => true);
     expect(() => bound({ properties: [one, one] })).toThrow(ModelError);
     expect(() => bound({ properties: [one, one] })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: there are two of the property "twice"; rename one.]`,
+      `[ModelError: clocks: the property name "twice" is used twice. Rename one of them.]`,
     );
   });
 
@@ -211,13 +211,13 @@ describe('a spec is refused', () => {
 
   test('if a bound has the name of a parameter', () => {
     expect(bounds('clocks')).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: there are two of the parameter or bound "clocks"; rename one.]`,
+      `[ModelError: clocks: the parameter or bound name "clocks" is used twice. Rename one of them.]`,
     );
   });
 
   test('if a parameter or bound has the name of a setting, whether the spec uses that or not', () => {
     expect(bounds('loss')).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: a parameter or bound cannot be named loss, which is a setting of Holds itself; rename it.]`,
+      `[ModelError: clocks: a parameter or bound cannot be named loss, because that is a built-in setting. Rename it.]`,
     );
     for (const name of ['partition', 'late', 'network', 'synchronous', 'drift', 'rising']) {
       expect(bounds(name)).toThrow(ModelError);
@@ -230,16 +230,16 @@ describe('a spec is refused', () => {
 
   test('if a default is out of range', () => {
     expect(bounds('latest', Number.NaN)).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: latest=NaN is not possible as a default: latest is a whole number from 0 to 1000.]`,
+      `[ModelError: clocks: the default latest=NaN is invalid: latest must be an integer from 0 to 1000.]`,
     );
     expect(() => bound({ faults: { crash: 0.5 } })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: crash=0.5 is not possible as a default: crash is a whole number from 0 to 30, or unlimited.]`,
+      `[ModelError: clocks: the default crash=0.5 is invalid: crash must be an integer from 0 to 30, or unlimited.]`,
     );
     const parameters = { clocks: integer(7, { from: 1, to: 4 }) };
     expect(() =>
       spec({ ...clocks, parameters }, { about: '', properties: [] }),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: clocks: clocks=7 is not possible as a default: clocks is a whole number from 1 to 4.]`,
+      `[ModelError: clocks: the default clocks=7 is invalid: clocks must be an integer from 1 to 4.]`,
     );
     for (const limit of [-1, 2.5, Number.POSITIVE_INFINITY])
       expect(bounds('latest', limit)).toThrow(ModelError);
@@ -308,6 +308,6 @@ test('a misspelt parameter is refused, since it would be undefined; other parame
     });
   const counts = (name: string) =>
     configure(spec(counting(name), { about: '', properties: [invariant('n', ({ n }) => n < 9)] }));
-  expect(() => counts('limt')).toThrow('There is no parameter "limt". Did you mean limit?');
+  expect(() => counts('limt')).toThrow('There is no parameter named "limt". Did you mean limit?');
   expect(counts('other').model.name).toBe('counting');
 });

@@ -63,13 +63,13 @@ test('the names of properties may not depend on parameters', () => {
     properties: ({ most }) => [invariant(`at is at most ${most}`, ({ at }) => at <= most)],
   });
   expect(() => configure(named, { set: { most: 5 } })).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: up: property "at is at most 3" cannot be made with these parameters: properties must return the same names in the same order for all parameters. Put the parameter into the predicate.]`,
+    `[ModelError: up: property "at is at most 3" cannot be built with these parameters: properties must return the same names in the same order for all parameter values. Test the parameter inside the predicate instead.]`,
   );
 });
 
 test('a function that returns no properties is refused', () => {
   const one: unknown = { about: '', properties: () => [false] };
   expect(() => Reflect.apply(spec, undefined, [up, one])).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: up: properties[0] is false; it must be made by invariant, reachable, eventually, … or an array of such.]`,
+    `[ModelError: up: properties[0] is false; it must be created with invariant, reachable, eventually, … or an array of those.]`,
   );
 });

@@ -2,9 +2,12 @@ import { expect, test } from 'vitest';
 import { refuseStray } from '../../../checker/language/spec/stray-fields.ts';
 
 test.each([
-  [{ bound: {} }, 'There is no field of a spec "bound". Did you mean bounds?'],
-  [{ faults: { los: 1 } }, 'There is no fault "los". Did you mean loss?'],
-  [{ equalMessages: 'merge' }, 'There is no choice of equalMessages "merge". Did you mean merged?'],
+  [{ bound: {} }, 'There is no spec field named "bound". Did you mean bounds?'],
+  [{ faults: { los: 1 } }, 'There is no fault named "los". Did you mean loss?'],
+  [
+    { equalMessages: 'merge' },
+    'There is no option for equalMessages named "merge". Did you mean merged?',
+  ],
 ])('%o, which the compiler refuses, is refused at run time as well', (stray, said) => {
   expect(() => refuseStray('clocks', { kind: 'protocol', parameters: {} }, stray as never)).toThrow(
     `clocks: ${said}`,

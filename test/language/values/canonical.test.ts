@@ -206,35 +206,35 @@ describe('non-data is refused, with its place', () => {
     ['a lazy sequence', Seq([1, 2])],
   ])('%s', (what, bad) => {
     expect(keyOfBad(bad)).toThrow(ModelError);
-    expect(keyOfBad(bad)).toThrow(`State or message at .log[0].entry is ${what}.`);
+    expect(keyOfBad(bad)).toThrow(`The state or message at .log[0].entry is ${what}.`);
   });
 
   test('a value that contains itself', () => {
     expect(() => canonicalKey(circular)).toThrow(ModelError);
     expect(() => canonicalKey(circular)).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: State or message at .self.again[0].self.again[0].self.again[ is circular or nested too deeply. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at .self.again[0].self.again[0].self.again[ is circular or nested too deeply. Use Immutable.js collections, plain data and process ids.]`,
     );
   });
 
   test('a field that looks like a tag', () => {
     expect(() => canonicalKey({ a: { '#id': 'server-1' } })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: State or message at .a.#id is a field whose name starts with #, which is reserved. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at .a.#id is a field whose name starts with #, which is reserved. Use Immutable.js collections, plain data and process ids.]`,
     );
   });
 
   test('in a map, in a key of a map, in a set, in a record, and at the top', () => {
     const bad = () => 1;
     expect(() => canonicalKey(Map([['x', bad]]))).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: State or message at {x} is a function. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at {x} is a function. Use Immutable.js collections, plain data and process ids.]`,
     );
     expect(() => canonicalKey(Map([[bad, 'x']]))).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: State or message at  key is a function. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at  key is a function. Use Immutable.js collections, plain data and process ids.]`,
     );
     expect(() => canonicalKey(Set([bad]))).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: State or message at {} is a function. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at {} is a function. Use Immutable.js collections, plain data and process ids.]`,
     );
     expect(() => canonicalKey(Pair({ left: bad }))).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: State or message at .left is a function. Use Immutable.js collections, plain data and process ids.]`,
+      `[ModelError: The state or message at .left is a function. Use Immutable.js collections, plain data and process ids.]`,
     );
     expect(() => canonicalKey(bad)).toThrowErrorMatchingInlineSnapshot(
       `[ModelError: A state or message is a function. Use Immutable.js collections, plain data and process ids.]`,

@@ -57,7 +57,7 @@ test('equal items count once, and collections made in another order give the sam
 test('longer lists are refused', () => {
   const items = Array.from({ length: 20 }, (_, item) => item);
   expect(() => allSubsets(items)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: allSubsets: there are 1048576 subsets of 20 items; at most 10000 can be listed. Give fewer, or let actions choose them one after the other.]`,
+    `[ModelError: allSubsets: there are 1048576 subsets of 20 items, but at most 10000 can be listed. Pass fewer items, or let actions choose them one at a time.]`,
   );
   expect(() => allMaps(items, items)).toThrow('allMaps: there are');
   expect(() => allOrders(items)).toThrow('allOrders: there are');

@@ -60,12 +60,12 @@ describe('an id has no order and no number', () => {
     ['Math.max', () => Math.max(asNumber(first), 0)],
   ])('%s is refused', (_, use) => {
     expect(use).toThrow(TypeError);
-    expect(use).toThrow(/server-\d was used as a number or in an order/);
+    expect(use).toThrow(/server-\d was used as a number or compared with < or >/);
   });
 
   test('the error names the possible operation', () => {
     expect(() => first < second).toThrowErrorMatchingInlineSnapshot(
-      `[TypeError: process id server-1 was used as a number or in an order; ids can only be compared with ===]`,
+      `[TypeError: process id server-1 was used as a number or compared with < or >; ids can only be compared with ===]`,
     );
   });
 });

@@ -37,14 +37,14 @@ describe('a rising number', () => {
   test('is greater than none, which has no next one', () => {
     expect([none < first, none > first, none === first]).toEqual([true, false, false]);
     expect(() => none.next).toThrowErrorMatchingInlineSnapshot(
-      `[TypeError: term none has no next one; begin with the first term]`,
+      `[TypeError: term none has no next value; start from the first term]`,
     );
   });
 
   test('has no sum', () => {
     // @ts-expect-error nor do types allow it
     expect(() => first + 1).toThrowErrorMatchingInlineSnapshot(
-      `[TypeError: term 0 was added or compared with ==; a number that rises can only be compared with < and ===, and has a next one]`,
+      `[TypeError: term 0 was used in an addition or compared with ==; a rising number supports only <, === and next]`,
     );
     // @ts-expect-error nor a difference, as far as types can tell
     expect(second - first).toBe(1);
@@ -64,7 +64,7 @@ describe('a rising number', () => {
     );
     expect(Set(keys).size).toBe(6);
     expect(() => rising('ballot')).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: numbers of ballot begin with 0 and with 1; let them begin with one, or rename a family]`,
+      `[RangeError: the rising numbers ballot are declared to start at both 0 and 1; choose one start, or rename one family]`,
     );
     // `exactForm` gives the same result as the composed key.
     expect(canonicalKey([first, -0])).not.toBe(canonicalKey([0, -0]));

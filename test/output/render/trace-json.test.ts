@@ -81,20 +81,23 @@ test.each([
     broken((trace) => ({ ...trace, format: 'holds-trace/2' })),
     'trace.format is "holds-trace/2"; it must be holds-trace/1.',
   ],
-  [broken((trace) => ({ ...trace, spec: 3 })), 'trace.spec is 3; it must be a text.'],
-  [broken(({ spec: _, ...trace }) => trace), 'trace.spec is missing; it must be a text.'],
-  [broken((trace) => ({ ...trace, variant: 0 })), 'trace.variant is 0; it must be a text or null.'],
+  [broken((trace) => ({ ...trace, spec: 3 })), 'trace.spec is 3; it must be a string.'],
+  [broken(({ spec: _, ...trace }) => trace), 'trace.spec is missing; it must be a string.'],
+  [
+    broken((trace) => ({ ...trace, variant: 0 })),
+    'trace.variant is 0; it must be a string or null.',
+  ],
   [
     broken((trace) => ({ ...trace, parameters: { n: null } })),
     'trace.parameters.n is null; it must be a number, a text, true or false.',
   ],
   [
     broken((trace) => ({ ...trace, property: {} })),
-    'trace.property.name is missing; it must be a text.',
+    'trace.property.name is missing; it must be a string.',
   ],
   [
     broken((trace) => ({ ...trace, processes: [1] })),
-    'trace.processes[0] is 1; it must be a text.',
+    'trace.processes[0] is 1; it must be a string.',
   ],
   [
     broken((trace) => ({ ...trace, initial: [] })),
@@ -102,7 +105,7 @@ test.each([
   ],
   [
     broken((trace) => ({ ...trace, steps: {} })),
-    'trace.steps is an object without fields; it must be an array.',
+    'trace.steps is an empty object; it must be an array.',
   ],
   [withStep(null), 'trace.steps[0] is null; it must be an object with named fields.'],
   [withStep({}), 'trace.steps[0].transition.kind is missing; it must be act or action or deliver'],
@@ -112,11 +115,11 @@ test.each([
   ],
   [
     withStep({ transition: { kind: 'act' } }),
-    'trace.steps[0].transition.process is missing; it must be a text.',
+    'trace.steps[0].transition.process is missing; it must be a string.',
   ],
   [
     withStep({ transition: { kind: 'deliver', process: 'a', from: 'b', message: {} } }),
-    'trace.steps[0].transition.message.kind is missing; it must be a text.',
+    'trace.steps[0].transition.message.kind is missing; it must be a string.',
   ],
   [
     withStep({ transition: act }),

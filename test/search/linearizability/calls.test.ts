@@ -180,6 +180,6 @@ test.each(KEPT)('an object that answers undefined is refused, with a %s', async 
   });
   const one = spec(observed, { about: '', properties: [linearizable('it is', observed)] });
   await expect(check(configure(one), searching('bfs'))).rejects.toThrow(
-    'object "register" answers read with undefined, which means that there is no answer yet',
+    'object "register" returns undefined for read, but undefined means that the call is still pending',
   );
 });

@@ -219,7 +219,7 @@ describe('an example', () => {
 });
 
 test.each([
-  [[{ ends: 'answered' as const, answer: 'ok' }], /ends a call, but has invoked none/],
+  [[{ ends: 'answered' as const, answer: 'ok' }], /completes a call that it never invoked/],
   [
     [
       { ends: null, call: { kind: 'read' } },

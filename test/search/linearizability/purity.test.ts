@@ -62,10 +62,10 @@ test('an object that answers differently for equal inputs is reported', async ()
     apply: (state) => [state, times++ % 2],
   };
   await expect(checked(fickle)).rejects.toThrow(
-    /property "it is linearizable" gave different answers for the same input/,
+    /property "it is linearizable" returned different results for the same input/,
   );
   await expect(checked(fickle, 'monitor')).rejects.toThrow(
-    /history record gave different answers for the same input/,
+    /history record returned different results for the same input/,
   );
 });
 
@@ -79,7 +79,7 @@ test('an object that changes its state in place is reported', async () => {
     },
   };
   for (const keep of ['history', 'monitor'] as const)
-    await expect(checked(greedy, keep)).rejects.toThrow(/changes its input in place/);
+    await expect(checked(greedy, keep)).rejects.toThrow(/mutates its input/);
 });
 
 test('an object that depends on the order in which a set was filled is reported', async () => {
@@ -88,7 +88,7 @@ test('an object that depends on the order in which a set was filled is reported'
     initial: Set([1, 2]),
     apply: (state) => [state, state.first(0) - 1],
   };
-  await expect(checked(ordered)).rejects.toThrow(/gave different answers for the same input/);
+  await expect(checked(ordered)).rejects.toThrow(/returned different results for the same input/);
 });
 
 test('an object that uses random numbers is reported', async () => {

@@ -106,7 +106,7 @@ test('formulas speak of the processes of a role', async () => {
   ).toEqual(['holds']);
   const unknown = spec(nodes, { about: '', properties: [awake('x', 'nobody' as 'node')] });
   expect(() => configure(unknown)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: nodes: property "x" cannot be made with these parameters: There is no role "nobody". Did you mean node?]`,
+    `[ModelError: nodes: property "x" cannot be built with these parameters: There is no role named "nobody". Did you mean node?]`,
   );
 });
 
@@ -200,19 +200,19 @@ test('a formula that is too large is refused by name', async () => {
     or(...steps.map((one) => always(({ turns }) => turns !== one))),
   );
   await expect(decided(large)).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: formula "it is so" is too large. Write its parts as properties of their own.]`,
+    `[ModelError: formula "it is so" is too large. Split it into several properties.]`,
   );
 });
 
 test('a formula without its words is refused', () => {
   const wrong = (build: unknown) => () => configure(Reflect.apply(about, undefined, [build]));
   expect(wrong(() => true)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: light: property "it is so" cannot be made with these parameters: formula: result is true; it must be a function of the state, or made by always, eventually or another word of the formula.]`,
+    `[ModelError: light: property "it is so" cannot be built with these parameters: formula: result is true; it must be a function of the state, or created with always, eventually or another temporal operator.]`,
   );
   expect(
     wrong(({ always }: Light) => Reflect.apply(always, undefined, ['green'])),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: light: property "it is so" cannot be made with these parameters: always: part is "green"; it must be a function of the state, or made by always, eventually or another word of the formula.]`,
+    `[ModelError: light: property "it is so" cannot be built with these parameters: always: part is "green"; it must be a function of the state, or created with always, eventually or another temporal operator.]`,
   );
 });
 

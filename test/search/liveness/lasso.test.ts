@@ -189,11 +189,11 @@ describe('a written lasso', () => {
       ...objection({ ...trace, steps: [], loop: 0 }),
     ]).toMatchInlineSnapshot(`
       [
-        ""everyone is answered" is about runs for ever; the trace does not say where it loops",
+        ""everyone is answered" is a liveness property, but the trace does not say where its loop starts",
         "the last step does not lead back to the state after step 2",
-        "there is no state after 9 steps",
-        "the run is not fair: weak fairness of call: enabled and NEVER TAKEN (caller-1 and caller-2)",
-        "the run is not fair: weak fairness of call: enabled and NEVER TAKEN (caller-1 and caller-2)",
+        "the loop starts after step 9, which does not exist",
+        "the execution is not fair: weak fairness of call: enabled and NEVER TAKEN (caller-1 and caller-2)",
+        "the execution is not fair: weak fairness of call: enabled and NEVER TAKEN (caller-1 and caller-2)",
       ]
     `);
   });

@@ -137,7 +137,9 @@ test('a run that never delivers a message without a counter is not fair', async 
   const fair = configure(asking(pinged({ fairness: weak('deliver') })));
   expect(replayTrace(trace, fair)).toMatchObject({
     verdict: 'differs',
-    differences: [expect.stringMatching(/^the run is not fair: .*NEVER TAKEN \(ping from one/)],
+    differences: [
+      expect.stringMatching(/^the execution is not fair: .*NEVER TAKEN \(ping from one/),
+    ],
   });
 });
 

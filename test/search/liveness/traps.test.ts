@@ -270,6 +270,6 @@ test('fairness of an unknown action is refused', async () => {
   await expect(
     decided(straight, gets(1, weak('laeve'))),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: ways: the fairness of property "gets there": There is no action, message, fault or timer "laeve". Did you mean leave?]`,
+    `[ModelError: ways: in the fairness of property "gets there": There is no action, message, fault or timer named "laeve". Did you mean leave?]`,
   );
 });

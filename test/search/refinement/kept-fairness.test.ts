@@ -228,9 +228,9 @@ test('fairness of an unknown abstract action is refused, and so is fairness that
       }),
     );
   expect(about({ keeps: weak('b') })).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: walk: property "it walks: fairness" cannot be made with these parameters: walk: the fairness of property "it walks: fairness": There is no action, message, fault or timer "b". There are: a.]`,
+    `[ModelError: walk: property "it walks: fairness" cannot be built with these parameters: walk: in the fairness of property "it walks: fairness": There is no action, message, fault or timer named "b". Choose from: a.]`,
   );
   expect(about({ fairness: weak('a') })).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: refines "it walks": fairness without keeps has no effect. Say in keeps which fairness of the abstract system must be kept.]`,
+    `[ModelError: refines "it walks": fairness has no effect without keeps. Use keeps to state which fairness conditions of the abstract system the model must preserve.]`,
   );
 });

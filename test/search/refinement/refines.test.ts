@@ -79,7 +79,7 @@ describe('the parameters of the abstract system', () => {
 
   test('must be in their ranges', () => {
     expect(() => configure(withHours(25))).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: still: property "it is an hour clock" cannot be made with these parameters: hours=25 is not possible: hours is a whole number from 1 to 24. Nearest: hours=24.]`,
+      `[ModelError: still: property "it is an hour clock" cannot be built with these parameters: hours=25 is invalid: hours must be an integer from 1 to 24. Try hours=24.]`,
     );
   });
 });
@@ -92,11 +92,11 @@ test('a map that is not pure is reported by the name of the property', async () 
     properties: [refines('it is an hour clock', hourClock, { map: () => ({ hour: calls++ }) })],
   });
   await expect(run(unstable)).rejects.toThrowErrorMatchingInlineSnapshot(`
-    [ModelError: still: property "it is an hour clock" gave different answers for the same input.
+    [ModelError: still: property "it is an hour clock" returned different results for the same input.
       input: {x 0}
-      one answer: {"hour":0}
+      one result: {"hour":0}
       another: {"hour":1}
-    A model must be pure: look for Math.random, Date.now, a value changed in place, or a Record class made in the function.]
+    A model must be pure: look for Math.random, Date.now, a mutated value, or a Record class created inside the function.]
   `);
 });
 
@@ -117,7 +117,7 @@ test('an impure action of the abstract system is reported by its own name', asyn
     about: 'one step',
     properties: [refines('it grows', growing, { map: ({ x }) => ({ list: x === 0 ? [] : [1] }) })],
   });
-  await expect(run(refining)).rejects.toThrow('growing: action "grow" changes its input in place');
+  await expect(run(refining)).rejects.toThrow('growing: action "grow" mutates its input');
 });
 
 test('the model and the abstract system may each have a record class of their own', async () => {

@@ -64,9 +64,9 @@ test('states that differ only by the time are one', async () => {
 });
 
 test.each([
-  [{ rising: {} }, 'Say how far the times in one state may be apart: rising: { time: 4 }.'],
-  [{ synchronous: true }, 'no tick of a clock waits for messages'],
-  [{ properties: [deadlockFree('it goes on')] }, '"it goes on" would hold in any case'],
+  [{ rising: {} }, 'Bound how far apart the times in one state may be: rising: { time: 4 }.'],
+  [{ synchronous: true }, 'clock ticks do not wait for messages'],
+  [{ properties: [deadlockFree('it goes on')] }, '"it goes on" would hold vacuously'],
 ])('with a clock, %o is refused', (definition, said) => {
   expect(() => configure(readingSpec(definition))).toThrow(said);
 });
@@ -95,5 +95,7 @@ test('properties read clocks', async () => {
 
 test('a process without a clock cannot read it', async () => {
   const blind = configure(readingSpec({ without: [] }, false));
-  await expect(check(blind, searching('bfs'))).rejects.toThrow('`now` is read without a clock');
+  await expect(check(blind, searching('bfs'))).rejects.toThrow(
+    '`now` was read, but no clock is available',
+  );
 });

@@ -90,6 +90,6 @@ test('a trace says in which step a message was lost with its connection', () => 
 
 test('a kind of message that no role receives is refused', async () => {
   await expect(check(configure(askingSpec(['asks'])), searching('bfs'))).rejects.toThrow(
-    'asking: connections: There is no message that a role receives "asks". Did you mean ask?',
+    'asking: connections: There is no message that a role receives named "asks". Did you mean ask?',
   );
 });

@@ -124,7 +124,7 @@ test('a trace in which a tick took them does not replay, and the difference says
   expect(replayTrace(old, configuration)).toMatchObject({
     verdict: 'differs',
     differences: expect.arrayContaining([
-      'This may be a trace of an earlier version of Holds: there a tick took the messages that wait for a paused process.',
+      'This trace may come from an earlier version of Holds, in which a tick consumed the messages waiting for a paused process.',
     ]),
   });
 });

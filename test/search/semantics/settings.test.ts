@@ -119,7 +119,7 @@ describe('a model is refused', () => {
       timers: { nap: () => step(0, start('nap', ++times % 2)) },
       initialTimers: { nap: 0 },
     };
-    await expect(tested(role)).rejects.toThrow('gave different answers for the same input');
+    await expect(tested(role)).rejects.toThrow('returned different results for the same input');
   });
 });
 
@@ -127,7 +127,7 @@ test('ignored messages cannot be kept in a synchronous network', () => {
   const choices = { ...leasesSpec.choices, ignored: 'kept' as const };
   const keeping = { ...leasesSpec, choices };
   expect(() => configure(keeping)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: leases: synchronous=true with ignored: 'kept': a tick waits until no message is in flight, and ignored messages stay in flight for ever. Leave ignored out, or set synchronous=false.]`,
+    `[ModelError: leases: synchronous=true cannot be combined with ignored: 'kept', because a tick waits until no message is in flight, and ignored messages stay in flight forever. Remove ignored, or set synchronous=false.]`,
   );
   expect(configure(keeping, { set: { synchronous: false } }).environment.ignored).toBe('kept');
 });
@@ -139,7 +139,7 @@ test('ignored messages cannot be kept in a FIFO network', () => {
     network: 'fifo',
     ignored: 'kept',
   });
-  expect(() => configure(fifo)).toThrow('network=fifo with ignored');
+  expect(() => configure(fifo)).toThrow('network=fifo cannot be combined with ignored');
 });
 
 test('a plain system has no roles that a property could be about', () => {
@@ -153,7 +153,7 @@ test('a plain system has no roles that a property could be about', () => {
   const withProperty = (predicate: unknown) =>
     spec(counter, { about: 'a number rises', properties: [isAlwaysSmall(predicate)] });
   expect(() => configure(withProperty(isSmall))).toThrow(
-    'property "n is small" is about each n, but a plain system has no roles',
+    'property "n is small" refers to each n, but a state-machine model has no roles',
   );
   expect(configure(withProperty(({ n }: { n: number }) => n < 3)).properties).toHaveLength(1);
 });

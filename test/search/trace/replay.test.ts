@@ -140,7 +140,7 @@ describe('an altered trace differs', () => {
     }));
     expect(found(altered)).toMatchInlineSnapshot(`
       "at 3
-      client-1: receives granted {token 7} from server: not possible here, where client-1 can do only this: client-1: receives granted {token 1} from server"
+      client-1: receives granted {token 7} from server: this step is not possible, because client-1 can do only this: client-1: receives granted {token 1} from server"
     `);
   });
 
@@ -186,7 +186,7 @@ describe('an altered trace differs', () => {
     const altered = { ...exclusion, steps: exclusion.steps.toSpliced(1, 1) };
     expect(found(altered)).toMatchInlineSnapshot(`
       "at 2
-      client-1: receives granted {token 1} from server: not possible here, where client-1 can do nothing"
+      client-1: receives granted {token 1} from server: this step is not possible, because client-1 can do nothing"
     `);
   });
 
@@ -202,7 +202,7 @@ describe('an altered trace differs', () => {
     const altered = { ...exclusion, steps: [second!, first!, ...rest] };
     expect(found(altered)).toMatchInlineSnapshot(`
       "at 1
-      server: receives acquire from client-1: not possible here, where server can do nothing"
+      server: receives acquire from client-1: this step is not possible, because server can do nothing"
     `);
   });
 
@@ -210,7 +210,7 @@ describe('an altered trace differs', () => {
     const altered = { ...exclusion, steps: exclusion.steps.toSpliced(1, 0, exclusion.steps[0]!) };
     expect(found(altered)).toMatchInlineSnapshot(`
       "at 2
-      client-1: ask: not possible here, where client-1 can do nothing"
+      client-1: ask: this step is not possible, because client-1 can do nothing"
     `);
   });
 });
@@ -235,7 +235,7 @@ describe('an altered heading or end differs', () => {
       found({ ...exclusion, property: { ...exclusion.property, name: 'x' } }),
     ).toMatchInlineSnapshot(`
       "at property
-      there is no property "x""
+      there is no property named "x""
     `);
   });
 
@@ -252,7 +252,7 @@ describe('an altered heading or end differs', () => {
     const trace = findTrace(configure(countersSpec), 'turns stay low while somebody works');
     expect(found(trace, configuration)).toMatchInlineSnapshot(`
       "at 2
-      tick: not possible here, it leads beyond the bound turns=1"
+      tick: this step is not possible, because it would exceed the bound turns=1"
     `);
   });
 
@@ -262,8 +262,8 @@ describe('an altered heading or end differs', () => {
     const trace = traceOfRun(configure(gossipSpec), run, anything);
     const within = (bounds: Settings) =>
       found(trace, configure(gossipSpec, { set: { nodes: 3, ...bounds } }));
-    expect(within({ inFlight: 1 })).toMatch(/at 1\n.* it leads beyond the bound inFlight=1$/);
-    expect(within({ lines: 0 })).toMatch(/at 1\n.* it leads beyond the bound lines=0$/);
+    expect(within({ inFlight: 1 })).toMatch(/at 1\n.* it would exceed the bound inFlight=1$/);
+    expect(within({ lines: 0 })).toMatch(/at 1\n.* it would exceed the bound lines=0$/);
     expect(within({})).toBe('confirmed');
   });
 
@@ -284,13 +284,15 @@ describe('an altered heading or end differs', () => {
     expect(found(trace, received)).toMatch(/^at property/);
     expect(found(trace, kept)).toMatchInlineSnapshot(`
       "at 4
-      receiver: receives a from sender: not possible here, where receiver can do nothing"
+      receiver: receives a from sender: this step is not possible, because receiver can do nothing"
     `);
   });
 
   test('a fault beyond the budget', () => {
     const trace = findTrace(configure(lockSpec, { set: { loss: 1 } }), 'nobody is stuck');
-    expect(found(trace, configure(lockSpec))).toMatch(/the network loses .*: not possible here/);
+    expect(found(trace, configure(lockSpec))).toMatch(
+      /the network loses .*: this step is not possible/,
+    );
   });
 
   test('a state that is no deadlock', () => {

@@ -41,7 +41,7 @@ test('a step that the model cannot take is named', () => {
   const { initial, steps } = pathAlong(configuration, [ask, { kind: 'deliver', ...acquire }]);
   const impossible = { initial, steps: steps.slice(1) };
   expect(() => traceOf(configuration, impossible, finding)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: lock-server: step 1 (server: receives acquire from client-1) of a path could not be replayed: it is not possible, where server can do nothing.]`,
+    `[ModelError: lock-server: step 1 (server: receives acquire from client-1) of a trace could not be replayed: it is not possible, because server can do nothing.]`,
   );
 });
 
@@ -51,17 +51,17 @@ test('a step that leads to another state is named', () => {
   const wrong = { initial, steps: [{ transition: ask, state: initial }] };
   expect(() => traceOf(configuration, wrong, finding)).toThrowErrorMatchingInlineSnapshot(
     `
-    [ModelError: lock-server: step 1 (client-1: ask) of a path could not be replayed: the model functions lead to another state than was found.
+    [ModelError: lock-server: step 1 (client-1: ask) of a trace could not be replayed: the model now produces a different state than it did during the search.
       from: {server {queue [], token 0}, client-1 {at idle, token 0}, client-2 {at idle, token 0}, network [], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
       found: {server {queue [], token 0}, client-1 {at idle, token 0}, client-2 {at idle, token 0}, network [], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
       now: {server {queue [], token 0}, client-1 {at waiting, token 0}, client-2 {at idle, token 0}, network [{from client-1, to server, message {kind acquire}}], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
-    A model must be pure: look for a variable, a cache or a clock outside of the function. The key of a cache must have everything that the answer depends on.]
+    A model must be pure: look for hidden mutable state outside the function, such as a variable, a cache or a clock. A cache key must include everything that the result depends on.]
   `,
   );
   expect(() =>
     traceOf(configuration, { initial: {}, steps: [] }, finding),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: lock-server: a path starts in a state that is not initial.]`,
+    `[ModelError: lock-server: a trace starts in a state that is not an initial state.]`,
   );
 });
 

@@ -96,6 +96,6 @@ test('a plain system has no roles to drive', async () => {
   await expect(
     runsToDrive(transactionCommit, transactionCommitSpec),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: transaction-commit: a plain system has no processes that an implementation could replace. Write the model with protocol; what gets no messages, such as a cache, is a role with only actions.]`,
+    `[ModelError: transaction-commit: a state-machine model has no processes for an implementation to replace. Write the model with protocol, and model a component that receives no messages, such as a cache, as a role with only actions.]`,
   );
 });

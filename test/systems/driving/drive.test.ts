@@ -12,15 +12,15 @@ const nothing = () => {};
 
 test('a missing handler is named, and an unknown one', async () => {
   await expect(drive({ server: {} })).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[UsageError: The run comes to "server: receives acquire from client-1", and the driver does not say what the implementation does then: add roles.server.on.acquire.]`,
+    `[UsageError: The trace contains the step "server: receives acquire from client-1", but the driver has no function for it. Add roles.server.on.acquire.]`,
   );
   await expect(
     drive({ server: { on: { acquire: nothing, relaese: nothing } } }),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[UsageError: The driver: There is no handler of role server for "relaese". Did you mean release?]`,
+    `[UsageError: Invalid driver: There is no message handler of role server named "relaese". Did you mean release?]`,
   );
   await expect(drive({ sever: {} })).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[UsageError: The driver: There is no role "sever". Did you mean server?]`,
+    `[UsageError: Invalid driver: There is no role named "sever". Did you mean server?]`,
   );
 });
 
@@ -31,7 +31,7 @@ test('a fault that has no handler can be left out', async () => {
     for (const run of runs) await run.drive({ roles: { server: { on } }, compare: nothing });
   };
   await expect(drives()).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[UsageError: The run comes to "server: crashes", and the driver does not say what the implementation does then: add roles.server.crash, or leave the fault out: { set: { crash: 0 } }.]`,
+    `[UsageError: The trace contains the step "server: crashes", but the driver has no function for it. Add roles.server.crash, or disable the fault: { set: { crash: 0 } }.]`,
   );
 });
 
@@ -67,12 +67,12 @@ test('what a handler returns travels with the messages of the step, and with the
 });
 
 test.each([
-  [{ file: 'none.json' }, 'there is no file none.json'],
+  [{ file: 'none.json' }, 'the file none.json does not exist'],
   [
     { file: 'counterexamples/circuit-breaker/half-open-lets-all-through.json' },
-    'is a run of circuit-breaker',
+    'is a trace of circuit-breaker',
   ],
-  [{ file: 'none.json', pairs: true }, 'Leave out pairs.'],
+  [{ file: 'none.json', pairs: true }, 'Remove pairs from the options.'],
 ])('a file must have a run of the spec: %j', async (options, said) => {
   await expect(runsToDrive(lockServer, lockServerSpec, options)).rejects.toThrow(said);
 });

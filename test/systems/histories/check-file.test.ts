@@ -23,7 +23,7 @@ const STALE = lines(['write', 'x', 1, 1], ['write', 'x', 2, 2], ['read', 'x', nu
 
 test('a key in a line names an object of its own', () => {
   expect(checked(REGISTER, ...OF_TWO)).toBe(
-    'holds: an order of the calls explains 3 answers.\n  The calls are of 2 keys, each of which was checked alone.',
+    'holds: linearizable, with 3 completed operations.\n  The history has 2 keys, which were checked independently.',
   );
   expect(checked(REGISTER, ...STALE)).toMatch(/^violated/);
   const locks = lines(['acquire', 'x', null, null], ['acquire', 'y', null, null]);
@@ -36,7 +36,7 @@ test('a key in a line names an object of its own', () => {
 
 test('the keys of a map are for the map', () => {
   const calls = lines(['put', 'x', 1, 1], ['put', 'y', 2, 2], ['get', 'x', null, 1]);
-  expect(checked({ object: keyValueMap() }, ...calls)).toContain('of 2 keys');
+  expect(checked({ object: keyValueMap() }, ...calls)).toContain('has 2 keys');
   // This one has no `key`, and a call that reads all of its keys.
   const sum = {
     name: 'sum',
@@ -65,7 +65,7 @@ test('pairs of key and value are read as Jepsen writes them, if every call has o
     '0 :invoke :read [0 nil]',
     `0 :ok :read [0 ${last}]`,
   ];
-  expect(checked({ object }, ...keyed(4))).toContain('of 2 keys');
+  expect(checked({ object }, ...keyed(4))).toContain('has 2 keys');
   expect(checked({ object }, ...keyed(5))).toContain('read 0: 5');
   const pairs = (last: string) => [
     '0 :invoke :write [0 3]',
@@ -92,6 +92,6 @@ test('text before a line does not hide it', () => {
 
 test('a file with lines about the servers only has no answer that is wrong', () => {
   expect(checked(REGISTER, '{:process :nemesis, :type :info, :f :start}')).toMatch(
-    /^holds: no call/,
+    /^holds: no operation/,
   );
 });

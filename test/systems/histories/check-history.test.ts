@@ -29,12 +29,12 @@ test('a contradiction is shown as text and picture, without the calls that do no
   const { outcome, text, contradiction, picture } = checkHistory(STALE, some(object));
   expect(outcome).toBe('violated');
   expect(text).toMatchInlineSnapshot(`
-    "no order of the 4 calls explains these 2 answers:
+    "not linearizable, because no ordering of the 4 operations produces these 2 responses:
       2–5  bob  write 2
       6–7  ann  read: 1"
   `);
   expect(contradiction).toEqual([STALE[1], STALE[3]]);
-  expect(picture).toContain('No order of the 4 calls explains these 2 answers');
+  expect(picture).toContain('no ordering of the 4 operations produces these 2 responses');
   // The other call at the same time is grey.
   expect(picture?.match(/fill="#F5F5F5"/g)).toHaveLength(1);
 });
@@ -83,7 +83,7 @@ test('calls with different keys are checked apart, and a wrong key is refused', 
   );
   expect(checkHistory(history, some(keyValueMap())).contradiction).toEqual([{ ...history[2] }]);
   const wrong = { ...object, key: (call: object) => call };
-  expect(() => checkHistory(STALE, some(wrong))).toThrow('calls with different keys affect');
+  expect(() => checkHistory(STALE, some(wrong))).toThrow('operations on different keys affect');
 });
 
 /** Calls of ten clients of a register, each of which takes effect at its end. */
@@ -143,7 +143,7 @@ test('a search that reaches its limit decides nothing, and says what to do', () 
   expect({ outcome, text }).toMatchInlineSnapshot(`
     {
       "outcome": "inconclusive",
-      "text": "undecided after 500 states. Record fewer calls at the same time or on one key, or allow more states.",
+      "text": "undecided after 500 states. Record fewer concurrent operations or fewer per key, or raise the state limit.",
     }
   `);
 });
@@ -155,7 +155,7 @@ test('without an answer there is nothing to check', () => {
 test('calls that the object does not have are refused', () => {
   const history = calls(['a', { kind: 'cas' }, 0, 1, true]);
   expect(() => checkHistory(history, some(casRegister(0)))).toThrow(
-    'object "compare-and-set register" failed: it has no call cas',
+    'object "compare-and-set register" failed: it has no operation named cas',
   );
   expect(() => checkHistory(3 as never, object)).toThrow('checkHistory: history is 3');
 });
@@ -167,5 +167,5 @@ test('an object that looks for a new object, which is never found, is refused', 
       jobs.includes({ job }) ? [jobs, 'known'] : [[...jobs, { job }], 'new'],
   };
   const twice = calls(['ann', { job: 'a' }, 1, 2, 'new'], ['ann', { job: 'a' }, 3, 4, 'known']);
-  expect(() => outcomeOf(twice, queue)).toThrow(/looks for a new object with includes/);
+  expect(() => outcomeOf(twice, queue)).toThrow(/searches for a new object with includes/);
 });

@@ -144,18 +144,18 @@ test.each([
 });
 
 test.each([
-  ['{:process 1 :type :ok :f :read :value "a}\n{:process 1 :type :ok :f :read}\n', 1, 'no end'],
-  ['{"process": 1,\n{"process": 1, "type": "ok", "f": "read"}\n', 1, 'no end'],
+  ['{:process 1 :type :ok :f :read :value "a}\n{:process 1 :type :ok :f :read}\n', 1, 'incomplete'],
+  ['{"process": 1,\n{"process": 1, "type": "ok", "f": "read"}\n', 1, 'incomplete'],
   ['\n{"process": 1, "type": "okay", "f": "read"}\n', 2, 'it needs a process, a type'],
   ['{:process 1 :type :ok}\n', 1, 'it needs a process, a type'],
   ['{:process 1 :type :ok :f :read :value :2}\n', 1, 'a map needs a value for each key'],
   ['{:process 1 :type :ok :f :read :value [:2]}\n', 1, 'a keyword cannot begin with a digit'],
   ['{"process": 1, "type": "ok", "f": read}\n', 1, 'Unexpected token'],
-  ['{:process 1 :type :ok :f :read}\n1 :ok :read nil\n', 2, 'it has a type, but is no map'],
+  ['{:process 1 :type :ok :f :read}\n1 :ok :read nil\n', 2, 'it has a type, but is not an EDN map'],
   [
     '{"process": 1, "type": "ok", "f": "read"}\n5" {"process": 1, "type": "ok", "f": "read"}\n',
     2,
-    'it has a type, but is no map',
+    'it has a type, but is not an EDN map',
   ],
   ['1 :ok :read nil\n{"process": 1, "type": "ok"}\n', 2, 'it needs a process, a type'],
 ])('a line that has a type and cannot be read is refused: %j', (text, line, reason) => {

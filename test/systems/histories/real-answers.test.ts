@@ -36,7 +36,7 @@ test.each([
 test('a lock that is not acquired is no lock', async () => {
   for (const answer of [false, null, 0])
     await expect(checked(lock(), [{ kind: 'acquire' }, answer])).rejects.toThrow(
-      'the client has no lock. Record tryAcquire',
+      'the client did not get the lock. Record the operation as tryAcquire',
     );
 });
 
@@ -75,16 +75,16 @@ test('dates and bytes are compared by what they contain', async () => {
 test('what cannot be compared is refused, with a remedy for tests', async () => {
   class Row {}
   await expect(checked(register<unknown>(0), [READ, { rows: [new Row()] }])).rejects.toThrow(
-    'read was answered with an object of the class Row, which cannot be compared. Record data:',
+    'read returned an instance of Row, which cannot be compared. Record plain data:',
   );
 });
 
 test('a contradiction tells a text from a number', async () => {
   const { text } = await checked(register<unknown>(0), [write('1'), undefined], [READ, 1]);
   expect(text).toMatchInlineSnapshot(`
-    "no order of the 2 calls explains this answer:
+    "not linearizable, because no ordering of the 2 operations produces this response:
       2–3  ann  read: 1
-      The answer 1 is a number, but a call has the string "1": convert what the store answers."
+      The response 1 is a number, but an operation has the string "1". Convert the values that the store returns."
   `);
 });
 

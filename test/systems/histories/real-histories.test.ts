@@ -50,7 +50,7 @@ describe.skipIf(!existsSync(FOLDER))('histories of real systems', () => {
       const lines = readFileSync(`${FOLDER}/knossos/${folder}/${file}`, 'utf8').split('\n');
       const { outcome, text } = checkFile(file, lines, { object });
       // A copy of the lock's history ends before its contradiction.
-      const isCut = text.includes('Line 1041 has no end');
+      const isCut = text.includes('Line 1041 is not terminated');
       expect(`${file} ${outcome}`).toBe(`${file} ${isCut ? 'holds' : right}`);
     }
   });

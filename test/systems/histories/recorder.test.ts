@@ -37,16 +37,16 @@ test('a call that throws may have taken effect, unless it was refused', async ()
   expect(calls.history).toBeLinearizable(object);
   await read(2);
   expect(calls.history).not.toBeLinearizable(object);
-  expect(() => expect(calls.history).toBeLinearizable(object)).toThrow('explains this answer');
+  expect(() => expect(calls.history).toBeLinearizable(object)).toThrow('produces this response');
 });
 
 test('a client makes one call at a time', async () => {
   const calls = recorder(object);
   const call = () => calls.call('ann', { kind: 'read' }, async () => null);
-  await expect(Promise.all([call(), call()])).rejects.toThrow('ann begins a call before');
+  await expect(Promise.all([call(), call()])).rejects.toThrow('ann starts an operation before');
 });
 
 test('nothing can be expected where nothing was answered', () => {
-  expect(() => expect([]).toBeLinearizable(object)).toThrow('no call was answered');
-  expect(() => expect([]).not.toBeLinearizable(object)).toThrow('no call was answered');
+  expect(() => expect([]).toBeLinearizable(object)).toThrow('no operation completed');
+  expect(() => expect([]).not.toBeLinearizable(object)).toThrow('no operation completed');
 });

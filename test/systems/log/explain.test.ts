@@ -60,18 +60,18 @@ test('the report has the line, the fields that differ, and the steps that led th
 
     Violated: the log is a run of the model
       line 7:
-      to: the log has b. The model sends: a.
-      Left out in between: 1 step.
+      to: the log has b, but the model sends a.
+      1 step omitted from the trace.
 
-      7 of 8 lines explained, 1 message never received.
+      7 of 8 lines matched, 1 message never received.
 
-    Explained steps
+    Matched steps
       receive release  0 of 1      receive acquire       2      leave                 1
       ask                   2      receive granted       2
 
-    Properties, in every state of the run
+    Properties, checked in every state of the log
       ✓ holds       two clients are never inside
-      ? not judged  who waits gets in: a log is finite
+      ? unchecked   who waits gets in: a finite log cannot decide it
 
     "
   `);
@@ -80,7 +80,7 @@ test('the report has the line, the fields that differ, and the steps that led th
 test('the report names first the processes that have no lines, if their messages are missing', () => {
   const ofStore = RUN.filter(({ host }) => host === 's');
   expect(report(ofStore)).toContain(
-    'DIFFERS  the log has no line of a and b\n  line 1: server receives a message that nobody sent',
+    'DIFFERS  the log has no lines from a and b\n  line 1: server receives a message that was never sent',
   );
 });
 
@@ -93,7 +93,7 @@ test('steps that are left out still change their process, and are counted', () =
     meanwhile: { 'client-2': 'inside' },
     changed: { 'client-2': 'done' },
   });
-  expect(trace?.property.reason).toContain('Left out in between: 1 step.');
+  expect(trace?.property.reason).toContain('1 step omitted from the trace.');
 });
 
 test('the report of a run names what never happened in it', () => {
@@ -110,20 +110,20 @@ test('the report of a run names the fields of states that no line shows', () => 
 
 test('a line without a process is refused', () => {
   expect(() => explained([{ event: 'ask LOCK' }])).toThrow(
-    'line 1: this line shows no process. To skip it, line returns undefined.',
+    "line 1: this line does not name a process. To skip it, return undefined from the mapping's function line.",
   );
 });
 
 test('the report names the field that a message lacks in the log', () => {
   const nameless = { host: 'b', event: 'got OK', phase: 'inside' };
   expect(report(RUN.with(4, nameless))).toContain(
-    'from: missing in the log. The closest message that was sent: s.',
+    'from: the log has no value, but the closest sent message has s.',
   );
 });
 
 test('a message that arrives twice is explained only if the network may duplicate', () => {
   const twice = [...RUN.slice(0, 5), { ...RUN[4]! }];
-  expect(report(twice)).toContain('has been received already');
+  expect(report(twice)).toContain('has already been received');
   const set = { clients: 2, duplication: 1 };
   expect(compareLog({ ...lockServerLog, set }, twice).explanation.differences).toEqual([]);
 });
@@ -194,7 +194,7 @@ test('a mapping that reads lines needs a function that writes them', () => {
     line: ({ host, event }: Line) => ({ process: host, act: event }),
   });
   expect(() => [...writeLog(mapping, 1)]).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: logOf has \`line\`, so it needs \`write: (step) => …\` to write such lines.]`,
+    `[ModelError: The mapping defines \`line\`, so generating a log also requires \`write: (step) => …\`.]`,
   );
 });
 

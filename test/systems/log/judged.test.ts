@@ -97,7 +97,7 @@ test('long states are judged up to a fixed amount of work, and the report says h
   const log = ['write', 'fill', 'write', 'write'].map((act) => ({ process: 'shop', act }));
   const report = logReport(compareLog(mapping, log), paintFor(false));
   expect(report).toContain(
-    'Properties, in the first 2 of 4 states of the run\n  ✓ holds       a page has at most 6 million letters\n',
+    'Properties, checked in the first 2 of 4 states of the log\n  ✓ holds       a page has at most 6 million letters\n',
   );
   expect(report).not.toContain('a page has more');
 });

@@ -23,7 +23,7 @@ test.each<readonly [string, string, readonly string[]]>([
   [
     'with a title above',
     `Locks, Monday\n\n${WHOLE}`,
-    ['Left out since they are not JSON: 1, the first is a.log:1.'],
+    ['Lines skipped because they are not JSON: 1, starting at a.log:1.'],
   ],
   ['by a spreadsheet', `${TEXTS.map(cell).join('\n')}\n`, []],
   [
@@ -40,7 +40,7 @@ test.each<readonly [string, string, readonly string[]]>([
 
 test('a list in one line', () => {
   expect(() => read(`[${TEXTS.join(',')}]\n`)).toThrow(
-    "a.log:1: the mapping failed: TypeError: Cannot read properties of undefined (reading 'split'). This line is a list: write each of its elements on a line of its own.",
+    "a.log:1: the mapping failed: TypeError: Cannot read properties of undefined (reading 'split'). This line is an array; put each element on its own line.",
   );
 });
 
@@ -48,7 +48,7 @@ test('a last line that has no end is left out, and the report says so', () => {
   expect(read(TEXTS.join('\n').slice(0, -5))).toEqual({
     explained: 7,
     differences: 0,
-    notes: ['a.log:8 has no end, and is left out: with it, the verdict may be another one.'],
+    notes: ['a.log:8 is incomplete and was skipped. The complete line might change the verdict.'],
   });
 });
 
@@ -63,7 +63,9 @@ test('a last line that may have been cut counts, and the report says so', () => 
   expect(read('12\n1', mapping)).toEqual({
     explained: 2,
     differences: 0,
-    notes: ['a.log:2 has no end: if the file was cut there, the verdict may be another one.'],
+    notes: [
+      'a.log:2 is not terminated. If the file was truncated there, the verdict may be wrong.',
+    ],
   });
 });
 

@@ -21,17 +21,17 @@ test('mistakes of a model are findings, the most frequent first', () => {
   expect(text.slice(text.indexOf('\n\n  '), text.indexOf('\n\nProperties'))).toMatchInlineSnapshot(`
     "
 
-      716 of 1,000 lines explained.
+      716 of 1,000 lines matched.
 
-    What differs most often
+    Most frequent mismatches
       283 × replicate: sends a message that the model does not send
-          leaderCommit: the log has 1. The model sends: 0.
-          first in line 11
+          leaderCommit: the log has 1, but the model sends 0.
+          first at line 11
       1 × timeout: sends a message that the model does not send
-          lastIndex: the log has 0. The model sends: 7.
-          first in line 2
+          lastIndex: the log has 0, but the model sends 7.
+          first at line 2
 
-    Explained steps
+    Matched steps
       timeout                  0 of 1      clientRequest               142
       replicate              1 of 284      receive requestVote           2
       receive appendEntries       284      receive voteReply             2
@@ -86,7 +86,7 @@ test('where no step leads to what a line shows, the mapping says how a process g
     .with(3, { ...RUN[3]!, queue: ['a', 'b'] })
     .with(6, { ...RUN[6]!, to: ['b'], queue: ['b'] });
   expect(explained(lockServerLog, strange)).toMatchObject({ explained: 5, left: 1 });
-  expect(report(lockServerLog, strange)).toContain('1 not compared. It is not known how');
+  expect(report(lockServerLog, strange)).toContain('1 not compared. After a mismatch');
   const resume = (queue: unknown) => Object(queue).reverse();
   expect(explained({ ...lockServerLog, resume }, strange)).toMatchObject({ explained: 6, left: 0 });
 });

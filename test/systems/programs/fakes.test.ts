@@ -197,7 +197,7 @@ test('commands of a multi take effect together', async () => {
 
 test('a table with an unknown field is refused', () => {
   expect(() => new FakeTable({ uniqe: ['email'] } as object)).toThrow(/did you mean unique/i);
-  expect(() => fakePrisma({ user: [] })).toThrow(/user is .* must be made by new FakeTable/);
+  expect(() => fakePrisma({ user: [] })).toThrow(/user is .* must be created with new FakeTable/);
 });
 
 test('what a stand-in lacks is refused by name', async () => {
@@ -229,13 +229,13 @@ test('what a stand-in lacks is refused by name', async () => {
     ),
   ];
   expect(messages.join('\n')).toMatchInlineSnapshot(`
-    "ModelError: refused: action "run" for run: redis.scan is not part of the stand-in: add a method scan to its class, or to one that extends it.
-    ModelError: refused: action "run" for run: FakeRedis.set has NX, XX, EX and PX, but not GET.
-    ModelError: refused: action "run" for run: FakeRedis runs no script but the release of a lock. Say in TypeScript what yours does: class Redis extends FakeRedis { async eval(script: string, …) { … } }.
-    ModelError: refused: action "run" for run: redis.texts is a field of the stand-in, which only its methods can use. A getter, or a method that gets a function, runs in the code: let it ask another method.
-    ModelError: refused: action "run" for run: FakeTable does not know take. Write a method that does what the database does: class Users extends FakeTable<User> { async findFirst(…) { … } }.
-    ModelError: refused: action "run" for run: FakeTable does not know OR. Write a method that does what the database does: class Users extends FakeTable<User> { async findFirst(…) { … } }.
-    ModelError: refused: action "run" for run: fakePrisma has no $transaction([…]). Write $transaction(async (tx) => { … }).
-    ModelError: refused: action "run" for run: prisma.seat.upsert is not part of the stand-in: add a method upsert to its class, or to one that extends it."
+    "ModelError: refused: action "run" for run: redis.scan is not implemented by the fake. Add a method scan to its class, or to a subclass.
+    ModelError: refused: action "run" for run: FakeRedis.set supports NX, XX, EX and PX, but not GET.
+    ModelError: refused: action "run" for run: FakeRedis supports only the standard script that releases a lock. Implement your script in TypeScript: class Redis extends FakeRedis { async eval(script: string, …) { … } }.
+    ModelError: refused: action "run" for run: redis.texts is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead.
+    ModelError: refused: action "run" for run: FakeTable does not support take. Implement it in a subclass: class Users extends FakeTable<User> { async findFirst(…) { … } }.
+    ModelError: refused: action "run" for run: FakeTable does not support OR. Implement it in a subclass: class Users extends FakeTable<User> { async findFirst(…) { … } }.
+    ModelError: refused: action "run" for run: fakePrisma does not support $transaction([…]). Use $transaction(async (tx) => { … }).
+    ModelError: refused: action "run" for run: prisma.seat.upsert is not implemented by the fake. Add a method upsert to its class, or to a subclass."
   `);
 });

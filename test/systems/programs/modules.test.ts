@@ -58,7 +58,7 @@ test('modules that nothing imports, and files that do not exist, are refused', a
   const load = (path: string, instead = {}) =>
     outcomeOf({ ann: async () => freshModules(new URL(path, url), instead) });
   await expect(load('./booking.ts', { './database.ts': {} })).rejects.toThrow(
-    /has an import of '.\/database.ts'/,
+    /'.\/database.ts' is not imported by/,
   );
   await expect(load('./bookings.ts')).rejects.toThrow(/freshModules: .*bookings.ts/s);
 });
@@ -104,9 +104,9 @@ test('what a stand-in lacks of the object that it replaces is refused by name, a
   const client = new Client();
   const refused = (run: () => Promise<unknown>) =>
     expect(check(giving(client, () => run().catch(() => 'caught')))).rejects;
-  await refused(() => client.audit()).toThrow(/client.audit is not part of the stand-in: add a/);
-  await refused(() => client.pool.query()).toThrow(/client.pool is not part of the stand-in/);
-  await refused(async () => client.open).toThrow(/client.open is not part of the stand-in/);
+  await refused(() => client.audit()).toThrow(/client.audit is not implemented by the fake. Add a/);
+  await refused(() => client.pool.query()).toThrow(/client.pool is not implemented by the fake/);
+  await refused(async () => client.open).toThrow(/client.open is not implemented by the fake/);
   expect(calls).toEqual([]);
 
   class Whole extends FakeClient {
@@ -141,7 +141,9 @@ test('a client with parts has a stand-in for each', async () => {
       ),
     );
   expect((await checked(() => prisma.order.give('tea'))).outcome).toBe('violated');
-  await expect(checked(() => prisma.user.give('tea'))).rejects.toThrow(/prisma.user is not part/);
+  await expect(checked(() => prisma.user.give('tea'))).rejects.toThrow(
+    /prisma.user is not implemented/,
+  );
 });
 
 test('a run that always fails is named, also by a test that passes', async () => {
@@ -157,7 +159,7 @@ test('a run that always fails is named, also by a test that passes', async () =>
     throw new Error('no tea');
   };
   expect(await notesOf(failing)).toEqual([
-    'giving: Every run of run failed: no tea. What it does after that is untested.',
+    'giving: Task run failed in every execution: no tea. The code after that point was not tested.',
   ]);
   expect(await notesOf(() => client.give('tea'))).toEqual([]);
 });

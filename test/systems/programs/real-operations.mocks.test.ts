@@ -14,14 +14,14 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'has saved a function for random numbers',
     async () => random(new Uint8Array(2)).length,
-    /asks Node.js for random numbers.*freshModules/,
+    /gets real random numbers from Node.js.*freshModules/,
   ],
   ['writes a file', () => writeFileSync('x', ''), /the code uses fs.writeFileSync/],
-  ['hashes in another thread', () => promisify(scrypt)('a', 'b', 8), /computes in another thread/],
+  ['hashes in another thread', () => promisify(scrypt)('a', 'b', 8), /runs in another thread/],
   [
     'has saved setTimeout',
     () => new Promise((then) => wait(then, 10)),
-    /starts a timer of Node.js.*freshModules/,
+    /starts a real Node.js timer.*freshModules/,
   ],
 ])('code that %s is refused, and does not seem to wait', async (_, run, message) => {
   await expect(endsOf(run)).rejects.toThrow(message);

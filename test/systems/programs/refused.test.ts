@@ -10,7 +10,7 @@ let memory = 0;
 test('code that remembers something in its module is refused', async () => {
   await expect(
     endsOf(async ({ api }) => (memory++ % 2 === 0 ? api.one() : api.two())),
-  ).rejects.toThrow(/run does something else when it runs again.*first: asks api.one/s);
+  ).rejects.toThrow(/run behaved differently when it was replayed.*first: calls api.one/s);
 });
 
 const requests: string[] = [];
@@ -72,11 +72,9 @@ test('stand-ins with hidden data are refused', async () => {
       return ++this.#count;
     }
   }
-  expect(() => checkCounter(new Private())).toThrow(/Write them without #/);
+  expect(() => checkCounter(new Private())).toThrow(/Remove the #/);
   let count = 0;
-  await expect(checkCounter({ next: async () => ++count })).rejects.toThrow(
-    /outside of its fields/,
-  );
+  await expect(checkCounter({ next: async () => ++count })).rejects.toThrow(/outside its fields/);
   class Arrow {
     count = 0;
     next = async () => ++this.count;
@@ -87,14 +85,14 @@ test('stand-ins with hidden data are refused', async () => {
 test('names that a run and a stand-in share are refused', () => {
   const world = { ann: { ask: async () => 1 } };
   expect(() => inEveryOrder({ name: 'x', world, runs: { ann: ({ ann }) => ann.ask() } })).toThrow(
-    /"ann" is a stand-in and a run/,
+    /"ann" names both a fake and a task/,
   );
 });
 
 test('a method that gets a function runs in the code, without the fields of its stand-in', async () => {
   const run = async ({ api }: { api: { one(...given: unknown[]): Promise<unknown> } }) =>
     api.one(() => {}).catch(() => 'caught');
-  await expect(endsOf(run)).rejects.toThrow(/api.calls is a field .* let it ask another method/);
+  await expect(endsOf(run)).rejects.toThrow(/api.calls is a field .* must call another method/);
   const chain = { next: async () => Object.assign(1, { exec: () => {} }) };
   await expect(checkCounter(chain)).rejects.toThrow(/get next\(\) { return/);
 });

@@ -53,7 +53,7 @@ test('types reject a message of another protocol', () => {
       from: 'order',
     });
   expect(receive).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: There is no message to orchestrator "requestVote". There are: placeOrder, done, refused, undone.]`,
+    `[ModelError: There is no message to orchestrator named "requestVote". Choose from: placeOrder, done, refused, undone.]`,
   );
 });
 
@@ -90,10 +90,10 @@ test('faults that no scope has are refused', () => {
   expect(() =>
     coreOf(sagaOrchestration, sagaOrchestrationSpec, 'customer'),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: saga-orchestration was never checked with crash, restart of role customer, which any service has to expect. Add a scope with these faults. If they cannot happen in yours, say so: never: ['crash', 'restart'].]`,
+    `[ModelError: saga-orchestration was never checked with crash, restart for role customer, although any service must expect such faults. Add a scope that allows them. If they cannot happen in your service, declare that with never: ['crash', 'restart'].]`,
   );
   expect(() => coreOf(sagaOrchestration, raftSpec, 'customer')).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: coreOf: the spec raft is of the model raft, not of saga-orchestration.]`,
+    `[ModelError: coreOf: raft is a spec of raft, not of saga-orchestration.]`,
   );
 });
 
@@ -115,10 +115,10 @@ test('a state of an older model is read, or refused with what is missing', () =>
     `[ModelError: a stored Server has the field "leader", which the model does not have, but no "commitIndex". If it was renamed, rename it in what is stored; otherwise remove it there.]`,
   );
   expect(() => server.read({ ...older, votedFor: 7 })).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: state of server.votedFor is a number; in the model it is the id of a process.]`,
+    `[ModelError: state of server.votedFor is a number, but in the model it is a process id.]`,
   );
   expect(() => saga.read({})).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: saga-orchestration: the stored state has no sagas. An older model wrote it, or it was not saved whole; add what is missing.]`,
+    `[ModelError: saga-orchestration: the stored state is missing sagas. Either an older model wrote it, or it was only partly saved. Add the missing fields.]`,
   );
 });
 
@@ -128,7 +128,7 @@ test('an action without its input is refused', () => {
   expect(() =>
     server.steps(leader!.next, { act: 'clientRequest' }),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: clientRequest takes something from outside: { act: 'clientRequest', input: … }.]`,
+    `[ModelError: clientRequest requires external input: { act: 'clientRequest', input: … }.]`,
   );
   const [written] = server.steps(leader!.next, { act: 'clientRequest', input: 'x = 5' });
   expect(written?.next.log.last()?.command).toBe('x = 5');

@@ -49,7 +49,7 @@ const UNNAMED = {
     'class Account extends Immutable.Record({ paid: 0 }) {} const New = () => new Account();',
 };
 
-const MADE_UP = /^the type of the Record with paid was named ".{1,3}" by the minifier/;
+const MADE_UP = /^the Record type with the fields paid was named ".{1,3}" by the minifier/;
 
 test.each(Object.entries(UNNAMED))('%s is refused in a minified build', async (_, types) => {
   // Immutable.js may also stay outside of the build.

@@ -135,7 +135,7 @@ test('what comes from outside may be a process, also in the log', () => {
   expect(() =>
     node.steps('idle', { act: 'take', input: { '#id': 'node-9' } }),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: There is no process "node-9". Did you mean node-1?]`,
+    `[ModelError: There is no process named "node-9". Did you mean node-1?]`,
   );
 });
 

@@ -60,30 +60,30 @@ test('the report names the transactions, what each did not know, and which level
   expect(
     checkTransactions(transactionsOf('ax1', 'rx1 ay1', 'ry ax2', 'rx12')).text,
   ).toMatchInlineSnapshot(`
-    "4 transactions, not serializable. The strongest level that explains the answers is snapshot isolation.
+    "4 transactions, not serializable. The strongest level that the history satisfies is snapshot isolation.
       Write skew (G2-item):
       T1  client 3: read y: [], append 2 to x
       T2  client 2: read x: [1], append 1 to y
       T1 did not see T2's append of 1 to y.
       T2 did not see T1's append of 2 to x.
       So each would have to come before the other.
-      Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, SERIALIZABLE does not."
+      Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, but SERIALIZABLE does not."
   `);
   expect(
     checkTransactions(transactionsOf('ax1', 'rx'), 'strictly serializable').text,
   ).toMatchInlineSnapshot(`
-    "2 transactions, not strictly serializable. The strongest level that explains the answers is serializable.
+    "2 transactions, not strictly serializable. The strongest level that the history satisfies is serializable.
       Stale read:
       T1  client 2: read x: []
       T2  client 1: append 1 to x
       T1 did not see T2's append of 1 to x.
-      So T1 would have to come before T2, which had ended when T1 began.
-      SERIALIZABLE allows this where a transaction may read old data, such as from a replica."
+      So T1 would have to come before T2, which ended before T1 began.
+      SERIALIZABLE allows this if a transaction may read stale data, for example from a replica."
   `);
   expect(
     checkTransactions(transactionsOf('ax1', 'rx'), 'snapshot isolation').text,
   ).toMatchInlineSnapshot(
-    `"2 transactions, isolated as snapshot isolation promises. The strongest level that explains the answers is serializable."`,
+    `"2 transactions, valid under snapshot isolation. The strongest level that the history satisfies is serializable."`,
   );
 });
 
@@ -107,15 +107,15 @@ test('appends that nobody read have the order that explains the answers', () => 
   const unread = ['rz ay1', 'az1 ry', 'ry1 az3'];
   expect(checkTransactions(transactionsOf(...unread)).strongest).toBe('snapshot isolation');
   expect(checkTransactions(transactionsOf('rx az2 ay1', 'ry az3 ax1')).text).toMatchInlineSnapshot(`
-    "2 transactions, not serializable. The strongest level that explains the answers is read committed.
+    "2 transactions, not serializable. The strongest level that the history satisfies is read committed.
       Read skew (G-single):
       T1  client 2: read y: [], append 3 to z, append 1 to x
       T2  client 1: read x: [], append 2 to z, append 1 to y
       T1 did not see T2's append of 1 to y.
       T2 did not see T1's append of 1 to x.
-      T2 and T1 both appended to z, so one had ended before the other one began.
+      T2 and T1 both appended to z, so one must have ended before the other began.
       So each would have to come before the other.
-      READ COMMITTED allows this, snapshot isolation (REPEATABLE READ in PostgreSQL) does not."
+      READ COMMITTED allows this, but snapshot isolation (REPEATABLE READ in PostgreSQL) does not."
   `);
 });
 

@@ -26,14 +26,14 @@ test('a module with an isolation level checks transactions', async () => {
   const { code, out } = await checked(SKEW);
   expect(code).toBe(1);
   expect(out).toMatchInlineSnapshot(`
-    "  VIOLATED  si.jsonl: 2 transactions, not serializable. The strongest level that explains the answers is snapshot isolation.
+    "  VIOLATED  si.jsonl: 2 transactions, not serializable. The strongest level that the history satisfies is snapshot isolation.
       Write skew (G2-item):
       T1  process 1: read x: [], append 1 to y
       T2  process 2: read y: [], append 1 to x
       T1 did not see T2's append of 1 to x.
       T2 did not see T1's append of 1 to y.
       So each would have to come before the other.
-      Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, SERIALIZABLE does not.
+      Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, but SERIALIZABLE does not.
     "
   `);
   expect(await checked(SKEW, 'snapshot isolation')).toMatchObject({ code: 0 });
@@ -64,10 +64,16 @@ test('a log may have only the ends of transactions, without f', async () => {
 
 test.each([
   [SKEW + line(1, 'invoke') + line(1, 'invoke'), 'si.jsonl:6 cannot be read: process 1 has not'],
-  [line(1, 'invoke', ['w', 'x', 1]), 'it writes (w); only appends are checked'],
-  [line(1, 'invoke', ['append', 'x', 'a']), 'append is neither r nor append with a number'],
+  [
+    line(1, 'invoke', ['w', 'x', 1]),
+    'it contains a write (w), but only reads and appends are supported',
+  ],
+  [
+    line(1, 'invoke', ['append', 'x', 'a']),
+    'append is neither a read (r) nor an append of a number',
+  ],
   ['{"process":1,"type":"invoke","f":"read"}\n', 'its value must be a list of operations'],
-  ['\n', 'si.jsonl has no transactions. It needs lines such as'],
+  ['\n', 'si.jsonl contains no transactions. Expected lines such as'],
 ])('a file that cannot be read, %j: 2', async (text, said) => {
   const { code, err } = await checked(text);
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining(said) });

@@ -65,10 +65,10 @@ test('an error leaves it open whether the transaction took effect, unless it is 
 
 test('what is wrong with the function is said, and not taken for an anomaly', async () => {
   await expect(transactions(async () => [])).rejects.toThrow(
-    'transactions: run returned 0 answers; it must return an array with an answer for each of',
+    'transactions: run returned 0 results; it must return an array with one result for each of',
   );
   await expect(transactions(async (operations) => operations.map(() => '{1,2}'))).rejects.toThrow(
-    'run returned "{1,2}" for a read; it must be the list of numbers',
+    'run returned "{1,2}" for a read; it must return a list of numbers',
   );
   // Only the transactions that append fail: the table cannot be written.
   const readOnly = async (operations: readonly Operation[]) => {

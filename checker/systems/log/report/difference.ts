@@ -6,12 +6,12 @@ import type { Difference } from '../../log/explain.ts';
 
 /** What a process does in a line that the model does not explain. */
 export const TITLES: Readonly<Record<Part, string>> = {
-  unsent: 'receives a message that nobody sent',
-  unshown: 'has sent a message that no line shows',
-  before: 'shows a state that the model does not reach',
+  unsent: 'receives a message that was never sent',
+  unshown: 'should have sent a message that is missing from the log',
+  before: 'is in a state that the model does not reach',
   act: 'takes a step that the model does not allow',
   sends: 'sends a message that the model does not send',
-  after: 'shows a state to which this step does not lead in the model',
+  after: 'ends this step in a different state from the model',
 };
 
 /** The most characters of a line of the log, and of a message. */
@@ -23,22 +23,24 @@ export function comparison(difference: Difference): readonly string[] {
   if (part === 'act') return [`${readable(shown)} is not possible in this state.`];
   if (part === 'unshown')
     return [
-      `the model sends ${clip(instead.map(readable).join(' and '), LONGEST)} in the step before. If the system does not log such messages, name their kind in unlogged.`,
+      `the model sends ${clip(instead.map(readable).join(' and '), LONGEST)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
     ];
   const { places, isGone } = closestTo(difference, part);
   if (isGone)
     return [
-      'an equal message was sent, and has been received already. If the network may duplicate messages: set: { duplication: 1 }.',
+      'an identical message was sent, but has already been received. If the network can duplicate messages, add set: { duplication: 1 }.',
     ];
   if (places === undefined)
-    return [`the log has ${clip(readable(shown), LONGEST)}. The model has no message there.`];
+    return [
+      `the log has ${clip(readable(shown), LONGEST)}, but the model has no message at this point.`,
+    ];
   const whose = {
-    unsent: 'The closest message that was sent',
-    sends: 'The model sends',
-    ...{ before: 'The model', after: 'The model' },
+    unsent: 'the closest sent message has',
+    sends: 'the model sends',
+    ...{ before: 'the model has', after: 'the model has' },
   }[part];
   return places.map(({ place, trace, model }) => {
-    const logged = trace === 'missing' ? 'missing in the log' : `the log has ${trace}`;
-    return `${place}: ${logged}. ${whose}: ${model}.`;
+    const [logged, expected] = [trace, model].map((one) => (one === 'missing' ? 'no value' : one));
+    return `${place}: the log has ${logged}, but ${whose} ${expected}.`;
   });
 }

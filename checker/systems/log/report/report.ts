@@ -22,8 +22,8 @@ export function differenceTrace(compared: Compared): Trace | undefined {
   const lines = [
     ...(silent === undefined ? [] : [`${silent[0]!.toUpperCase()}${silent.slice(1)}.`]),
     ...comparison(first),
-    ...(possible.length === 0 ? [] : [`Actions possible there: ${possible.join(', ')}.`]),
-    ...(leftOut === 0 ? [] : [`Left out in between: ${counted(leftOut, 'step')}.`]),
+    ...(possible.length === 0 ? [] : [`Actions possible in this state: ${possible.join(', ')}.`]),
+    ...(leftOut === 0 ? [] : [`${counted(leftOut, 'step')} omitted from the trace.`]),
   ];
   return pastOf(compared, first, [`${compared.source.placeOf(line)}:`, ...lines].join('\n'));
 }
@@ -32,7 +32,7 @@ export function differenceTrace(compared: Compared): Trace | undefined {
 function missingSenders({ explanation }: Compared): string | undefined {
   const { differences, silent } = explanation;
   return differences[0]?.part === 'unsent' && silent.length > 0
-    ? `the log has no line of ${allOf(silent)}`
+    ? `the log has no lines from ${allOf(silent)}`
     : undefined;
 }
 
@@ -47,7 +47,7 @@ export function logReport(compared: Compared, paint: Paint, past?: string): stri
   const headline =
     first !== undefined
       ? `  ${paint.bold(paint.red('DIFFERS'))}  ${paint.bold(silent ?? titled(first))}`
-      : `  ${paint.bold(isViolated ? paint.red('VIOLATED') : paint.green('EXPLAINED'))}  ${paint.bold(`the log is a run of ${configuration.spec}`)}`;
+      : `  ${paint.bold(isViolated ? paint.red('VIOLATED') : paint.green('EXPLAINED'))}  ${paint.bold(`the log matches ${configuration.spec}`)}`;
   return [
     '',
     headline,
@@ -58,7 +58,7 @@ export function logReport(compared: Compared, paint: Paint, past?: string): stri
     ...[figures(explanation), ...source.notes].flatMap((text) => hanging('  ', text)),
     ...score(compared, paint),
     ...section(
-      `Properties, in ${statesJudged(compared)} of the run`,
+      `Properties, checked in ${statesJudged(compared)} of the log`,
       properties(compared, paint),
       paint,
     ),
@@ -74,17 +74,17 @@ export function logReport(compared: Compared, paint: Paint, past?: string): stri
 function figures(explanation: Explanation): string {
   const { lines, explained, skipped, left, isUnclear, lost } = explanation;
   const parts = [
-    `${count(explained)} of ${counted(lines, 'line')} explained`,
+    `${count(explained)} of ${counted(lines, 'line')} matched`,
     ...(skipped > 0 ? [`${count(skipped)} skipped`] : []),
     ...(lost > 0 ? [`${counted(lost, 'message')} never received`] : []),
     ...(left > 0 ? [`${count(left)} not compared`] : []),
   ];
   const doubt = isUnclear
-    ? ' The log fits several states of the model at once, so a mistake may pass, and the properties are judged only before that.'
+    ? ' The log matches several model states at once, so a bug may go unnoticed, and properties are checked only up to that point.'
     : '';
   const unknown =
     left > 0
-      ? ' It is not known how their processes went on after a difference; the mapping can say it: resume.'
+      ? ' After a mismatch, the state of the process is unknown. To keep comparing, add a resume function to the mapping.'
       : '';
   return `${parts.join(', ')}.${unknown}${doubt}`;
 }
@@ -105,7 +105,7 @@ function properties({ configuration, judged, source }: Compared, paint: Paint): 
   return configuration.properties.flatMap(({ name, kind }) => {
     const found = findings.get(name);
     if (found !== undefined && 'unjudged' in found)
-      return [`  ? not judged  ${name}: ${found.unjudged}`];
+      return [`  ? unchecked   ${name}: ${found.unjudged}`];
     if (isWitness(kind))
       return found === undefined ? [] : [`  ${paint.green('✓ reached')}     ${name}`];
     return found === undefined
@@ -133,7 +133,7 @@ export function missing({ configuration, judged, explanation }: Compared): reado
   return [
     ...actionNames(configuration).filter((name) => !seen(name) && isLogged(name)),
     ...witnesses,
-    ...explanation.silent.map((name) => `lines of ${name}`),
+    ...explanation.silent.map((name) => `lines from ${name}`),
     ...explanation.neverShown,
   ];
 }

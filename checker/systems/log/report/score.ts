@@ -18,14 +18,14 @@ export function score({ explanation, source }: Compared, paint: Paint): readonly
     return [
       ...hanging(`  ${count(times)} × `, `${name}: ${TITLES[first.part]}`),
       ...fields.map((text) => clip(`      ${text}`, WIDTH)),
-      `      first in ${source.placeOf(first.line)}`,
+      `      first at ${source.placeOf(first.line)}`,
     ];
   });
   return [
     // A single difference is in the story above.
-    ...section('What differs most often', total > 1 ? shown : [], paint),
+    ...section('Most frequent mismatches', total > 1 ? shown : [], paint),
     ...section(
-      'Explained steps',
+      'Matched steps',
       aligned(
         tallies.map(({ name, steps, explained }) => [
           name,

@@ -21,7 +21,7 @@ export function fakePrisma<Tables extends Readonly<Record<string, object>>>(
   return Object.assign(new FakePrisma<Tables>(), tables);
 }
 
-const aTable = a('made by new FakeTable(…)', (value) => value instanceof FakeTable);
+const aTable = a('created with new FakeTable(…)', (value) => value instanceof FakeTable);
 
 type Method = (given: unknown) => unknown;
 
@@ -40,7 +40,9 @@ export class FakePrisma<Tables> {
   ) => Promise<Result> {
     return async (work, { isolationLevel } = {}) => {
       if (typeof work !== 'function')
-        refuse('fakePrisma has no $transaction([…]). Write $transaction(async (tx) => { … }).');
+        refuse(
+          'fakePrisma does not support $transaction([…]). Use $transaction(async (tx) => { … }).',
+        );
       const log: Statement[] = [];
       const run = async (call: string, given: unknown, alone: Method) => {
         const isRead = /\.(find|count)/.test(call);

@@ -48,7 +48,7 @@ export class FakeRedis {
       .map((one) => String(one).toUpperCase());
     const unknown = words.find((word) => !/^(NX|XX|EX|PX|TRUE|\d+)$/.test(word));
     if (unknown !== undefined)
-      throw new ModelError(`FakeRedis.set has NX, XX, EX and PX, but not ${unknown}.`);
+      throw new ModelError(`FakeRedis.set supports NX, XX, EX and PX, but not ${unknown}.`);
     if (words.includes((await this.exists(key)) ? 'NX' : 'XX')) return null;
     this.texts[key] = String(text);
     delete this.expiries[key];
@@ -123,7 +123,7 @@ export class FakeRedis {
   async eval(script: string, keys: number, key: string, text: string): Promise<unknown> {
     if (keys !== 1 || script.replaceAll(/[\s;'"]/g, '') !== DELETE_IF_EQUAL)
       throw new ModelError(
-        'FakeRedis runs no script but the release of a lock. Say in TypeScript what yours does: class Redis extends FakeRedis { async eval(script: string, …) { … } }.',
+        'FakeRedis supports only the standard script that releases a lock. Implement your script in TypeScript: class Redis extends FakeRedis { async eval(script: string, …) { … } }.',
       );
     return (await this.get(key)) === text ? this.del(key) : 0;
   }

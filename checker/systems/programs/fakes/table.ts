@@ -202,6 +202,6 @@ function refuseOthers(given: object): void {
 /** @throws ModelError, which ends the search */
 function refused(what: string): never {
   throw new ModelError(
-    `FakeTable does not know ${what}. Write a method that does what the database does: class Users extends FakeTable<User> { async findFirst(…) { … } }.`,
+    `FakeTable does not support ${what}. Implement it in a subclass: class Users extends FakeTable<User> { async findFirst(…) { … } }.`,
   );
 }
