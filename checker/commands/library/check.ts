@@ -62,7 +62,7 @@ export interface Checked {
    * the witnesses may then be out of reach.
    */
   readonly unreached: readonly string[];
-  /** What was searched, if bounds that the model brings cut something: `every order with up to 2 interruptions in a process`. */
+  /** The extent of the search, if built-in bounds pruned it: `every interleaving with up to 2 preemptions per process`. */
   readonly only: readonly string[];
   /** What the search could not test, such as what follows after a run that always fails. */
   readonly notes: readonly string[];

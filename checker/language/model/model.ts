@@ -17,7 +17,7 @@ export interface OwnBound {
   readonly limit: number;
   /** The measure of a state. */
   readonly of: (view: unknown) => number;
-  /** What was searched, if the bound cut something: `every order with up to 2 interruptions`. */
+  /** The extent of the search, if the bound pruned it: `every interleaving with up to 2 preemptions per process`. */
   readonly words: (limit: number) => string;
 }
 

@@ -60,12 +60,12 @@ export function changeBy(event: CallEvent, pending: unknown): CallEvent | undefi
   if (pending === null) {
     if (ends !== 'answered') return { client, ends: null, call };
     throw new ModelError(
-      `${client} completes a call that it never invoked. Check the function \`answered\`.`,
+      `${client} completes a call that it never invoked. Check the \`answered\` function.`,
     );
   }
   if (ends === null)
     throw new ModelError(
-      `${client} invokes a call while another is pending, but a client can have only one at a time. Check the function \`answered\`.`,
+      `${client} invokes a call while another is pending, but a client can have only one at a time. Check the \`answered\` function.`,
     );
   return ends === 'abandoned' && call !== undefined && isSame(pending, call) ? undefined : event;
 }

@@ -46,7 +46,7 @@ export function refuseWrongKeys(
     });
     if (!isSame(together, alone))
       throw new ModelError(
-        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${answeredText(call, together)}"; without them, it is "${answeredText(call, alone)}". Fix the function key, or remove it.`,
+        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${answeredText(call, together)}"; without them, it is "${answeredText(call, alone)}". Fix the \`key\` function, or remove it.`,
       );
   }
 }

@@ -48,7 +48,7 @@ export function compareLog(
     throw new UsageError(
       lines === 0
         ? ['The log is empty.', ...source.notes].join(' ')
-        : `Nothing was compared, because the mapping's function line returned undefined for every line (${lines} in total).`,
+        : `Nothing was compared, because the mapping's \`line\` function returned undefined for every line (${lines} in total).`,
     );
   return { configuration, protocol, explanation, judged, source };
 }

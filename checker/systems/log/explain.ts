@@ -138,7 +138,7 @@ export class Replay {
     }
     if (readings[0].process === undefined)
       throw new ModelError(
-        `${this.#placeOf(number)}: this line does not name a process. To skip it, return undefined from the mapping's function line.${hint}`,
+        `${this.#placeOf(number)}: this line does not name a process. To skip it, return undefined from the mapping's \`line\` function.${hint}`,
       );
     const name = String(readings[0].process);
     const writer = this.#byName.get(name);

@@ -181,12 +181,12 @@ const BOUNDS = {
     limit: 2,
     of: beyond('interruptions'),
     words: (limit: number) =>
-      `every order with up to ${limit} ${limit === 1 ? 'interruption' : 'interruptions'} in a process`,
+      `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'} per process`,
   },
   answers: {
     limit: 50,
     of: beyond('answers'),
-    words: (limit: number) => `the first ${limit} answers and timers of each run`,
+    words: (limit: number) => `the first ${limit} responses and timers of each task`,
   },
 };
 

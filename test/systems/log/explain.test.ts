@@ -110,7 +110,7 @@ test('the report of a run names the fields of states that no line shows', () => 
 
 test('a line without a process is refused', () => {
   expect(() => explained([{ event: 'ask LOCK' }])).toThrow(
-    "line 1: this line does not name a process. To skip it, return undefined from the mapping's function line.",
+    "line 1: this line does not name a process. To skip it, return undefined from the mapping's `line` function.",
   );
 });
 

@@ -99,7 +99,7 @@ test('answers arrive in any order, and a bound that hides one is reported', asyn
   expect({ ends, only }).toEqual({ ends: all, only: [] });
   const few = await endsOf(order, { interruptions: 1 });
   expect(few.ends.length).toBeLessThan(6);
-  expect(few.only).toEqual(['every order with up to 1 interruption in a process']);
+  expect(few.only).toEqual(['every interleaving with up to 1 preemption per process']);
 });
 
 test('code that polls for ever is followed for a while', async () => {
@@ -108,6 +108,6 @@ test('code that polls for ever is followed for a while', async () => {
   };
   expect(await endsOf(run)).toEqual({
     ends: [],
-    only: ['the first 50 answers and timers of each run'],
+    only: ['the first 50 responses and timers of each task'],
   });
 });
