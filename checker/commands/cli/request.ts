@@ -1,15 +1,16 @@
 import { UsageError } from '../../language/errors.ts';
+import { SYMMETRY } from '../../search/engine/result.ts';
 import type { RunsRequest } from '../../systems/driving/write-runs.ts';
 import { GRAPH_FORMATS, type OutputFile, type Shard, TRACE_FORMATS } from './option-values.ts';
 import { EXPLORER_SECONDS, flagOf, type Options, RANDOM_SECONDS } from './options.ts';
 
 /** The options of a search with their defaults. */
 const searchOf = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Options<'check'>) => {
-  const { engine = 'auto', strategy = 'bfs', seed = 1, symmetry, workers, disk, queue } = options;
-  const { keepGoing = false } = options;
+  const { engine = 'auto', strategy = 'bfs', seed = 1, workers, disk, queue } = options;
+  const { symmetry = options.all ? 'prove' : 'on', keepGoing = false } = options;
   const seconds = maxSeconds ?? options.for ?? (strategy === 'random' ? RANDOM_SECONDS : undefined);
   return {
-    ...{ engine, strategy, seed, symmetry: symmetry !== 'off', workers, disk, queue, keepGoing },
+    ...{ engine, strategy, seed, symmetry: SYMMETRY[symmetry], workers, disk, queue, keepGoing },
     limits: {
       ...(maxStates !== undefined && { states: maxStates }),
       ...(maxDepth !== undefined && { depth: maxDepth }),

@@ -39,6 +39,8 @@ for (const name of readdirSync(TO, { recursive: true })) {
  * `vmThreads`, a service that imports `holds/core` needs only Immutable.js, and the parser of EDN does not declare all that it imports.
  */
 const OWN = {
+  acorn: 'parse',
+  'eslint-scope': 'analyze',
   'json-stable-stringify': 'default',
   'fastest-levenshtein': 'closest, distance',
   '@nextjournal/lezer-clojure': 'parser',

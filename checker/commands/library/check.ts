@@ -13,10 +13,11 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { isSpec } from '../../language/spec/specs-in.ts';
 import type { Settings } from '../../language/spec/variant.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
+import { sampledSymmetry } from '../../output/report/sampled-symmetry.ts';
 import { check as checkOne } from '../../search/check.ts';
 import { checkScopes } from '../../search/check-scopes.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
-import type { PropertyResult, SearchLimits } from '../../search/engine/result.ts';
+import { type PropertyResult, type SearchLimits, SYMMETRY } from '../../search/engine/result.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 
 export type { RecordedCall } from '../../systems/histories/called-object.ts';
@@ -49,6 +50,8 @@ export interface CheckOptions {
   readonly set?: Settings;
   /** Limits at which the search stops early. Then the outcome is not `holds`. */
   readonly limits?: SearchLimits;
+  /** `off` disables symmetry reduction; `prove` tests the declared symmetry in every state, not only in a sample. Default: `on`. */
+  readonly symmetry?: keyof typeof SYMMETRY;
 }
 
 /** The result of a check. */
@@ -85,6 +88,9 @@ const EXPECTED = {
     variant: optional(aText),
     scope: optional(aText),
     set: optional(named(() => undefined)),
+    symmetry: optional(
+      a("'on', 'off' or 'prove'", (mode) => Object.hasOwn(SYMMETRY, String(mode))),
+    ),
     limits: optional(fields({ states: LIMIT, depth: LIMIT, seconds: LIMIT, megabytes: LIMIT })),
   }),
 };
@@ -103,10 +109,15 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
   if (process.versions['bun'] !== undefined)
     throw new UsageError('Holds does not support Bun. Run this test with Node.js.');
   refuseUnlike('check', EXPECTED, { spec, options });
-  const { limits = {}, ...chosen } = options;
+  const { limits = {}, symmetry = 'on', ...chosen } = options;
   const configurations = configureScopes(spec, chosen);
   const { result, traceOf } = await checkScopes(configurations, limits, (configuration, left) =>
-    checkOne(configuration, { strategy: 'bfs', seed: 1, symmetry: true, limits: left }),
+    checkOne(configuration, {
+      strategy: 'bfs',
+      seed: 1,
+      symmetry: SYMMETRY[symmetry],
+      limits: left,
+    }),
   );
   const wanted = configurations[0]?.violates;
   const violated = result.properties.filter(({ status }) => status === 'violated');
@@ -120,7 +131,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
       ? result.properties.flatMap(({ name, status }) => (status === 'unreachable' ? name : []))
       : [],
     only: wordsOfCuts(result),
-    notes: result.notes ?? [],
+    notes: [...(result.notes ?? []), ...sampledSymmetry(result, "symmetry: 'prove'")],
     ...(shown &&
       trace && {
         counterexample: { property: shown.name, trace, text: traceToText(trace) },

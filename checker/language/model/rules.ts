@@ -52,13 +52,28 @@ function replaceable(name: string, own: Rule): Rule {
   const rule: Rule = (...input) => {
     if (context === undefined) return own(...input);
     const { replaced, note } = context;
+    if (isSpeculating && note !== undefined) throw RULE_CALLED;
     const replacement = replaced.get(rule);
     const answer = replacement === undefined ? own(...input) : asWritten(replacement, input);
     if (replacement !== undefined) compare(name, own, input, answer);
     note?.(rule, answer, input);
     return answer;
   };
-  return Object.defineProperty(rule, 'length', { value: own.length });
+  return calling(Object.defineProperty(rule, 'length', { value: own.length }), own);
+}
+
+let isSpeculating = false;
+const RULE_CALLED = new Error('a speculative call reached a rule');
+
+/** Runs a call that may not occur in any state. It throws on reaching a rule whose results are recorded, since they must not count. */
+export function withoutRuleCalls<Result>(run: () => Result): Result {
+  const before = isSpeculating;
+  isSpeculating = true;
+  try {
+    return run();
+  } finally {
+    isSpeculating = before;
+  }
 }
 
 /** Calls a rule without replacements: a replacement may call the original rules, also the one that it replaces. */
@@ -197,11 +212,15 @@ interface Replaced {
 }
 
 /** The model with some rules replaced. */
-export const withRules = (instance: ModelInstance, all: readonly Replaced[]): ModelInstance =>
-  inContext(instance, (caller) => {
+export const withRules = (instance: ModelInstance, all: readonly Replaced[]): ModelInstance => ({
+  ...inContext(instance, (caller) => {
     const here = all.filter(({ within = caller }) => within === caller);
     return { replaced: new Map(here.flatMap(({ rules }) => [...rules])) };
-  });
+  }),
+  ...(instance.kind === 'system' && {
+    replacements: all.flatMap(({ rules }) => [...rules.values()]),
+  }),
+});
 
 /** The model with every answer of its rules recorded in `answers`. */
 export const recorded = (instance: ModelInstance, answers: RuleAnswers): ModelInstance =>

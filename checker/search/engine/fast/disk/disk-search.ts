@@ -2,6 +2,7 @@ import type { Exploration } from '../../engine.ts';
 import type { SearchOptions } from '../../result.ts';
 import { hasRoomFor, megabytesToGoOn } from '../../run-within.ts';
 import type { LoopMemory } from '../loops/loop-memory.ts';
+import { DEFAULT_LAYOUT, type Layout } from '../memo/slots.ts';
 import type { CompiledModel, DividedConfiguration } from '../paths/compiled-model.ts';
 import { KeySet } from '../search/key-set.ts';
 import type { Search, Store } from '../search/search.ts';
@@ -32,7 +33,7 @@ const FEWEST_KEYS = 2 ** 20;
  */
 export class DiskSearch {
   readonly #compiled: CompiledModel;
-  readonly #undivided: readonly string[];
+  readonly #layout: Layout;
   readonly #options: SearchOptions;
   readonly #folder: Folder;
   readonly #seconds: () => number;
@@ -42,7 +43,7 @@ export class DiskSearch {
   readonly #rows: DiskRows;
   readonly search: Search;
   /** The number of states in the last checkpoint. */
-  #saved: number;
+  savedStates: number;
   /** The number of stored states, and for how many they stand without symmetry. */
   #stored = 0;
   #unreduced = 0;
@@ -64,20 +65,20 @@ export class DiskSearch {
   /** @param searchIn makes the search, with its states here */
   constructor(
     compiled: CompiledModel,
-    { undivided = new Set() }: DividedConfiguration,
+    { layout = DEFAULT_LAYOUT }: DividedConfiguration,
     options: SearchOptions,
     folder: Folder,
     seconds: () => number,
     searchIn: (storeIn: (memory: LoopMemory) => Store) => Search,
   ) {
     this.#compiled = compiled;
-    this.#undivided = [...undivided];
+    this.#layout = layout;
     this.#options = options;
     this.#folder = folder;
     this.#seconds = seconds;
     this.#calls = new Calls(compiled);
     this.#origins = new DiskOrigins(folder.file('origins'));
-    this.#saved = folder.saved?.states ?? 0;
+    this.savedStates = folder.saved?.states ?? 0;
     let rows: DiskRows | undefined;
     this.search = searchIn((memory) => {
       rows = new DiskRows(memory, folder);
@@ -198,7 +199,7 @@ export class DiskSearch {
     const { depth, levels, found, samples, expander } = this.search;
     this.#calls.store(this.#folder.file('calls'));
     const checkpoint: Checkpoint = {
-      ...{ states: this.#stored, at, end, depth, levels, undivided: this.#undivided },
+      ...{ states: this.#stored, at, end, depth, levels, layout: this.#layout },
       ...{ unreduced: expander.unreduced, transitions: expander.transitions },
       taken: Array.from(expander.taken(), (times) => times ?? 0),
       cuts: [...expander.cuts],
@@ -207,7 +208,7 @@ export class DiskSearch {
       sampled: samples.states.map((state) => [...state]),
     };
     this.#folder.save(checkpoint, ['keys', 'origins', 'calls', ...this.#rows.filesFrom(at)]);
-    this.#saved = this.#stored;
+    this.savedStates = this.#stored;
     this.search.mustAdvance = false;
   }
 
@@ -264,7 +265,7 @@ export class DiskSearch {
       ...{ restored, isOutdated: this.#folder.isOutdated },
       bytesPerState: KEY_BYTES + ORIGIN_BYTES,
       ...(stopped === 'memory' && {
-        lacking: { states: this.#saved, megabytes: megabytesToGoOn() },
+        lacking: { states: this.savedStates, megabytes: megabytesToGoOn() },
       }),
     };
   }

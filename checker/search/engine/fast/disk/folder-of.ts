@@ -37,7 +37,8 @@ function questionOf(
     'choice of settings': JSON.stringify(parameters),
     [PROGRAM]: disk?.program ?? '',
     'choice of options': JSON.stringify({
-      symmetry,
+      // How thoroughly symmetry is tested does not affect which states are found.
+      symmetry: symmetry !== false,
       keepGoing,
       states: limits.states,
       depth: limits.depth,

@@ -15,16 +15,17 @@ import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../../../../language/errors.ts';
 import { readingsSoFar } from '../../outside-world.ts';
+import type { Layout } from '../memo/slots.ts';
 import type { Way } from '../search/origins.ts';
 import { GrowingFile, type Written, writing } from './growing-file.ts';
 import { Lock } from './lock.ts';
 
 /** The version of the file format. Increase it when the form or the meaning of the files changes. */
-const FORMAT = 5;
+const FORMAT = 6;
 /** Earlier formats whose searches begin anew by themselves. */
-const OUTDATED = [3, 4];
+const OUTDATED = [3, 4, 5];
 const CHECKPOINT = 'checkpoint';
-/** The file with the depth of a search that keeps its states in memory, see `noteDepth`. */
+/** In format 5, the only file of a search that kept its states in memory. */
 const DEPTH = 'depth';
 
 /** The name of the digest of the program with its models, in a `Question`. */
@@ -54,8 +55,7 @@ export interface Checkpoint {
   /** See `Samples`. */
   readonly apart: number;
   readonly sampled: readonly (readonly number[])[];
-  /** The fields of a model that are one slot, see `DividedConfiguration`. */
-  readonly undivided: readonly string[];
+  readonly layout: Layout;
 }
 
 /** The content of the file that names all others. */
@@ -127,17 +127,6 @@ export class Folder {
     this.#keepOnly([]);
   }
 
-  /** The depth that `noteDepth` has noted last; 0 if it has noted none. */
-  get depth(): number {
-    const path = join(this.#path, DEPTH);
-    return existsSync(path) ? Number(readFileSync(path, 'utf8')) || 0 : 0;
-  }
-
-  /** Notes how far a search has come whose states are not in the folder. The next run repeats it up to there. */
-  noteDepth(depth: number): void {
-    writing(() => writeFileSync(join(this.#path, DEPTH), String(depth)));
-  }
-
   /** A file with a part of the search: that of the last checkpoint, or a new one. */
   file(name: string): GrowingFile {
     const known = this.#files.get(name);
@@ -189,12 +178,15 @@ export class Folder {
     );
     renameSync(`${path}.next`, path);
     syncFolder(this.#path);
-    this.#keepOnly([CHECKPOINT, DEPTH, ...names]);
+    this.#keepOnly([CHECKPOINT, ...names]);
   }
 
   #read(): void {
     const path = join(this.#path, CHECKPOINT);
-    if (!existsSync(path)) return;
+    if (!existsSync(path)) {
+      if (existsSync(join(this.#path, DEPTH))) this.isOutdated = true;
+      return;
+    }
     const { format, manifest } = this.#manifest(readFileSync(path, 'utf8'));
     if (format !== FORMAT || manifest.holds !== this.#holds) this.isOutdated = true;
     const other = Object.entries(this.#question).find(
@@ -211,7 +203,7 @@ export class Folder {
     }
     this.#readings = manifest.readings;
     this.refuseOtherReadings();
-    this.#keepOnly([CHECKPOINT, DEPTH, ...Object.keys(manifest.files)]);
+    this.#keepOnly([CHECKPOINT, ...Object.keys(manifest.files)]);
     for (const [name, written] of Object.entries(manifest.files)) {
       const place = join(this.#path, name);
       const file = existsSync(place) ? new GrowingFile(place, written) : undefined;

@@ -10,11 +10,13 @@ import { Memo, type Note } from './memo.ts';
 export class ComponentsFrom implements Components {
   /** The components that are the local states of the processes. Set before each use. */
   places: readonly number[];
+  readonly keyCounter: Components['keyCounter'];
   readonly #components: Components;
   readonly #processes: number;
 
   constructor(components: Components, places: readonly number[]) {
     this.#components = components;
+    this.keyCounter = components.keyCounter;
     this.places = places;
     this.#processes = places.length;
   }

@@ -33,6 +33,7 @@ export class RefinementChecker {
     this.#states = new AbstractStates(abstract, calls);
     const called: Called<number> = {
       place,
+      canSpeculate: view.canSpeculate?.(map),
       keyOf: (id) => this.#states.textOf(id),
     };
     this.#map = new Memo(view.components, (read) =>

@@ -5,7 +5,7 @@ import { startsOfAll } from '../../../semantics/turn.ts';
 import type { Interner } from '../memo/interner.ts';
 import { Memo } from '../memo/memo.ts';
 import type { Called, ModelCalls } from '../memo/model-calls.ts';
-import { type Field, KeysChange, Slots } from '../memo/slots.ts';
+import { type Field, type Layout, Slots, toSingleSlot } from '../memo/slots.ts';
 import { trackedState } from '../memo/tracked-state.ts';
 import { pairsOf, textOfWrites, type Writes, writesOf } from '../memo/writes.ts';
 import { type Components, type Reader, Renumbered } from '../tables/components.ts';
@@ -60,22 +60,18 @@ export class HistorySlots {
   /** What events have written, by the answers of `#record`. */
   readonly #writes: Writes[] = [];
 
-  constructor(
-    protocol: ProtocolInstance,
-    events: Interner,
-    calls: ModelCalls,
-    undivided?: ReadonlySet<string>,
-  ) {
+  constructor(protocol: ProtocolInstance, events: Interner, calls: ModelCalls, layout?: Layout) {
     const { name: model, history, processes } = protocol;
     const initial =
       history === undefined
         ? []
         : startsOfAll(protocol).map((starts) => history.initial(starts.map(({ next }) => next)));
     const names = fieldNames(initial[0]);
-    const isDivided = !undivided?.has(WHOLE) && initial.every((one) => fieldNames(one) === names);
+    const isDivided =
+      !layout?.whole.includes(WHOLE) && initial.every((one) => fieldNames(one) === names);
     this.#names = isDivided ? names : undefined;
     this.#initial = initial.map((one) => (this.#isObject ? Object(one) : { [WHOLE]: one }));
-    const slots = history === undefined ? undefined : new Slots(model, this.#initial, undivided);
+    const slots = history === undefined ? undefined : new Slots(model, this.#initial, layout);
     this.#slots = slots;
     // After the processes and the fault state.
     this.#firstSlot = processes.length + 1;
@@ -168,9 +164,9 @@ export class HistorySlots {
     return fields[0]?.[1];
   }
 
-  /** @throws KeysChange if a plain object becomes another kind of value, or gets or loses a field */
+  /** @throws LayoutChange if a plain object becomes another kind of value, or gets or loses a field */
   #writesOf(place: string, slots: Slots, next: unknown): Writes {
-    if (this.#isObject && fieldNames(next) !== this.#names) throw new KeysChange(place, WHOLE);
+    if (this.#isObject && fieldNames(next) !== this.#names) throw toSingleSlot(place, WHOLE);
     return writesOf(slots, place, this.#isObject ? Object(next) : { [WHOLE]: next });
   }
 }

@@ -22,7 +22,11 @@ export class Canonicalizer {
   readonly #image: Int32Array;
   /** For each permutation and slot, the slot that its value moves to; filled for `#placed` permutations. */
   #targets: Int32Array = new Int32Array(1 << 8);
+  /** The inverse of `#targets`. */
+  #sources: Int32Array = new Int32Array(1 << 8);
   #placed = 0;
+  /** The count of keys of split collections for which `#targets` is valid. */
+  #keys = 0;
   /** For each slot the member that owns it, or -1, and its row among the slots of that member. */
   readonly #owner: Int32Array;
   readonly #row: Int32Array;
@@ -42,7 +46,9 @@ export class Canonicalizer {
         this.#row[slot] = row;
       });
     });
-    const common = [...this.#owner.keys()].filter((slot) => this.#owner[slot]! < 0);
+    const common = [...this.#owner.keys()].filter(
+      (slot) => this.#owner[slot]! < 0 && !layout.split?.has(slot),
+    );
     this.#compared = columns.map((own) => Int32Array.from([...own, ...common]));
     this.#ties = new Ties(this);
   }
@@ -97,9 +103,8 @@ export class Canonicalizer {
 
   /** The slot whose value moves to a slot. */
   sourceOf(permutation: number, slot: number): number {
-    const owner = this.#owner[slot]!;
-    if (owner < 0) return slot;
-    return this.layout.columns[this.permutations.from(permutation, owner)]![this.#row[slot]!]!;
+    const base = this.#targetsOf(permutation);
+    return this.#sources[base + slot]!;
   }
 
   /** Compares two members by their signatures in their own slots, then in those that no member owns. */
@@ -117,16 +122,30 @@ export class Canonicalizer {
 
   /** The place where the targets of a permutation start. */
   #targetsOf(permutation: number): number {
-    const { width, columns } = this.layout;
+    const { width, split } = this.layout;
+    if (split !== undefined && split.keyCounter.count !== this.#keys) {
+      this.#keys = split.keyCounter.count;
+      this.#placed = 0;
+    }
     for (; this.#placed <= permutation; this.#placed++) {
       const base = this.#placed * width;
-      while (base + width > this.#targets.length) this.#targets = enlarged(this.#targets);
+      while (base + width > this.#targets.length) {
+        this.#targets = enlarged(this.#targets);
+        this.#sources = enlarged(this.#sources);
+      }
       for (let slot = 0; slot < width; slot++) {
-        const owner = this.#owner[slot]!;
-        this.#targets[base + slot] =
-          owner < 0 ? slot : columns[this.permutations.to(this.#placed, owner)]![this.#row[slot]!]!;
+        const target = this.#targetOf(slot, this.#placed);
+        this.#targets[base + slot] = target;
+        this.#sources[base + target] = slot;
       }
     }
     return permutation * width;
+  }
+
+  #targetOf(slot: number, permutation: number): number {
+    const { columns, split } = this.layout;
+    if (split?.has(slot)) return split.targetOf(slot, permutation);
+    const owner = this.#owner[slot]!;
+    return owner < 0 ? slot : columns[this.permutations.to(permutation, owner)]![this.#row[slot]!]!;
   }
 }

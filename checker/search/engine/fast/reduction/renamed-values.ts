@@ -1,3 +1,4 @@
+import type { KeyCounter } from '../tables/components.ts';
 import { growingInts, widen } from '../tables/growing-ints.ts';
 import { news } from '../tables/news.ts';
 import * as pairTables from '../tables/pair-table.ts';
@@ -95,4 +96,13 @@ export interface RenamedSlots {
   readonly values: readonly RenamedValues[];
   /** For each member, the slots that it owns: as many, and in the same order, for all members of a class. */
   readonly columns: readonly (readonly number[])[];
+  readonly split?: SplitSlots | undefined;
+}
+
+/** The slots of split collections, which no member owns. */
+export interface SplitSlots {
+  readonly keyCounter: KeyCounter;
+  has(slot: number): boolean;
+  /** The slot to which a permutation moves the value of a slot. It may change when the count of keys does. */
+  targetOf(slot: number, permutation: number): number;
 }

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { Interner } from '../memo/interner.ts';
-import { type Field, KeysChange } from '../memo/slots.ts';
+import { type Field, toSingleSlot, widthOf } from '../memo/slots.ts';
 import type { Members } from '../reduction/symmetric-members.ts';
 
 /** For each slot of some fields, the images of its values. The slots of one field have them in common. */
@@ -8,9 +8,9 @@ export const imagesBySlot = <Images>(
   fields: readonly Field[],
   imagesOf: (values: Interner) => Images,
 ): readonly Images[] =>
-  fields.flatMap(({ keys, values }) => {
-    const images = imagesOf(values);
-    return Array.from({ length: keys?.length ?? 1 }, () => images);
+  fields.flatMap((field) => {
+    const images = imagesOf(field.values);
+    return Array.from({ length: widthOf(field) }, () => images);
   });
 
 /** The slots of some fields that are keyed by an id. */
@@ -20,12 +20,12 @@ export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly numbe
     return index < 0 ? [] : [slot + index];
   });
 
-/** @throws KeysChange if a field is keyed by some members of a class and not by all: renaming gives it other keys */
+/** @throws LayoutChange if a field is keyed by some members of a class and not by all: renaming gives it other keys */
 export function refuseHalf(model: string, fields: readonly Field[], members: Members): void {
   for (const { name, keys = [] } of fields)
     for (const { start, end } of members.ranges) {
       const all = members.ids.slice(start, end);
       const there = all.filter((member) => keys.some((key) => String(key) === String(member)));
-      if (there.length !== 0 && there.length !== all.length) throw new KeysChange(model, name);
+      if (there.length !== 0 && there.length !== all.length) throw toSingleSlot(model, name);
     }
 }

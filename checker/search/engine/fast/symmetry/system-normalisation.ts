@@ -1,9 +1,8 @@
 import type { SystemInstance } from '../../../../language/model/instance.ts';
-import type { CompiledAction } from '../memo/memo.ts';
 import type { Slots } from '../memo/slots.ts';
-import type { Writes } from '../memo/writes.ts';
 import { Normaliser } from '../reduction/normaliser.ts';
 import { familyOf, riseOf, shiftOf } from '../reduction/shifted-values.ts';
+import type { MemoisedAction } from '../system/memoised-action.ts';
 import { checkedAction } from './checked-action.ts';
 import { imagesBySlot } from './keyed-fields.ts';
 import { Normalisation, shiftedInterner } from './normalisation.ts';
@@ -25,8 +24,7 @@ export const systemNormalisation = (
 /** For each action, the check that it does the same when all rising numbers are higher. */
 export const shiftChecks = (
   { name, actions }: SystemInstance,
-  compiled: readonly CompiledAction[],
-  writesOf: (alternatives: number) => readonly Writes[],
+  parts: readonly (readonly MemoisedAction[])[],
   renamed: RenamedStates,
   { states, families: { length } }: Normalisation,
 ): readonly SymmetryCheck[] =>
@@ -34,8 +32,7 @@ export const shiftChecks = (
     checkedAction(
       `${name}: action "${action.name}"`,
       renamed,
-      () => compiled[number]!.answers,
-      writesOf,
+      () => parts[number]!,
       (shift, slot, id) => {
         const [family, by] = [familyOf(shift, length), riseOf(shift, length)];
         const values = states.valuesOf(slot);

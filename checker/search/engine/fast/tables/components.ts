@@ -3,6 +3,8 @@
  * in a protocol it is a local state, an inbox, the fault state or a slot of the history.
  */
 export interface Components {
+  /** Undefined if no collection can be split. */
+  readonly keyCounter?: KeyCounter | undefined;
   /** The id of a component in the state that starts at `at`: not at 0 if it is the second of two, before and after a step. */
   idOf(vectors: Int32Array, at: number, component: number): number;
   /** The id of a field's value in a component with this id; -1 if it is not stored yet. */
@@ -11,12 +13,18 @@ export interface Components {
   storeField(id: number, field: number): void;
 }
 
-/** The slots of a plain system, as components without fields. */
-export const SLOT_COMPONENTS: Components = {
+/** Counts the keys of split collections. A result that was memoised at a lower count ignores the slots of later keys. */
+export interface KeyCounter {
+  count: number;
+}
+
+/** The slots of a state-machine model, as components without fields. */
+export const slotComponents = (keyCounter: KeyCounter): Components => ({
+  keyCounter,
   idOf: (vectors, at, component) => vectors[at + component]!,
   fieldOf: (id) => id,
   storeField: () => {},
-};
+});
 
 /** Reads components, and records what was read. */
 export interface Reader {

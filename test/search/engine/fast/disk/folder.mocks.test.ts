@@ -176,7 +176,14 @@ test('a folder that an earlier version of Holds has left behind is opened at onc
 
 test('after another process has taken over, the first one cannot write', async () => {
   const counts = { states: 1, at: 0, end: 1, depth: 0, unreduced: 0, transitions: 0, apart: 1 };
-  const lists = { levels: [], taken: [], cuts: [], found: [], sampled: [], undivided: [] };
+  const lists = {
+    levels: [],
+    taken: [],
+    cuts: [],
+    found: [],
+    sampled: [],
+    layout: { whole: [], split: {} },
+  };
   const checkpoint = { ...counts, ...lists };
   const before = await Folder.open(folder, {});
   before.file('keys').add(Buffer.from('keys'));

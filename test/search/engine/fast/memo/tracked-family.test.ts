@@ -20,7 +20,7 @@ function tracked(): Votes {
   const ids = [0, 1, 2].map((vote) => values.idOf(vote));
   const read = (slot: number) => ids[slot] ?? -1;
   return TrackedFamily.mapOf({
-    field: { name: 'votes', slot: 0, keys: [p, q, r], values },
+    field: { name: 'votes', slot: 0, keys: [p, q, r], split: undefined, values },
     keys: [p, q, r],
     reader: { whole: read, peek: read, field: () => undefined },
     copies: [],

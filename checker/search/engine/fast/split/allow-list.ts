@@ -1,0 +1,56 @@
+import { is, isImmutable, List, Map, Range, Set } from 'immutable';
+import { because } from '../../../../language/property/because.ts';
+import { everyPair, neverFalls, noTwo, onePer } from '../../../../language/property/predicates.ts';
+import { allMaps, allOrders, allSubsets } from '../../../../language/values/combinations.ts';
+import { value } from '../../../../language/values/value.ts';
+
+// The syntax, globals, functions and methods that are known to have no side effects. Anything else is assumed to have some.
+
+const words = (list: string): ReadonlySet<string> => new globalThis.Set(list.split(/\s+/));
+
+/** Node types that have no effect beyond that of their children. */
+export const SYNTAX = words(`ArrayExpression ArrayPattern AssignmentPattern BinaryExpression
+  BlockStatement BreakStatement ChainExpression ConditionalExpression ContinueStatement
+  EmptyStatement ExpressionStatement IfStatement LogicalExpression NewExpression ObjectExpression
+  ObjectPattern Property RestElement ReturnStatement SequenceExpression SwitchCase SwitchStatement
+  TemplateElement TemplateLiteral ThrowStatement VariableDeclaration VariableDeclarator`);
+
+/** Loops that need not end for a member that the set lacks. */
+export const OPEN_LOOPS = words('DoWhileStatement ForStatement WhileStatement');
+
+/** `__name` is the helper with which esbuild preserves the names of functions. */
+export const GLOBALS = words(`Array Boolean Error Infinity JSON Math NaN Number Object RangeError
+  String TypeError undefined __name`);
+
+export const FUNCTIONS: ReadonlySet<unknown> = new globalThis.Set([
+  ...[is, isImmutable, List, Map, Range, Set],
+  ...[allMaps, allOrders, allSubsets, because, everyPair, neverFalls, noTwo, onePer, value],
+]);
+
+/** Methods that return a new array, or a collection of Immutable.js. */
+export const COPYING_METHODS = words(`concat filter flat flatMap from map of slice toArray toList
+  toReversed toSorted toSpliced with`);
+
+/**
+ * Methods that change neither arrays, strings, plain objects nor the collections of Immutable.js. Some would change a native Set or Map, but
+ * these cannot be created or reached under the other rules.
+ */
+export const METHODS: ReadonlySet<string> = new globalThis.Set([
+  ...COPYING_METHODS,
+  ...words(`abs add at butLast ceil clear contains count countBy delete deleteIn endsWith entrySeq
+    equals every filterNot find findEntry findIndex findKey findLast findLastIndex first floor
+    forEach fromEntries get getIn groupBy has hasIn includes indexOf insert intersect isArray isEmpty
+    isInteger isSubset isSuperset join keyOf keySeq last lastIndexOf max maxBy merge mergeIn min
+    minBy reduce remove removeIn rest set setIn sign skip skipWhile some sortBy startsWith stringify
+    subtract take takeLast takeWhile toMap toObject toSeq toSet toString trunc union update updateIn
+    valueSeq zip`),
+]);
+
+/** Methods that return a new List, but change an array in place. */
+export const ARRAY_MUTATORS = words('pop push reverse shift sort splice unshift');
+
+/** Methods that return a part of their receiver, with their numbers of arguments. */
+export const ACCESSORS: Map<string, number> = Map({ at: 1, first: 0, get: 1, last: 0 });
+
+/** Methods that return an iterator, which has state. The functions of `Object` with these names return arrays. */
+export const ITERATORS = words('entries keys values');

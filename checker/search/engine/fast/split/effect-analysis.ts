@@ -1,0 +1,251 @@
+import type { Reference } from 'eslint-scope';
+import type { CallExpression, Identifier, MemberExpression, Node } from 'estree';
+import { isCollection, isImmutable, isRecord } from 'immutable';
+import { ofAuthor } from '../../../../language/values/author.ts';
+import { isPlain } from '../../../../language/values/canonical-key.ts';
+import { ProcessId } from '../../../../language/values/process-id.ts';
+import { isObject } from '../../constants-in-scope.ts';
+import { type FunctionSyntax, syntaxOf } from '../../function-syntax.ts';
+import { isProxy } from '../../hidden-contents.ts';
+import { type ScopesOf, withScopes } from '../../scopes.ts';
+import * as allowed from './allow-list.ts';
+
+/**
+ * Whether the callbacks that some functions pass to `some`, `filter` and the like may be called speculatively: nothing but its return value
+ * shows that such a callback ran. Any nested function or helper could be one, so none of them may have an effect outside its own variables.
+ * @param roots the functions that the engine calls, with the state as their first argument
+ * @param others values that the roots may receive or call without naming them
+ */
+export const allowsSpeculation = (roots: readonly object[], others: readonly unknown[] = []) =>
+  withScopes((scopesOf) => {
+    const analysis = new Analysis(scopesOf);
+    return (
+      roots.every((root) => analysis.isSafeFunction(ofAuthor(root), true)) &&
+      others.every((one) => analysis.isSafe(one))
+    );
+  });
+
+/** Follows the values that functions can reach. */
+class Analysis {
+  readonly #scopesOf: ScopesOf;
+  readonly #seen = new Set<object>();
+
+  constructor(scopesOf: ScopesOf) {
+    this.#scopesOf = scopesOf;
+  }
+
+  /** Whether a value is plain data, or a function without effects, or is made of such values. */
+  isSafe(value: unknown): boolean {
+    if (!isObject(value) || value instanceof ProcessId || this.#seen.has(value)) return true;
+    this.#seen.add(value);
+    if (isProxy(value)) return false;
+    if (typeof value === 'function') return this.isSafeFunction(ofAuthor(value), false);
+    if (isRecord(value)) return this.isSafe(value.toObject());
+    // A lazy sequence may be endless, and a collection with an owner is mutable.
+    if (isCollection(value))
+      return (
+        Number.isFinite(Reflect.get(value, 'size')) &&
+        !Reflect.get(value, '__ownerID') &&
+        this.isSafe(value.entrySeq().toArray())
+      );
+    if (!isPlain(value) && !Array.isArray(value)) return false;
+    return Object.values(Object.getOwnPropertyDescriptors(value)).every(
+      (field) => field.get === undefined && this.isSafe(field.value),
+    );
+  }
+
+  isSafeFunction(run: object, isRoot: boolean): boolean {
+    if (allowed.FUNCTIONS.has(run)) return true;
+    const syntax = syntaxOf(run);
+    // The factory of a Record, or a collection of another copy of Immutable.js. A subclass may have methods of its own.
+    if (isImmutable(Reflect.get(run, 'prototype'))) return syntax?.node.type !== 'ClassExpression';
+    return syntax !== undefined && new Source(syntax, this.#scopesOf(run), this, isRoot).isSafe;
+  }
+}
+
+/** Checks the syntax tree of one function against the allow-list. */
+class Source {
+  readonly #node: Node;
+  readonly #references: ReadonlyMap<Node, Reference>;
+  /** The variables of the closure, the innermost scope first. */
+  readonly #closure: readonly object[];
+  readonly #analysis: Analysis;
+  /** The function whose own statements never run speculatively, if there is one. */
+  readonly #root: Node | undefined;
+
+  constructor(
+    { node, scopes }: FunctionSyntax,
+    closure: readonly object[],
+    analysis: Analysis,
+    isRoot: boolean,
+  ) {
+    const references = scopes.scopes.flatMap((scope) => scope.references);
+    this.#node = node;
+    this.#references = new Map(references.map((one) => [one.identifier, one]));
+    this.#closure = closure;
+    this.#analysis = analysis;
+    // A function with a name could pass itself as a callback.
+    const isRecursive = references.some(({ resolved }) =>
+      resolved?.defs.some((one) => one.type === 'FunctionName' && one.node === node),
+    );
+    this.#root = isRoot && !isRecursive ? node : undefined;
+  }
+
+  get isSafe(): boolean {
+    return this.#isSafe(this.#node, this.#node);
+  }
+
+  /** @param owner the innermost function around the node */
+  #isSafe(node: Node, owner: Node): boolean {
+    const areSafe = (nodes: readonly Node[], within = owner) =>
+      nodes.every((one) => this.#isSafe(one, within));
+    switch (node.type) {
+      case 'ArrowFunctionExpression':
+      case 'FunctionDeclaration':
+      case 'FunctionExpression':
+        return !node.async && !node.generator && areSafe(childrenOf(node), node);
+      case 'Identifier':
+        return this.#isSafeVariable(node);
+      case 'Literal':
+        return !('regex' in node);
+      case 'MemberExpression':
+        return this.#isSafeMember(node) ?? areSafe(childrenOf(node));
+      case 'CallExpression':
+        return this.#isSafeCall(node, owner) && areSafe([evaluatedCallee(node), ...node.arguments]);
+      case 'SpreadElement':
+        return areSafe([iterated(node.argument)]);
+      case 'UnaryExpression':
+        return node.operator !== 'delete' && areSafe(childrenOf(node));
+      case 'AssignmentExpression':
+      case 'UpdateExpression': {
+        const target = 'left' in node ? node.left : node.argument;
+        return (owner === this.#root || target.type === 'Identifier') && areSafe(childrenOf(node));
+      }
+      case 'ForOfStatement': {
+        const { left, right, body } = node;
+        return left.type === 'VariableDeclaration' && areSafe([left, iterated(right), body]);
+      }
+      default: {
+        const isLoop = owner === this.#root && allowed.OPEN_LOOPS.has(node.type);
+        return (isLoop || allowed.SYNTAX.has(node.type)) && areSafe(childrenOf(node));
+      }
+    }
+  }
+
+  /** A function may assign only to its own variables, and mention only safe values of its closure. */
+  #isSafeVariable(name: Identifier): boolean {
+    const reference = this.#references.get(name);
+    // The name of a property, or a declaration.
+    if (reference === undefined) return true;
+    const { resolved, from } = reference;
+    if (resolved)
+      return (
+        resolved.defs.length > 0 &&
+        (!reference.isWrite() || resolved.scope.variableScope === from.variableScope)
+      );
+    if (reference.isWrite()) return false;
+    // `const { assign } = Object` would evade the list of methods.
+    if (this.#isGlobal(name)) return name.name !== 'Object';
+    const captured = this.#captured(name);
+    return captured !== undefined && this.#analysis.isSafe(captured.value);
+  }
+
+  /** Decides on `Object.name`, on `module.name`, and on a mutator that is not called on the spot. Returns undefined for any other. */
+  #isSafeMember(node: MemberExpression): boolean | undefined {
+    const name = nameOf(node);
+    if (name === undefined) return undefined;
+    if (this.#isGlobal(node.object))
+      return allowed.METHODS.has(name) || allowed.ITERATORS.has(name);
+    const holder = this.#captured(node.object)?.value;
+    if (isNamespace(holder) && Object.hasOwn(holder, name))
+      return this.#analysis.isSafe(Reflect.get(holder, name));
+    return allowed.ARRAY_MUTATORS.has(name) ? false : undefined;
+  }
+
+  /** A call by a bare name is safe, since every function that the name can hold is analysed. A method must be known by its name. */
+  #isSafeCall({ callee }: CallExpression, owner: Node): boolean {
+    if (callee.type !== 'MemberExpression') return true;
+    const name = nameOf(callee);
+    const holder = this.#captured(callee.object)?.value;
+    // Such as `rules.isMajority(…)` and `handlers[kind](…)`.
+    if (isNamespace(holder) && (name === undefined || Object.hasOwn(holder, name))) return true;
+    if (name === undefined) return false;
+    if (allowed.ITERATORS.has(name)) return this.#isGlobal(callee.object);
+    if (!allowed.ARRAY_MUTATORS.has(name)) return allowed.METHODS.has(name);
+    return owner === this.#root || isCopy(callee.object) || this.#isPartOfState(callee.object);
+  }
+
+  /** Whether an expression selects a part of the state. An array there is frozen. */
+  #isPartOfState(node: Node): boolean {
+    if (node.type === 'MemberExpression') return this.#isPartOfState(node.object);
+    const method = methodOf(node);
+    if (method !== undefined) {
+      const { name, receiver, count } = method;
+      // A further argument is a default value.
+      return allowed.ACCESSORS.get(name) === count && this.#isPartOfState(receiver);
+    }
+    const variable = this.#references.get(node)?.resolved;
+    const [definition] = variable?.defs ?? [];
+    if (!definition || variable?.references.some((one) => one.isWrite() && !one.init)) return false;
+    const { node: declaration, name } = definition;
+    if (declaration.type === 'VariableDeclarator')
+      return (
+        binds(declaration.id, name) && !!declaration.init && this.#isPartOfState(declaration.init)
+      );
+    return declaration === this.#root && binds(declaration.params[0], name);
+  }
+
+  /** The value of a variable of the closure; undefined if the node is not one. */
+  #captured(node: Node): { readonly value: unknown } | undefined {
+    if (node.type !== 'Identifier' || this.#references.get(node)?.resolved) return undefined;
+    const scope = this.#closure.find((one) => Object.hasOwn(one, node.name));
+    return scope && { value: Reflect.get(scope, node.name) };
+  }
+
+  #isGlobal(node: Node): boolean {
+    if (node.type !== 'Identifier' || this.#references.get(node)?.resolved) return false;
+    return allowed.GLOBALS.has(node.name) && (node.name === '__name' || !this.#captured(node));
+  }
+}
+
+const childrenOf = (node: Node): readonly Node[] =>
+  Object.values(node)
+    .flat()
+    .filter((one) => typeof one?.type === 'string');
+
+const nameOf = ({ computed, property }: MemberExpression): string | undefined =>
+  !computed && property.type === 'Identifier' ? property.name : undefined;
+
+/** Whether a value is a plain object or the exports of a module. */
+const isNamespace = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && (isPlain(value) || !Object.getPrototypeOf(value));
+
+/** The parts of a method call; undefined if the node is not one, or the name is computed. */
+function methodOf(node: Node) {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined;
+  const name = nameOf(node.callee);
+  const count = node.arguments.length;
+  return name === undefined ? undefined : { name, receiver: node.callee.object, count };
+}
+
+/** The callee of a call, or only the receiver of a mutator, which is allowed nowhere else. */
+function evaluatedCallee(node: CallExpression): Node {
+  const method = methodOf(node);
+  return method && allowed.ARRAY_MUTATORS.has(method.name) ? method.receiver : node.callee;
+}
+
+/** The collection in `collection.values()`. An iterator that is consumed on the spot cannot be shared. */
+function iterated(node: Node): Node {
+  const method = methodOf(node);
+  return method?.count === 0 && allowed.ITERATORS.has(method.name) ? method.receiver : node;
+}
+
+/** Whether an expression creates the array that it yields. */
+const isCopy = (node: Node): boolean =>
+  node.type === 'ArrayExpression' || allowed.COPYING_METHODS.has(methodOf(node)?.name ?? '');
+
+/** Whether a pattern binds a name to a part of its value, and not to a default or a rest. */
+const binds = (pattern: Node | undefined, name: Node): boolean =>
+  pattern === name ||
+  (pattern?.type === 'ObjectPattern' &&
+    pattern.properties.some((one) => one.type === 'Property' && binds(one.value, name)));

@@ -1,0 +1,113 @@
+import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
+import { canonicalForm } from '../../../../language/values/canonical.ts';
+import { readableValue } from '../../../../language/values/readable.ts';
+import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
+import { Memo, type Note } from '../memo/memo.ts';
+import type { Called, ModelCalls } from '../memo/model-calls.ts';
+import type { Slots } from '../memo/slots.ts';
+import { trackedState } from '../memo/tracked-state.ts';
+import { textOfWrites, type Writes, writesOf } from '../memo/writes.ts';
+import { partsOf } from '../split/by-member.ts';
+import { allowsSpeculation } from '../split/effect-analysis.ts';
+import type { Components, Reader } from '../tables/components.ts';
+import type { DecisionTree } from '../tables/decision-tree.ts';
+import type { StepLabels } from '../tables/step-labels.ts';
+
+/** The writes of each step that an action can take from a state. */
+type Alternatives = readonly Writes[];
+
+/** The numbers of the empty result, and of the latest result that is not stored. */
+const DISABLED = 0;
+const TRANSIENT = 1;
+
+/** An action of a state-machine model, or one part of it, memoised by the slots that it reads. */
+export class MemoisedAction {
+  readonly label: number;
+  readonly #memo: Memo;
+  /** By the numbers that the memo stores. */
+  readonly #results: Alternatives[] = [[], []];
+  #isStored = true;
+
+  constructor(label: number, components: Components, run: (reader: Reader) => Alternatives) {
+    this.label = label;
+    this.#memo = new Memo(
+      components,
+      (reader) => this.#numberOf(run(reader)),
+      () => this.#results.splice(TRANSIENT + 1),
+    );
+  }
+
+  get tree(): DecisionTree {
+    return this.#memo.tree;
+  }
+
+  /** @param isStored see `Memo.ask` */
+  ask(state: Int32Array, isStored = true): Alternatives {
+    this.#isStored = isStored;
+    return this.#results[this.#memo.ask(state, isStored)]!;
+  }
+
+  /** See `Memo.askNoting`. */
+  askNoting(state: Int32Array, note: Note): Alternatives {
+    this.#isStored = true;
+    return this.#results[this.#memo.askNoting(state, note)]!;
+  }
+
+  #numberOf(result: Alternatives): number {
+    if (result.length === 0) return DISABLED;
+    if (this.#isStored) return this.#results.push(result) - 1;
+    this.#results[TRANSIENT] = result;
+    return TRANSIENT;
+  }
+}
+
+interface Context {
+  readonly slots: Slots;
+  readonly components: Components;
+  readonly calls: ModelCalls;
+  readonly labels: StepLabels;
+}
+
+/** For each action of a model its memoised parts: see `partsOf`. */
+export const memoisedActions = (model: SystemInstance, context: Context) =>
+  model.actions.map((action) => memoisedParts(model, action, context));
+
+function memoisedParts(
+  { name: model, replacements = [] }: SystemInstance,
+  action: SystemAction,
+  { slots, components, calls, labels }: Context,
+): readonly MemoisedAction[] {
+  const { name, member, each, checksItself } = action;
+  const place = placeOf(model, action);
+  const label = labels.add(name, () =>
+    member === undefined
+      ? { kind: 'action', action: name }
+      : { kind: 'action', action: name, member: canonicalForm(member) },
+  );
+  const roots = each === undefined ? [action.act] : [each.members, each.act];
+  const called: Called<Alternatives> = {
+    ...{ place, checksItself },
+    canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [member, ...replacements]),
+    keyOf: (all) => [all.length, ...all.map(String).sort()].join(';'),
+    textOf: (all) =>
+      all
+        .map((writes) => textOfWrites(slots, writes))
+        .sort()
+        .join(' or ') || 'nothing',
+  };
+  const run = (act: SystemAction['act'], reader: Reader) =>
+    // `act` takes a state of its own system, which is the tracked state here.
+    alternativesIn(place, act(trackedState(slots, reader) as never)).map((changes) =>
+      writesOf(slots, place, changes, reader),
+    );
+  return partsOf(action, slots).map(
+    (act) =>
+      new MemoisedAction(label, components, (reader) =>
+        calls.call(
+          called,
+          () => run(act, reader),
+          () => readableValue(trackedState(slots, reader)),
+        ),
+      ),
+  );
+}

@@ -1,0 +1,63 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Set } from 'immutable';
+import { expect, onTestFinished, test } from 'vitest';
+import { behaviour, forEach, reachable, spec, system } from '../../../../../checker/index.ts';
+import type { Action } from '../../../../../checker/language/model/system.ts';
+import { configure } from '../../../../../checker/language/spec/configuration.ts';
+import { check } from '../../../../../checker/search/check.ts';
+import type { SearchOptions } from '../../../../../checker/search/engine/result.ts';
+import { searching } from '../../../../reference/agreement.ts';
+
+interface State {
+  readonly sent: Set<number>;
+}
+
+const searched = (actions: Record<string, Action<State>>, options: Partial<SearchOptions>) =>
+  check(
+    configure(
+      spec(system({ name: 'growing', define: () => behaviour<State>({ sent: Set() }, actions) }), {
+        about: '',
+        properties: [reachable('the last is sent', ({ sent }) => sent.has(11))],
+      }),
+    ),
+    searching('bfs', { keepGoing: true, ...options }),
+  );
+
+const send = forEach([...Array(12).keys()], ({ sent }: State, n) => ({ sent: sent.add(n) }));
+const reply = ({ sent }: State) => sent.some((n) => n > 10) && { sent: sent.add(12) };
+
+test('a search whose steps hardly repeat restarts with the set split, and then the model hardly runs', async () => {
+  const { states, modelRuns } = await searched({ send, reply }, { engine: 'auto' });
+  expect(states).toBe(2 ** 12 + 2 ** 11);
+  expect(modelRuns).toBeLessThan(1000);
+});
+
+test('a search on disk splits too, and resumes with the same layout', async () => {
+  const disk = { folder: mkdtempSync(join(tmpdir(), 'holds-layout-')), interval: 0 };
+  onTestFinished(() => rmSync(disk.folder, { recursive: true }));
+  const first = await searched({ send, reply }, { engine: 'auto', disk });
+  const second = await searched({ send, reply }, { engine: 'auto', disk });
+  expect(first.modelRuns).toBeLessThan(1000);
+  expect(second).toMatchObject({ states: 6144, restored: { states: 6144 } });
+  expect(second.properties).toEqual(first.properties);
+});
+
+test('a set with too many members for its slots becomes a single slot again', async () => {
+  const next = ({ sent }: State) => {
+    const last = sent.max() ?? 0;
+    return last < 600 && { sent: Set([last + 1]) };
+  };
+  expect(await searched({ next }, { engine: 'plain' })).toMatchObject({
+    states: 601,
+    outcome: 'holds',
+  });
+});
+
+test('an action that depends on the order of a split set is rejected', async () => {
+  const take = ({ sent }: State) => ({ sent: sent.delete(sent.find((n) => n > 9) ?? 0) });
+  await expect(searched({ send, take }, { engine: 'plain' })).rejects.toThrow(
+    /action "take".*order/s,
+  );
+});
