@@ -1,6 +1,6 @@
 import type { Configuration } from '../language/spec/configuration.ts';
-import { betweenEvents } from './engine/between-events.ts';
 import { combinedResult, violates } from './engine/combined-result.ts';
+import { betweenEvents } from './engine/limits/between-events.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from './engine/result.ts';
 import type { Trace } from './trace/trace.ts';
 import { traceOf } from './trace/trace-of.ts';

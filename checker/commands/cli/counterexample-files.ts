@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { saidBy, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
-import { nowIn } from '../../search/engine/running-call.ts';
+import { nowIn } from '../../search/engine/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 

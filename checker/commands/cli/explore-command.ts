@@ -7,7 +7,7 @@ import type { Found } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
-import { betweenEvents } from '../../search/engine/between-events.ts';
+import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import type { Files } from '../outside/files.ts';
 import type { ExitCode } from './exit-code.ts';
 import { type Loaded, specNamed, specsFor } from './load-specs.ts';

@@ -3,7 +3,7 @@ import { unknownName } from '../../language/nearest.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { specsIn } from '../../language/spec/specs-in.ts';
 import type { Fault } from '../../output/report/fault.ts';
-import { beginCall, endCall } from '../../search/engine/running-call.ts';
+import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 
 /** Modules with specs by the names of their files. Each function loads one, and returns what it exports. */
 export type Modules = Readonly<Record<string, () => object>>;

@@ -1,6 +1,6 @@
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { betweenEvents } from '../../search/engine/between-events.ts';
+import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import type { Fault } from '../report/fault.ts';
 import { type Answer, failureToShow } from '../report/outcome.ts';
 import { remarks, verdictOf, WORDS } from '../report/verdict.ts';

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { ModelError } from '../../language/errors.ts';
 import { encodingFlaw } from '../../loading/encoding.mjs';
-import { isCalling } from './running-call.ts';
+import { isCalling } from './limits/running-call.ts';
 
 /** What models and specs have read outside of the program, by name, each with a digest of what they found. */
 const readings = new Map<string, string>();

@@ -10,10 +10,10 @@ import type { ModelState } from '../semantics/transition-system.ts';
 import { endOf, statesOf } from '../trace/run.ts';
 import type { Path } from '../trace/trace.ts';
 import { runsOf } from '../trace/trace-of.ts';
-import { betweenEvents } from './between-events.ts';
+import { betweenEvents } from './limits/between-events.ts';
+import { noted, nowIn } from './limits/running-call.ts';
 import { outsideMemory } from './outside-memory.ts';
 import type { CheckResult } from './result.ts';
-import { noted, nowIn } from './running-call.ts';
 import { dataOf, stateFrom } from './state-data.ts';
 
 /**

@@ -12,7 +12,7 @@ import {
 } from '../../../checker/output/explorer/walk.ts';
 import { walkOfTrace } from '../../../checker/output/explorer/walk-of-trace.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { betweenEvents } from '../../../checker/search/engine/between-events.ts';
+import { betweenEvents } from '../../../checker/search/engine/limits/between-events.ts';
 import { allSpecs } from '../../all-specs.ts';
 
 test('an address keeps the whole walk', () => {

@@ -1,4 +1,4 @@
-import type { CompiledModel, DividedConfiguration } from './paths/compiled-model.ts';
+import type { CompiledModel, DividedConfiguration } from './compiled-model.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
 import { compileSystem } from './system/compile-system.ts';
 

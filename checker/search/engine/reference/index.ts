@@ -9,9 +9,9 @@ import type { ModelState } from '../../semantics/transition-system.ts';
 import { pathOf } from '../../trace/run.ts';
 import { constantsOf } from '../constants-in-scope.ts';
 import type { Decision, Engine, Exploration } from '../engine.ts';
-import { isEnoughFor } from '../is-enough.ts';
-import { runWithin } from '../run-within.ts';
-import { noted } from '../running-call.ts';
+import { isEnoughFor } from '../limits/is-enough.ts';
+import { runWithin } from '../limits/run-within.ts';
+import { noted } from '../limits/running-call.ts';
 import { ReferenceSearch } from './search.ts';
 
 /** The purity of the model is always tested in so many first states, and in the states in which a transition is taken one of so many first times. */

@@ -1,4 +1,4 @@
-import type { LoopMemory } from '../loops/loop-memory.ts';
+import type { LoopMemory } from '../kernel/kernel-memory.ts';
 import { Rows } from '../search/rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
 import type { GrowingFile } from './growing-file.ts';

@@ -1,16 +1,16 @@
 import type { Exploration } from '../../engine.ts';
+import { hasRoomFor, megabytesToGoOn } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
-import { hasRoomFor, megabytesToGoOn } from '../../run-within.ts';
-import type { LoopMemory } from '../loops/loop-memory.ts';
-import { DEFAULT_LAYOUT, type Layout } from '../memo/slots.ts';
-import type { CompiledModel, DividedConfiguration } from '../paths/compiled-model.ts';
-import { KeySet } from '../search/key-set.ts';
+import type { CompiledModel, DividedConfiguration } from '../compiled-model.ts';
+import type { LoopMemory } from '../kernel/kernel-memory.ts';
 import type { Search, Store } from '../search/search.ts';
-import { Calls } from './calls.ts';
-import { DiskOrigins, ORIGIN_BYTES } from './disk-origins.ts';
+import { KeySet } from '../search/visited-set.ts';
+import { DEFAULT_LAYOUT, type Layout } from '../slots/slots.ts';
+import { Calls } from './call-log.ts';
+import { DiskOrigins, ORIGIN_BYTES } from './disk-parent-pointers.ts';
 import { DiskRows } from './disk-rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
-import { KEY_BYTES, NewKeys } from './new-keys.ts';
+import { KEY_BYTES, NewKeys } from './new-fingerprints.ts';
 
 /** The least time between two checkpoints, in seconds, and as a multiple of the time for the last one. */
 const INTERVAL = 1;

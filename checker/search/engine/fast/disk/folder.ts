@@ -15,8 +15,8 @@ import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../../../../language/errors.ts';
 import { readingsSoFar } from '../../outside-world.ts';
-import type { Layout } from '../memo/slots.ts';
-import type { Way } from '../search/origins.ts';
+import type { Way } from '../search/parent-pointers.ts';
+import type { Layout } from '../slots/slots.ts';
 import { GrowingFile, type Written, writing } from './growing-file.ts';
 import { Lock } from './lock.ts';
 

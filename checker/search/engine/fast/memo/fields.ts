@@ -2,9 +2,9 @@ import { Record } from 'immutable';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
 import { REAL } from '../../../../language/values/state-value.ts';
-import { MOST_FIELDS } from '../tables/decision-tree.ts';
-import { type GrowingInts, growingInts, widen } from '../tables/growing-ints.ts';
-import { presentCopier } from './copying.ts';
+import { presentCopier } from './call-context.ts';
+import { MOST_FIELDS } from './decision-tree.ts';
+import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import { Interner } from './interner.ts';
 
 /** Numbers the fields of local states from 1 up, and interns the value of each field. */

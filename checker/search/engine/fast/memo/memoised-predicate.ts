@@ -1,5 +1,5 @@
-import { type Components, type Reader, Renumbered } from '../tables/components.ts';
-import type { DecisionTree } from '../tables/decision-tree.ts';
+import { type Components, type Reader, Renumbered } from './components.ts';
+import type { DecisionTree } from './decision-tree.ts';
 import { Memo, type Note } from './memo.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { findPair, pairTable, setPair } from '../tables/pair-table.ts';
+import { findPair, pairTable, setPair } from './pair-table.ts';
 
 /**
  * Numbers short lists of ids from 0 up, by content. The empty list is number 0. A list is found by the pair of

@@ -2,9 +2,9 @@ import { ModelError } from '../../../../language/errors.ts';
 import type { Subject } from '../../../../language/model/subject.ts';
 import { type Formula, predicatesIn } from '../../../../language/property/formula.ts';
 import type { Property } from '../../../../language/property/property.ts';
+import type { Components } from '../memo/components.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import type { RenamedStates } from '../symmetry/symmetry-check.ts';
-import type { Components } from '../tables/components.ts';
+import type { RenamedStates } from '../reduction/symmetry-check.ts';
 import { evaluationOf } from './liveness-predicates.ts';
 import { memoisedPredicate, type PredicateView } from './predicate-view.ts';
 

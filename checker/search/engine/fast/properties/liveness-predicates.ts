@@ -6,7 +6,7 @@ import {
   type Property,
 } from '../../../../language/property/property.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import type { RenamedStates } from '../symmetry/symmetry-check.ts';
+import type { RenamedStates } from '../reduction/symmetry-check.ts';
 import {
   memoisedPredicate,
   type PredicateView,

@@ -1,8 +1,8 @@
 import type { Refinement } from '../../../../language/property/property.ts';
 import { readableValue } from '../../../../language/values/readable.ts';
+import { componentsReadBy, countOfComponentsReadBy } from '../memo/decision-tree.ts';
 import { Memo } from '../memo/memo.ts';
 import type { Called, ModelCalls } from '../memo/model-calls.ts';
-import { componentsReadBy, countOfComponentsReadBy } from '../tables/decision-tree.ts';
 import { AbstractStates } from './abstract-states.ts';
 import type { PredicateView } from './predicate-view.ts';
 

@@ -1,12 +1,12 @@
 import { ModelError } from '../../../../language/errors.ts';
 import { type Environment, FAULTS } from '../../../../language/spec/faults.ts';
-import type { FaultStates } from '../protocol-values/fault-states.ts';
-import { MOST_PROCESSES } from '../protocol-values/partitions.ts';
-import type { ProcessStates } from '../protocol-values/process-states.ts';
-import type { ProtocolValues } from '../protocol-values/protocol-values.ts';
-import type { Tick, Ticks } from '../protocol-values/ticks.ts';
+import type { StepLabels } from '../steps/step-labels.ts';
 import type { Successor } from '../steps/steps.ts';
-import type { StepLabels } from '../tables/step-labels.ts';
+import type { FaultStates } from './fault-states.ts';
+import { MOST_PROCESSES } from './partitions.ts';
+import type { ProcessStates } from './process-states.ts';
+import type { ProtocolValues } from './protocol-values.ts';
+import type { Tick, Ticks } from './ticks.ts';
 
 interface Parts {
   readonly values: ProtocolValues;

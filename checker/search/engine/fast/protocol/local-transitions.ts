@@ -6,19 +6,15 @@ import { afterTicks } from '../../../semantics/fault-transitions.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import { nameOfAction } from '../../../semantics/transition-text.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import {
-  type HandlerResult,
-  HandlerRunner,
-  type Handlers,
-} from '../protocol-values/handler-runner.ts';
-import type { ProtocolComponents } from '../protocol-values/protocol-components.ts';
-import type { MessageBatch, ProtocolValues } from '../protocol-values/protocol-values.ts';
-import type { ProtocolChanges } from '../symmetry/changes.ts';
-import { CheckedHandlers } from '../symmetry/checked-handlers.ts';
-import { secondOf } from '../tables/pair-interner.ts';
-import { findPair, type PairTable, pairTable, setPair } from '../tables/pair-table.ts';
-import type { StepLabels } from '../tables/step-labels.ts';
+import { secondOf } from '../memo/pair-interner.ts';
+import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
+import type { ProtocolChanges } from '../reduction/changes.ts';
+import { CheckedHandlers } from '../reduction/checked-handlers.ts';
+import type { StepLabels } from '../steps/step-labels.ts';
 import { CheckedEvaluator } from './checked-evaluator.ts';
+import { type HandlerResult, HandlerRunner, type Handlers } from './handler-runner.ts';
+import type { ProtocolComponents } from './protocol-components.ts';
+import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 import { type EvaluatesSteps, StepEvaluator } from './step-evaluator.ts';
 
 /** A transition as far as it depends on the local state of the acting process alone, and on a message, but not on the rest of the inbox. */

@@ -2,10 +2,10 @@ import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
 import { formOfProtocolState } from '../../../semantics/protocol-state.ts';
 import type { StateForm } from '../../../semantics/transition.ts';
-import type { FaultStates } from '../protocol-values/fault-states.ts';
-import type { HistorySlots } from '../protocol-values/history-slots.ts';
-import type { ProtocolComponents } from '../protocol-values/protocol-components.ts';
-import type { ProtocolValues } from '../protocol-values/protocol-values.ts';
+import type { FaultStates } from './fault-states.ts';
+import type { HistorySlots } from './history-slots.ts';
+import type { ProtocolComponents } from './protocol-components.ts';
+import type { ProtocolValues } from './protocol-values.ts';
 
 /** The parts of a compiled protocol that turn the ids of a state into values. */
 interface StateMeaning {

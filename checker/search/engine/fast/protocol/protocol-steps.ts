@@ -1,13 +1,13 @@
-import { type LoopMemory, WORD } from '../loops/loop-memory.ts';
-import type { FaultStates } from '../protocol-values/fault-states.ts';
-import type { HistorySlots } from '../protocol-values/history-slots.ts';
-import type { ProcessStates } from '../protocol-values/process-states.ts';
-import type { ProtocolValues } from '../protocol-values/protocol-values.ts';
+import { type LoopMemory, WORD } from '../kernel/kernel-memory.ts';
+import type { RecordTest } from '../reduction/record-test.ts';
 import { StepAnswers } from '../steps/step-answers.ts';
 import type { StepConditions } from '../steps/step-conditions.ts';
 import type { Steps } from '../steps/steps.ts';
-import type { RecordTest } from '../symmetry/record-test.ts';
+import type { FaultStates } from './fault-states.ts';
+import type { HistorySlots } from './history-slots.ts';
 import type { LocalTransition } from './local-transitions.ts';
+import type { ProcessStates } from './process-states.ts';
+import type { ProtocolValues } from './protocol-values.ts';
 import type { TransitionLists } from './transition-lists.ts';
 
 interface Parts {

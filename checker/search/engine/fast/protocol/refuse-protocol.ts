@@ -4,8 +4,8 @@ import { unknownName } from '../../../../language/nearest.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { rolesNamed } from '../../../../language/spec/environment.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
-import { byzantineCandidates } from '../protocol-values/fault-states.ts';
-import { MOST_PROCESSES } from '../protocol-values/partitions.ts';
+import { byzantineCandidates } from './fault-states.ts';
+import { MOST_PROCESSES } from './partitions.ts';
 
 /** @throws ModelError if a property, a bound, the history or the environment names a role that the protocol does not have. */
 export function refuseUnknownRoles(

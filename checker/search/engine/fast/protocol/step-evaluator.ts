@@ -4,8 +4,8 @@ import type { StepKind } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import type { ProtocolComponents } from '../protocol-values/protocol-components.ts';
-import type { ProtocolValues } from '../protocol-values/protocol-values.ts';
+import type { ProtocolComponents } from './protocol-components.ts';
+import type { ProtocolValues } from './protocol-values.ts';
 import { StepPredicate } from './step-predicate.ts';
 
 /** The consequences of a step of one process for the bounds, properties and history of a spec. */

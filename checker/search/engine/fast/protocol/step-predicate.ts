@@ -3,11 +3,11 @@ import type { EachStep, StepKind } from '../../../../language/property/property.
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { isWitness } from '../../../semantics/judge.ts';
+import type { Components, Reader } from '../memo/components.ts';
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import type { ProtocolComponents } from '../protocol-values/protocol-components.ts';
-import type { ProtocolValues } from '../protocol-values/protocol-values.ts';
-import type { Components, Reader } from '../tables/components.ts';
+import type { ProtocolComponents } from './protocol-components.ts';
+import type { ProtocolValues } from './protocol-values.ts';
 
 /** The components of a step: the local states before and after it, the process, and the kind of step. */
 const stepComponents = (components: Components): Components => ({

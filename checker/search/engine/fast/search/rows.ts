@@ -1,4 +1,4 @@
-import { KEY, type LoopMemory, WORD } from '../loops/loop-memory.ts';
+import { KEY, type LoopMemory, WORD } from '../kernel/kernel-memory.ts';
 
 /** The rows of a piece. */
 const PIECE = 2 ** 12;

@@ -1,16 +1,16 @@
 import { FunctionFailed } from '../../../../language/errors.ts';
 import type { StateForm } from '../../../semantics/transition.ts';
+import type { Stoppable } from '../../limits/run-within.ts';
 import type { DiskProgress, Restored, Stop } from '../../result.ts';
-import type { Stoppable } from '../../run-within.ts';
-import { KEY, LoopMemory, type SlotSize, WORD } from '../loops/loop-memory.ts';
-import type { CompiledModel } from '../paths/compiled-model.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import { KEY, LoopMemory, type SlotSize, WORD } from '../kernel/kernel-memory.ts';
 import type { Steps } from '../steps/steps.ts';
 import { Expander, INFO, NUMBER, ORIGIN, type Step, type Visit } from './expander.ts';
-import { Judge } from './judge.ts';
-import { KeySet } from './key-set.ts';
-import { Origins, type Way } from './origins.ts';
+import { Origins, type Way } from './parent-pointers.ts';
+import { Judge } from './property-filter.ts';
 import { Rows } from './rows.ts';
 import { Samples } from './samples.ts';
+import { KeySet } from './visited-set.ts';
 
 /** States checked between two checks of the clock. */
 const SLICE = 64;

@@ -1,4 +1,4 @@
-import { news } from '../tables/news.ts';
+import { news } from '../memo/intern-counter.ts';
 
 /** The part of `FaultStates` that is needed here. */
 interface Faults {

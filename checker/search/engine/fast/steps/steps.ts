@@ -1,4 +1,4 @@
-import type { AskedModel } from '../loops/loops.ts';
+import type { AskedModel } from '../kernel/kernel.ts';
 import type { StepAnswers } from './step-answers.ts';
 
 /** A step from a given state: its label, and the state that it leads to, as a vector. */

@@ -2,16 +2,16 @@ import type { SystemAction, SystemInstance } from '../../../../language/model/in
 import { canonicalForm } from '../../../../language/values/canonical.ts';
 import { readableValue } from '../../../../language/values/readable.ts';
 import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
+import type { Components, Reader } from '../memo/components.ts';
+import type { DecisionTree } from '../memo/decision-tree.ts';
 import { Memo, type Note } from '../memo/memo.ts';
 import type { Called, ModelCalls } from '../memo/model-calls.ts';
-import type { Slots } from '../memo/slots.ts';
-import { trackedState } from '../memo/tracked-state.ts';
-import { textOfWrites, type Writes, writesOf } from '../memo/writes.ts';
-import { partsOf } from '../split/by-member.ts';
-import { allowsSpeculation } from '../split/effect-analysis.ts';
-import type { Components, Reader } from '../tables/components.ts';
-import type { DecisionTree } from '../tables/decision-tree.ts';
-import type { StepLabels } from '../tables/step-labels.ts';
+import { partsOf } from '../slots/by-member.ts';
+import { allowsSpeculation } from '../slots/effect-analysis.ts';
+import type { Slots } from '../slots/slots.ts';
+import { trackedState } from '../slots/tracked-state.ts';
+import { textOfWrites, type Writes, writesOf } from '../slots/writes.ts';
+import type { StepLabels } from '../steps/step-labels.ts';
 
 /** The writes of each step that an action can take from a state. */
 type Alternatives = readonly Writes[];

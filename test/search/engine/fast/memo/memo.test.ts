@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Components } from '../../../../../checker/search/engine/fast/memo/components.ts';
 import { Memo } from '../../../../../checker/search/engine/fast/memo/memo.ts';
-import type { Components } from '../../../../../checker/search/engine/fast/tables/components.ts';
 
 /** A state of four facts; its vector is the facts, and a fact has one field, its last bit. */
 const FACTS: Components = {

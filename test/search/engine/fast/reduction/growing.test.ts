@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ShiftedValues } from '../../../../../checker/search/engine/fast/reduction/shifted-values.ts';
+import { ShiftedValues } from '../../../../../checker/search/engine/fast/reduction/rising/shifted-values.ts';
 
 test('the least counter is also correct for the value at which the table grows', () => {
   const numbers = new ShiftedValues(1, {

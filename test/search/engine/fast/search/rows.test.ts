@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LoopMemory } from '../../../../../checker/search/engine/fast/loops/loop-memory.ts';
+import { LoopMemory } from '../../../../../checker/search/engine/fast/kernel/kernel-memory.ts';
 import { Rows } from '../../../../../checker/search/engine/fast/search/rows.ts';
 
 test('rows keep their content, however they are added and copied, until they are forgotten', () => {

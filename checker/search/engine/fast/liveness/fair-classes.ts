@@ -1,0 +1,49 @@
+import type { Fairness } from '../../../../language/property/fairness.ts';
+import type { Fairness as FairClasses } from '../../../liveness/graph.ts';
+import type { FairTerms } from '../../../semantics/fairness-class.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+
+/**
+ * The fairness classes of transitions, under the fairness that a property assumes.
+ * @param labels the labels of the transitions. Default: all so far
+ */
+export function fairClasses(
+  compiled: CompiledModel,
+  fairness: readonly Fairness[],
+  meaning: FairTerms,
+  labels: Iterable<number> = allLabels(compiled),
+): FairClasses {
+  const ids = new Map<string, number>();
+  const strong: boolean[] = [];
+  const families: number[] = [];
+  const idOf = (key: string, isStrong: boolean, mentioned: number): number => {
+    const known = ids.get(key);
+    if (known !== undefined) return known;
+    ids.set(key, strong.length);
+    families.push(mentioned);
+    return strong.push(isStrong) - 1;
+  };
+  const classesOf: (readonly number[])[] = [];
+  for (const label of labels) {
+    const transition = compiled.labels.transitionOf(label);
+    if (transition === undefined) continue;
+    const message = compiled.messageOf(label);
+    classesOf[label] = fairness.flatMap(({ strength, terms }, assumption) =>
+      terms.flatMap((term, number) => {
+        const found = meaning.classOf(term, transition);
+        if (found === undefined) return [];
+        const isStrong = strength === 'strong';
+        const name = `${assumption} ${number} ${found.key}`;
+        // Different messages may have equal texts: a rising number that is `none` may be written as 0.
+        return found.isOfMessage && message !== undefined
+          ? [idOf(`${name} ${message.id}`, isStrong, message.families)]
+          : [idOf(name, isStrong, 0)];
+      }),
+    );
+  }
+  return { classesOf, strong, families };
+}
+
+function* allLabels(compiled: CompiledModel): Generator<number, void, void> {
+  for (let label = 0; compiled.labels.transitionOf(label) !== undefined; label++) yield label;
+}

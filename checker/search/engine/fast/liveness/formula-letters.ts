@@ -1,0 +1,41 @@
+import { Bits } from '../../../liveness/bits.ts';
+import type { Graph } from '../../../liveness/graph.ts';
+import type { Letters } from '../../../liveness/product.ts';
+import type { FormulaPredicates } from '../properties/formula-predicates.ts';
+import type { Search } from '../search/search.ts';
+
+/** States evaluated between two checks of the clock: a predicate may be slow. */
+const SLICE = 64;
+
+/** Evaluates the predicates of a formula once for each state and each transition. Yields now and then. */
+export function* lettersOf(
+  search: Search,
+  graph: Graph,
+  { predicates }: FormulaPredicates,
+): Generator<void, Letters, void> {
+  const { starts, targets } = graph;
+  const holds = predicates.map(
+    ({ over }) => new Bits(over === 'state' ? graph.size : targets.length),
+  );
+  const evaluate = (over: 'state' | 'states', number: number, vectors: Int32Array) => {
+    for (const [index, predicate] of predicates.entries())
+      if (predicate.over === over && predicate.isTrue(vectors)) holds[index]!.add(number);
+  };
+  const hasSteps = predicates.some(({ over }) => over === 'states');
+  const { width } = search.compiled;
+  const both = new Int32Array(2 * width);
+  for (let state = 0; state < graph.size; state++) {
+    if (state % SLICE === 0) yield;
+    const here = search.moveTo(state, graph.size - state);
+    evaluate('state', state, here);
+    both.set(here);
+    for (let edge = starts[state]!; hasSteps && edge < starts[state + 1]!; edge++) {
+      if (targets[edge]! < 0) continue;
+      both.set(search.stateAt(targets[edge]!), width);
+      evaluate('states', edge, both);
+    }
+  }
+  const isAsWanted: Letters['now'] = ({ predicate, wanted }, number) =>
+    holds[predicate]!.has(number) === wanted;
+  return { now: isAsWanted, step: isAsWanted };
+}

@@ -1,0 +1,67 @@
+import type { GrowingInts } from './growing-ints.ts';
+import { news } from './intern-counter.ts';
+
+const FIRST_CAPACITY = 1 << 5;
+
+/**
+ * A map from pairs of ids to an id, all from 0 up. Open addressing over rows of (first, second, result, unused): four
+ * integers, so that no row crosses a cache line.
+ */
+export interface PairTable {
+  size: number;
+  readonly rows: GrowingInts;
+}
+
+export const pairTable = (): PairTable => ({ size: 0, rows: { data: emptyRows(FIRST_CAPACITY) } });
+
+/** The result of a pair; -1 if none was set. */
+export function findPair(
+  { rows: { data: rows } }: PairTable,
+  first: number,
+  second: number,
+): number {
+  const mask = (rows.length >> 2) - 1;
+  for (let slot = mix(first, second) & mask; ; slot = (slot + 1) & mask) {
+    const at = slot << 2;
+    const found = rows[at]!;
+    if (found === first && rows[at + 1] === second) return rows[at + 2]!;
+    if (found < 0) return -1;
+  }
+}
+
+/** Sets the result of a pair that has none yet. */
+export function setPair(table: PairTable, first: number, second: number, result: number): void {
+  // At most half full.
+  if (8 * table.size >= table.rows.data.length) grow(table.rows);
+  put(table.rows.data, first, second, result);
+  table.size++;
+  news.count++;
+}
+
+function put(rows: Int32Array, first: number, second: number, result: number): void {
+  const mask = (rows.length >> 2) - 1;
+  let slot = mix(first, second) & mask;
+  while (rows[slot << 2]! >= 0) slot = (slot + 1) & mask;
+  const at = slot << 2;
+  rows[at] = first;
+  rows[at + 1] = second;
+  rows[at + 2] = result;
+}
+
+function grow(rows: GrowingInts): void {
+  const old = rows.data;
+  rows.data = emptyRows(old.length / 2);
+  for (let at = 0; at < old.length; at += 4)
+    if (old[at]! >= 0) put(rows.data, old[at]!, old[at + 1]!, old[at + 2]!);
+}
+
+const emptyRows = (capacity: number): Int32Array => new Int32Array(4 * capacity).fill(-1);
+
+/**
+ * Hashes all but the last bits of the second id, so that a few rows for neighbouring ids are adjacent: looking them up then costs one
+ * cache miss, not one each. More adjacent rows would make long runs, through which each other look-up has to go.
+ */
+function mix(first: number, second: number): number {
+  const hash = Math.imul(first + 1, 0x9e3779b1) + Math.imul(second >>> 4, 0x85ebca6b);
+  return (hash ^ (hash >>> 15)) + (second & 15);
+}

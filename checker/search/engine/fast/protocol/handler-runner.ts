@@ -1,0 +1,301 @@
+import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
+import {
+  alternativesAmong,
+  type Message,
+  Step,
+  type TimerChange,
+} from '../../../../language/model/effects.ts';
+import {
+  type AnyContext,
+  type Delivered,
+  type Role,
+  startsOf,
+} from '../../../../language/model/role.ts';
+import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import { afterCrash } from '../../../semantics/fault-transitions.ts';
+import { afterTimerChanges } from '../../../semantics/turn.ts';
+import { presentCopier } from '../memo/call-context.ts';
+import type { ModelCalls } from '../memo/model-calls.ts';
+import { type Condition, UP } from './conditions.ts';
+import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
+
+/** One result of a handler: the next local state of the process, and the message batches that it sends. */
+export interface HandlerResult {
+  readonly local: number;
+  readonly batches: readonly MessageBatch[];
+  /** Whether there is none, since the function threw an exception. */
+  readonly isFailure?: boolean;
+}
+
+/** The functions of a protocol's roles, on ids. Several results are alternatives. */
+export interface Handlers {
+  /** The initial local states of a process, with the messages that it sends at once. */
+  initial(process: number): readonly HandlerResult[];
+  /** The results of an action; none if it is not enabled. */
+  act(process: number, local: number, action: string): readonly HandlerResult[];
+  /** The results of a timer that is due; the timer is stopped. */
+  serve(process: number, local: number, timer: string): readonly HandlerResult[];
+  /** The results of receiving a message; undefined if the process ignores it. */
+  receive(process: number, local: number, envelope: number): readonly HandlerResult[] | undefined;
+  /** The results of a crash: each initial local state, with the durable fields kept. */
+  crash(process: number, local: number): readonly HandlerResult[];
+  /** The results of a restart. */
+  restart(process: number, local: number): readonly HandlerResult[];
+  /** The local state of a process that has become Byzantine. */
+  turn(process: number): number;
+  /** Every message that a process may send when it is Byzantine, once, as envelopes. */
+  alphabet(process: number): readonly number[];
+}
+
+type Handler = (local: unknown, message: Delivered<Message>, context: AnyContext) => unknown;
+
+/** The most ticks that a timer can be started with, since each number of remaining ticks adds states. */
+const MOST_TICKS = 1000;
+
+/** Turns ids into values, runs the functions of a protocol's roles on them, and interns the results. */
+export class HandlerRunner implements Handlers {
+  readonly #values: ProtocolValues;
+  readonly #calls: ModelCalls;
+  readonly #starts = new Map<number, readonly Step<unknown>[]>();
+  readonly #textOfResults = (results: readonly HandlerResult[]): string =>
+    results
+      .map((one) => this.#textOf(one))
+      .sort()
+      .join(' or ') || 'nothing';
+
+  constructor(values: ProtocolValues, calls: ModelCalls) {
+    this.#values = values;
+    this.#calls = calls;
+  }
+
+  initial(process: number): readonly HandlerResult[] {
+    const { initialTimers = {}, clock } = this.#role(process);
+    const changes = Object.entries(initialTimers).flatMap(([timer, ticks = null]) => ({
+      timer,
+      ticks,
+    }));
+    this.#refuseTimerChanges(this.#place(process, 'initialTimers'), process, changes);
+    const timers = afterTimerChanges(UP.timers, changes);
+    const condition = { ...UP, timers, clock: clock?.first };
+    return this.#startsOf(process).map((start) =>
+      this.#resultOf(this.#place(process, 'initial'), process, condition, start),
+    );
+  }
+
+  act(process: number, local: number, action: string): readonly HandlerResult[] {
+    const run = this.#role(process).actions?.[action];
+    if (run === undefined) return [];
+    return this.#run(process, local, `action "${action}"`, NO_MESSAGE, (value) =>
+      run(value, this.#contextOf(process, local)),
+    );
+  }
+
+  serve(process: number, local: number, timer: string): readonly HandlerResult[] {
+    const condition = this.#values.conditionOf(local);
+    const timers = afterTimerChanges(condition.timers, [{ timer, ticks: null }]);
+    const stopped = this.#values.withCondition(local, { ...condition, timers });
+    const results = this.#run(process, stopped, `timer "${timer}"`, NO_MESSAGE, (value) =>
+      this.#role(process).timers?.[timer]?.(value, this.#contextOf(process, stopped)),
+    );
+    return orUnchanged(results, stopped);
+  }
+
+  receive(process: number, local: number, envelope: number): readonly HandlerResult[] | undefined {
+    const { kind } = this.#values.message(envelope);
+    // `on` maps each kind of message to its handler; `Object.hasOwn` excludes inherited members.
+    const on = (this.#role(process).on ?? {}) as Readonly<Record<string, Handler>>;
+    const handler = Object.hasOwn(on, kind) ? on[kind] : undefined;
+    if (handler === undefined) return undefined;
+    const context = this.#contextOf(process, local);
+    const results = this.#run(
+      process,
+      local,
+      `handler "${kind}"`,
+      () => ` and ${canonicalKey(this.#values.message(envelope))}`,
+      (value) => handler(value, this.#delivered(process, envelope), context),
+    );
+    return results.length === 0 ? undefined : results;
+  }
+
+  /** A message as its handler gets it. In a test of purity the fields that the handler reads are noted. */
+  #delivered(process: number, envelope: number): Delivered<Message> {
+    const delivered = this.#values.delivered(envelope);
+    if (presentCopier() === undefined) return delivered;
+    const place = this.#place(process, `handler "${delivered.kind}"`);
+    return this.#values.unsentFields.watched(place, delivered);
+  }
+
+  crash(process: number, local: number): readonly HandlerResult[] {
+    const { durable = [], durableTimers = [] } = this.#role(process);
+    const value = this.#values.local(local);
+    const { timers: running, ...others } = this.#values.conditionOf(local);
+    const timers = Object.fromEntries(
+      Object.entries(running).filter(([timer]) => durableTimers.includes(timer)),
+    );
+    const down: Condition = { ...others, is: 'down', timers };
+    return this.#startsOf(process).map(({ next }) => ({
+      local: this.#values.localId(afterCrash(value, next, durable), down),
+      batches: [],
+    }));
+  }
+
+  turn(process: number): number {
+    return this.#values.localId(this.#startsOf(process)[0]?.next, { ...UP, is: 'byzantine' });
+  }
+
+  alphabet(process: number): readonly number[] {
+    const { alphabet } = this.#role(process);
+    if (alphabet === undefined) return [];
+    const place = this.#place(process, 'alphabet');
+    const envelopes = this.#calls.call(
+      { place, keyOf: String },
+      () =>
+        alphabet(this.#values.context(process, UP)).map((message) =>
+          this.#values.envelopeOf(place, process, message),
+        ),
+      () => String(this.#values.process(process).id),
+    );
+    return [...new Set(envelopes)];
+  }
+
+  restart(process: number, local: number): readonly HandlerResult[] {
+    const condition = this.#values.conditionOf(local);
+    const restored = this.#values.withCondition(local, { ...condition, is: 'up' });
+    const { recover } = this.#role(process);
+    if (recover === undefined) return orUnchanged([], restored);
+    const results = this.#run(process, restored, 'recover', NO_MESSAGE, (value) =>
+      recover(value, this.#contextOf(process, restored)),
+    );
+    return orUnchanged(results, restored);
+  }
+
+  #startsOf(process: number): readonly Step<unknown>[] {
+    const known = this.#starts.get(process);
+    if (known !== undefined) return known;
+    const starts = this.#calls.call(
+      { place: this.#place(process, 'initial'), keyOf: keyOfStarts },
+      () => startsOf(this.#role(process), this.#values.context(process, UP)),
+      () => String(this.#values.process(process).id),
+    );
+    this.#starts.set(process, starts);
+    return starts;
+  }
+
+  #run(
+    process: number,
+    local: number,
+    what: string,
+    input: () => string,
+    run: (value: unknown) => unknown,
+  ): readonly HandlerResult[] {
+    const place = this.#place(process, what);
+    try {
+      return this.#calls.call(
+        { place, keyOf: keyOfResults, textOf: this.#textOfResults },
+        () => this.#resultsOf(place, process, local, run(this.#values.localInput(local))),
+        () => canonicalKey(this.#values.local(local)) + input(),
+      );
+    } catch (error) {
+      if (!(error instanceof FunctionFailed)) throw error;
+      return [{ local, batches: [], isFailure: true }];
+    }
+  }
+
+  #resultsOf(
+    place: string,
+    process: number,
+    before: number,
+    answer: unknown,
+  ): readonly HandlerResult[] {
+    return alternativesAmong(answer).map((step) => {
+      if (!(step instanceof Step)) {
+        throw new ModelError(
+          `${place} returned ${describe(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
+        );
+      }
+      return this.#resultOf(place, process, this.#values.conditionOf(before), step);
+    });
+  }
+
+  #resultOf(
+    place: string,
+    process: number,
+    before: Condition,
+    { next, sends, timers }: Step<unknown>,
+  ): HandlerResult {
+    this.#refuseTimerChanges(place, process, timers);
+    return {
+      // An unchanged condition object is interned by identity, which is faster.
+      local: this.#values.localId(
+        next,
+        timers.length === 0
+          ? before
+          : { ...before, timers: afterTimerChanges(before.timers, timers) },
+      ),
+      batches: this.#values.batchesOf(place, process, sends),
+    };
+  }
+
+  #textOf({ local, batches }: HandlerResult): string {
+    const values = this.#values;
+    const sends = batches.flatMap(({ to, envelopes }) =>
+      values.batches
+        .tupleOf(envelopes)
+        .map((envelope) => `${values.process(to).id} ← ${canonicalKey(values.message(envelope))}`),
+    );
+    const { timers } = values.conditionOf(local);
+    const running = Object.entries(timers).map(([timer, ticks]) => `timer ${timer} ${ticks}`);
+    return [canonicalKey(values.local(local)), ...running, ...sends].join(', ');
+  }
+
+  /** @throws ModelError if a step changes a timer that its role does not declare, or starts one with an invalid number of ticks. */
+  #refuseTimerChanges(place: string, process: number, changes: readonly TimerChange[]): void {
+    const { timers = {} } = this.#role(process);
+    for (const { timer, ticks } of changes) {
+      if (!Object.hasOwn(timers, timer)) {
+        const known = Object.keys(timers).join(', ') || 'none';
+        throw new ModelError(
+          `${place} starts or stops timer "${timer}", which its role does not declare in "timers"; there are: ${known}.`,
+        );
+      }
+      if (ticks !== null && !(Number.isInteger(ticks) && ticks >= 0 && ticks <= MOST_TICKS))
+        throw new ModelError(
+          `${place} starts timer "${timer}" with ${ticks} ticks; give a whole number from 0 to ${MOST_TICKS}.`,
+        );
+    }
+  }
+
+  #contextOf(process: number, local: number): AnyContext {
+    return this.#values.context(process, this.#values.conditionOf(local));
+  }
+
+  #role(process: number): Role<unknown> {
+    return this.#values.process(process).role;
+  }
+
+  #place(process: number, what: string): string {
+    return `${this.#values.name}: ${what} of role ${this.#values.process(process).roleName}`;
+  }
+}
+
+/** Describes the further input of a function that gets a local state alone. */
+const NO_MESSAGE = (): string => '';
+
+/** The results, or if the function returned none, a local state and no messages. */
+const orUnchanged = (results: readonly HandlerResult[], local: number): readonly HandlerResult[] =>
+  results.length === 0 ? [{ local, batches: [] }] : results;
+
+const keyOfStarts = (starts: readonly Step<unknown>[]): string =>
+  canonicalKey(starts.map(({ next, sends, timers }) => [next, ...sends, ...timers]));
+
+const keyOfResults = (results: readonly HandlerResult[]): string =>
+  results.map(keyOfResult).sort().join(';');
+
+const keyOfResult = ({ local, batches }: HandlerResult): string => {
+  let key = `${local}`;
+  for (const { to, envelopes } of batches) key += ` ${to} ${envelopes}`;
+  return key;
+};
+
+const describe = (value: unknown): string =>
+  typeof value === 'function' ? 'a function' : (JSON.stringify(value) ?? 'undefined');

@@ -1,0 +1,172 @@
+import type { ProtocolInstance } from '../../../../language/model/instance.ts';
+import type { Json } from '../../../../language/values/canonical.ts';
+import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
+import { startsOfAll } from '../../../semantics/turn.ts';
+import { type Components, type Reader, Renumbered } from '../memo/components.ts';
+import { componentsReadBy } from '../memo/decision-tree.ts';
+import type { Interner } from '../memo/interner.ts';
+import { Memo } from '../memo/memo.ts';
+import type { Called, ModelCalls } from '../memo/model-calls.ts';
+import { type Field, type Layout, Slots, toSingleSlot } from '../slots/slots.ts';
+import { trackedState } from '../slots/tracked-state.ts';
+import { pairsOf, textOfWrites, type Writes, writesOf } from '../slots/writes.ts';
+
+/** The components that a history variable depends on: an event, and the slots of the history. */
+class EventComponents implements Components {
+  /** The event. Set it before `idOf`. */
+  event = 0;
+  readonly #firstSlot: number;
+
+  /** @param firstSlot where the slots of the history start in a vector */
+  constructor(firstSlot: number) {
+    this.#firstSlot = firstSlot;
+  }
+
+  idOf(vectors: Int32Array, at: number, component: number): number {
+    return component === 0 ? this.event : vectors[at + this.#firstSlot + component - 1]!;
+  }
+
+  // The slots of a history are read as a whole.
+  fieldOf(id: number): number {
+    return id;
+  }
+
+  storeField(): void {}
+}
+
+/** The name of the only field of a history that is not a plain object. */
+const WHOLE = 'history';
+
+/** The names of the fields of a plain object; undefined for any other value. */
+const fieldNames = (value: unknown): string | undefined =>
+  typeof value === 'object' && value !== null && isPlain(value)
+    ? JSON.stringify(Object.keys(value).sort())
+    : undefined;
+
+/**
+ * A history variable, divided into slots like the state of a plain system: a plain object by field, a Map keyed by process ids
+ * by key, any other value as one slot. So the model's `record` runs once for each event and values of the slots that it reads.
+ */
+export class HistorySlots {
+  /** The number of its slots. */
+  readonly count: number;
+  readonly #slots: Slots | undefined;
+  /** The fields of a history that is always a plain object with the same ones. */
+  readonly #names: string | undefined;
+  readonly #initial: readonly Readonly<Record<string, unknown>>[];
+  readonly #record: Memo | undefined;
+  readonly #events: EventComponents;
+  readonly #firstSlot: number;
+  /** What events have written, by the answers of `#record`. */
+  readonly #writes: Writes[] = [];
+
+  constructor(protocol: ProtocolInstance, events: Interner, calls: ModelCalls, layout?: Layout) {
+    const { name: model, history, processes } = protocol;
+    const initial =
+      history === undefined
+        ? []
+        : startsOfAll(protocol).map((starts) => history.initial(starts.map(({ next }) => next)));
+    const names = fieldNames(initial[0]);
+    const isDivided =
+      !layout?.whole.includes(WHOLE) && initial.every((one) => fieldNames(one) === names);
+    this.#names = isDivided ? names : undefined;
+    this.#initial = initial.map((one) => (this.#isObject ? Object(one) : { [WHOLE]: one }));
+    const slots = history === undefined ? undefined : new Slots(model, this.#initial, layout);
+    this.#slots = slots;
+    // After the processes and the fault state.
+    this.#firstSlot = processes.length + 1;
+    this.#events = new EventComponents(this.#firstSlot);
+    if (history !== undefined && slots !== undefined) {
+      const place = `${model}: history record`;
+      const called: Called<Writes> = {
+        place,
+        keyOf: String,
+        textOf: (writes) => textOfWrites(slots, writes),
+        checksItself: history.checksItself,
+      };
+      this.#record = new Memo(this.#events, (reader) => {
+        const event = reader.whole(0);
+        const writes = calls.call(
+          called,
+          () =>
+            this.#writesOf(
+              place,
+              slots,
+              // Component 0 is the event.
+              history.record(this.value(new Renumbered(reader, 1)), events.inputOf(event)),
+            ),
+          () => `a history and ${canonicalKey(events.valueOf(event))}`,
+        );
+        return this.#writes.push(writes) - 1;
+      });
+    }
+    this.count = slots?.count ?? 0;
+  }
+
+  get #isObject(): boolean {
+    return this.#names !== undefined;
+  }
+
+  /** The slots of the history in an initial state, given the number of that in `startsOfAll`. */
+  initial(at: number): readonly number[] {
+    return this.#slots?.vectorOf(this.#initial[at]!) ?? [];
+  }
+
+  /** The fields, with the slots of each. */
+  get fields(): readonly Field[] {
+    return this.#slots?.fields ?? [];
+  }
+
+  /** Whether the canonical key of a history, or of a value in it, has all these parts. */
+  hasInKey(parts: readonly string[]): boolean {
+    return this.#slots?.hasInKey(parts) ?? false;
+  }
+
+  /** A copy of a state with the event recorded in its history. */
+  after(state: Int32Array, event: number): Int32Array {
+    const next = state.slice();
+    for (const [slot, id] of this.record(state, event)) next[this.#firstSlot + slot] = id;
+    return next;
+  }
+
+  /** The number of interned values of each slot. */
+  sizes(): readonly number[] {
+    return (this.#slots?.fields ?? []).flatMap(({ keys, values }) =>
+      Array.from({ length: keys?.length ?? 1 }, () => values.size),
+    );
+  }
+
+  /** What an event changes in the history of a state: slots, with their new ids. */
+  record(state: Int32Array, event: number): ReturnType<typeof pairsOf> {
+    this.#events.event = event;
+    return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.ask(state)]!);
+  }
+
+  /** The slots that events have depended on so far. */
+  get read(): readonly number[] {
+    const components = this.#record === undefined ? [] : componentsReadBy(this.#record.tree);
+    // Component 0 is the event.
+    return components.flatMap((one) => (one === 0 ? [] : one - 1));
+  }
+
+  /** The history as a value that reads its slots through a reader, in which the first slot is component 0. */
+  value(reader: Reader): unknown {
+    if (this.#slots === undefined) return undefined;
+    const state = trackedState(this.#slots, reader);
+    return this.#isObject ? state : Reflect.get(state, WHOLE);
+  }
+
+  formOf(idOf: (slot: number) => number): Json | undefined {
+    const fields = (this.#slots?.fields ?? []).map(
+      (field) => [field.name, this.#slots?.formOf(field, idOf) ?? null] as const,
+    );
+    if (this.#isObject) return Object.fromEntries(fields);
+    return fields[0]?.[1];
+  }
+
+  /** @throws LayoutChange if a plain object becomes another kind of value, or gets or loses a field */
+  #writesOf(place: string, slots: Slots, next: unknown): Writes {
+    if (this.#isObject && fieldNames(next) !== this.#names) throw toSingleSlot(place, WHOLE);
+    return writesOf(slots, place, this.#isObject ? Object(next) : { [WHOLE]: next });
+  }
+}

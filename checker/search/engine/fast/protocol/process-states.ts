@@ -1,0 +1,30 @@
+import {
+  countOfPairs,
+  firstOf,
+  internPair,
+  type PairInterner,
+  pairInterner,
+  secondOf,
+} from '../memo/pair-interner.ts';
+
+/** Numbers the states of a process, or of several symmetric ones: pairs of a local state and an inbox. */
+export class ProcessStates {
+  readonly #pairs: PairInterner = pairInterner();
+
+  /** The number of process states. */
+  get size(): number {
+    return countOfPairs(this.#pairs);
+  }
+
+  idOf(local: number, inbox: number): number {
+    return internPair(this.#pairs, local, inbox);
+  }
+
+  localOf(stateId: number): number {
+    return firstOf(this.#pairs, stateId);
+  }
+
+  inboxOf(stateId: number): number {
+    return secondOf(this.#pairs, stateId);
+  }
+}

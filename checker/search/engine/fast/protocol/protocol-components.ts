@@ -1,0 +1,246 @@
+import { List, Map } from 'immutable';
+import { ticksOf } from '../../../../language/model/found-by-name.ts';
+import type { Envelope, World } from '../../../../language/model/subject.ts';
+import type { ProcessId } from '../../../../language/values/process-id.ts';
+import { REAL } from '../../../../language/values/state-value.ts';
+import { numberOfProcess } from '../../../semantics/protocol-state.ts';
+import { presentCopier } from '../memo/call-context.ts';
+import { type Components, type Reader, Renumbered } from '../memo/components.ts';
+import { MOST_FIELDS } from '../memo/decision-tree.ts';
+import { type FieldIds, trackFields } from '../memo/fields.ts';
+import { TrackedObject } from '../memo/tracked-object.ts';
+import type { Condition } from './conditions.ts';
+import type { FaultStates } from './fault-states.ts';
+import type { HistorySlots } from './history-slots.ts';
+import type { ProcessStates } from './process-states.ts';
+import type { ProtocolValues } from './protocol-values.ts';
+
+/** The only field of an inbox: whether it is empty. */
+const EMPTINESS = MOST_FIELDS + 1;
+
+/**
+ * The components of a protocol's state, as ids and as values that track how they are read: first each local state, then the fault state, the slots of
+ * the history, and each inbox.
+ */
+export class ProtocolComponents implements Components {
+  readonly roles: readonly string[];
+  readonly #values: ProtocolValues;
+  readonly #faultStates: FaultStates;
+  readonly #history: HistorySlots;
+  /** The number of processes, and the component that is the fault state. */
+  readonly #processes: number;
+  /** The first component that is an inbox. */
+  readonly #inboxes: number;
+  readonly #processStates: readonly ProcessStates[];
+  readonly #fields: FieldIds;
+
+  constructor(
+    processStates: readonly ProcessStates[],
+    values: ProtocolValues,
+    faultStates: FaultStates,
+    history: HistorySlots,
+    fields: FieldIds,
+  ) {
+    this.#values = values;
+    this.#faultStates = faultStates;
+    this.#history = history;
+    this.#processStates = processStates;
+    this.#processes = processStates.length;
+    this.#inboxes = this.#processes + 1 + history.count;
+    this.roles = Object.keys(values.roles);
+    this.#fields = fields;
+  }
+
+  idOf(vectors: Int32Array, at: number, component: number): number {
+    if (component < this.#processes)
+      return this.#processStates[component]!.localOf(vectors[at + component]!);
+    if (component < this.#inboxes) return vectors[at + component]!;
+    const process = component - this.#inboxes;
+    return this.#processStates[process]!.inboxOf(vectors[at + process]!);
+  }
+
+  fieldOf(local: number, field: number): number {
+    // The inbox without messages has the id 0.
+    if (field === EMPTINESS) return Math.min(local, 1);
+    return this.#fields.valueIn(this.#values.stateOf(local), field);
+  }
+
+  storeField(local: number, field: number): void {
+    if (field !== EMPTINESS) this.#fields.fill(this.#values.stateOf(local), field);
+  }
+
+  /** The component that is the inbox of a process. */
+  inboxOf(process: number): number {
+    return this.#inboxes + process;
+  }
+
+  /** The local state that is a component, tracking which of its fields are read. */
+  local(reader: Reader, component: number): unknown {
+    return trackFields(this.#values.localInput(reader.peek(component)), (name) => {
+      const field = name === undefined ? undefined : this.#fields.numberOf(name);
+      if (field === undefined) reader.whole(component);
+      else reader.field(component, field);
+    });
+  }
+
+  /** An object with a map for each role, from process to local state, read on access. */
+  view(reader: Reader): object {
+    return new Proxy({}, new TrackedView(this, reader));
+  }
+
+  /** The state besides the local states, read on access. */
+  world(reader: Reader): World<unknown> {
+    return new TrackedWorld(this, reader);
+  }
+
+  localsOf(role: string, reader: Reader): Map<ProcessId, unknown> {
+    const locals: [ProcessId, unknown][] = [];
+    for (const [process, { id, roleName }] of this.#values.processes.entries())
+      if (roleName === role) locals.push([id, this.local(reader, process)]);
+    return Map(locals);
+  }
+
+  history(reader: Reader): unknown {
+    return this.#history.value(new Renumbered(reader, this.#processes + 1));
+  }
+
+  faultsSoFar(reader: Reader): World<unknown>['faults'] {
+    return this.#faultStates.countsOf(reader.whole(this.#processes));
+  }
+
+  /** All messages in flight, read on use: a property that destructures them may not need them, or only ask whether there are any. */
+  inFlight(reader: Reader): List<Envelope> {
+    let list: List<Envelope> | undefined;
+    return new Proxy(List<Envelope>(), {
+      get: (_, name) => {
+        if (name === 'isEmpty') return () => this.#areInboxesEmpty(reader);
+        list ??= List(
+          presentCopier()?.reordered(this.#envelopes(reader)) ?? this.#envelopes(reader),
+        );
+        if (name === REAL) return list;
+        const member: unknown = Reflect.get(list, name);
+        return typeof member === 'function' ? member.bind(list) : member;
+      },
+    });
+  }
+
+  condition(reader: Reader, id: ProcessId): Condition | undefined {
+    const process = this.#numberOf(id);
+    return process < 0 ? undefined : this.#values.conditionOf(reader.whole(process));
+  }
+
+  ticks(condition: Condition | undefined, timer: string): number | undefined {
+    return ticksOf(this.#values, condition?.timers ?? {}, timer);
+  }
+
+  isCut(reader: Reader, from: ProcessId, to: ProcessId): boolean {
+    const faultState = reader.whole(this.#processes);
+    const [sender, receiver] = [this.#numberOf(from), this.#numberOf(to)];
+    if (sender < 0 || receiver < 0) return false;
+    return (this.#faultStates.cutFrom(faultState, receiver) & (1 << sender)) !== 0;
+  }
+
+  #numberOf(id: ProcessId): number {
+    return numberOfProcess(this.#values.processes, id);
+  }
+
+  #areInboxesEmpty(reader: Reader): boolean {
+    for (let process = 0; process < this.#processes; process++) {
+      reader.field(this.inboxOf(process), EMPTINESS);
+      if (reader.peek(this.inboxOf(process)) !== this.#values.inboxes.empty) return false;
+    }
+    return true;
+  }
+
+  #envelopes(reader: Reader): readonly Envelope[] {
+    const envelopes: Envelope[] = [];
+    for (let to = 0; to < this.#processes; to++) envelopes.push(...this.#inbox(reader, to));
+    return envelopes;
+  }
+
+  #inbox(reader: Reader, to: number): readonly Envelope[] {
+    const values = this.#values;
+    return values.inboxes.envelopesOf(reader.whole(this.inboxOf(to))).map((envelope) => ({
+      from: values.process(values.senderOf(envelope)).id,
+      to: values.process(to).id,
+      message: values.messageInput(envelope),
+    }));
+  }
+}
+
+/** The handler of an object with a map of local states for each role, read on access. */
+class TrackedView extends TrackedObject {
+  readonly #components: ProtocolComponents;
+  readonly #reader: Reader;
+
+  constructor(components: ProtocolComponents, reader: Reader) {
+    super();
+    this.#components = components;
+    this.#reader = reader;
+  }
+
+  protected override get names(): readonly string[] {
+    return this.#components.roles;
+  }
+
+  protected override hasField(name: string): boolean {
+    return this.#components.roles.includes(name);
+  }
+
+  protected override valueOf(name: string): unknown {
+    return this.once(name, () => this.#components.localsOf(name, this.#reader));
+  }
+}
+
+/** The state besides the local states, read on access. Getters return closures, so that predicates can destructure it. */
+class TrackedWorld implements World<unknown> {
+  readonly #components: ProtocolComponents;
+  readonly #reader: Reader;
+  #history: unknown;
+
+  constructor(components: ProtocolComponents, reader: Reader) {
+    this.#components = components;
+    this.#reader = reader;
+  }
+
+  get history(): unknown {
+    this.#history ??= this.#components.history(this.#reader);
+    return this.#history;
+  }
+
+  get faults(): World<unknown>['faults'] {
+    return this.#components.faultsSoFar(this.#reader);
+  }
+
+  get inFlight(): List<Envelope> {
+    return this.#components.inFlight(this.#reader);
+  }
+
+  get isUp(): World<unknown>['isUp'] {
+    return (id) => (this.#conditionOf(id)?.is ?? 'down') !== 'down';
+  }
+
+  get isPaused(): World<unknown>['isPaused'] {
+    return (id) => this.#conditionOf(id)?.is === 'paused';
+  }
+
+  get isByzantine(): World<unknown>['isByzantine'] {
+    return (id) => this.#conditionOf(id)?.is === 'byzantine';
+  }
+
+  get isCut(): World<unknown>['isCut'] {
+    return (from, to) => this.#components.isCut(this.#reader, from, to);
+  }
+
+  get remaining(): World<unknown>['remaining'] {
+    return (id, timer) => this.#components.ticks(this.#conditionOf(id), timer);
+  }
+
+  get now(): World<unknown>['now'] {
+    return (id) => this.#conditionOf(id)?.clock;
+  }
+
+  #conditionOf(id: ProcessId): Condition | undefined {
+    return this.#components.condition(this.#reader, id);
+  }
+}

@@ -1,0 +1,38 @@
+import { pairsOf } from '../slots/writes.ts';
+import type { MemoisedAction } from '../system/memoised-action.ts';
+import { type RenamedStates, SymmetryCheck } from './symmetry-check.ts';
+
+/**
+ * Checks that an action of a plain system does not depend on changes.
+ * @param partsAfter returns the parts of the action to which a change maps this one
+ * @param unchanged translates a write of the changed action back: its slot and value without the change
+ * @param counted see `CheckedAnswer`
+ */
+export const checkedAction = (
+  place: string,
+  states: RenamedStates,
+  partsAfter: (change: number) => readonly MemoisedAction[],
+  unchanged: (change: number, slot: number, id: number) => readonly [number, number | string],
+  counted?: string,
+): SymmetryCheck =>
+  new SymmetryCheck(states, {
+    place,
+    counted,
+    isSomething: (state) => partsAfter(0).some((part) => part.ask(state).length > 0),
+    answer: (image, change, note) => {
+      const alternatives = partsAfter(change).flatMap((part) => part.askNoting(image, note));
+      const texts = alternatives.map((writes) =>
+        pairsOf(writes)
+          .filter(([slot, id]) => {
+            // Whether a write changes anything depends on the value that the slot has.
+            note(slot, 0);
+            return image[slot] !== id;
+          })
+          .map(([slot, id]) => unchanged(change, slot, id))
+          .sort(([a], [b]) => a - b)
+          .map((written) => written.join('='))
+          .join(' '),
+      );
+      return texts.sort().join(' or ');
+    },
+  });

@@ -1,0 +1,156 @@
+import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import type { HandlerResult, Handlers } from '../protocol/handler-runner.ts';
+import type { ProtocolValues } from '../protocol/protocol-values.ts';
+import type { ProtocolChanges } from './changes.ts';
+import { CheckedFunction } from './equivariance.ts';
+
+type Results = readonly HandlerResult[] | undefined;
+
+/** A call of a role's function `what` for a process, in a local state and with an envelope where there is one. */
+interface Call {
+  readonly what: string;
+  readonly process: number;
+  readonly local: number;
+  readonly envelope: number;
+  readonly run: (process: number, local: number, envelope: number) => Results;
+}
+
+const NONE = -1;
+
+/** The memoised functions of a protocol's roles. Each result is checked to commute with changes. */
+export class CheckedHandlers implements Handlers {
+  readonly #handlers: Handlers;
+  readonly #values: ProtocolValues;
+  readonly #keepsInitial: boolean;
+  readonly #checked: CheckedFunction<Call, Results>;
+
+  constructor(handlers: Handlers, values: ProtocolValues, changes: ProtocolChanges) {
+    this.#handlers = handlers;
+    this.#values = values;
+    this.#keepsInitial = changes.keepsInitial;
+    const { images } = changes;
+    this.#checked = new CheckedFunction(
+      changes,
+      {
+        answerTo: ({ run, process, local, envelope }) => run(process, local, envelope),
+        changedInput: (call, change) => ({
+          ...call,
+          process: images.process(call.process, change),
+          local: call.local < 0 ? NONE : images.local(call.local, change),
+          envelope: call.envelope < 0 ? NONE : images.envelope(call.envelope, change),
+        }),
+        changedAnswer: (results, change) =>
+          results?.map((result) => ({
+            ...result,
+            local: images.local(result.local, change),
+            batches: images.batches(result.batches, change),
+          })),
+        keyOf,
+        placeOf: ({ what, process }) =>
+          `${values.name}: ${what} of role ${values.process(process).roleName}`,
+        inputText: (call) => this.#inputText(call),
+        answerText: (results = []) =>
+          results.map((one) => this.#resultText(one)).join(' or ') || 'nothing',
+      },
+      ({ what, process, local, envelope }) => `${what} ${process} ${local} ${envelope}`,
+    );
+  }
+
+  initial(process: number): readonly HandlerResult[] {
+    const initial = (one: number) => this.#handlers.initial(one);
+    return this.#keepsInitial ? this.#results('initial', initial, process, NONE) : initial(process);
+  }
+
+  act(process: number, local: number, action: string): readonly HandlerResult[] {
+    const act = (one: number, state: number) => this.#handlers.act(one, state, action);
+    return this.#results(`action "${action}"`, act, process, local);
+  }
+
+  serve(process: number, local: number, timer: string): readonly HandlerResult[] {
+    const serve = (one: number, state: number) => this.#handlers.serve(one, state, timer);
+    return this.#results(`timer "${timer}"`, serve, process, local);
+  }
+
+  receive(process: number, local: number, envelope: number): Results {
+    const what = `handler "${this.#values.message(envelope).kind}"`;
+    const run: Call['run'] = (...call) => this.#handlers.receive(...call);
+    return this.#checked.answerTo({ what, process, local, envelope, run });
+  }
+
+  crash(process: number, local: number): readonly HandlerResult[] {
+    const crash = (one: number, state: number) => this.#handlers.crash(one, state);
+    // Where the initial states are checked, what a crash leaves follows from them and the names of durable fields.
+    return this.#keepsInitial
+      ? crash(process, local)
+      : this.#results('what a crash leaves', crash, process, local);
+  }
+
+  restart(process: number, local: number): readonly HandlerResult[] {
+    const restart = (one: number, state: number) => this.#handlers.restart(one, state);
+    return this.#results('recover', restart, process, local);
+  }
+
+  turn(process: number): number {
+    // The first initial state: which one that is may depend on names.
+    const turn = (one: number) => [{ local: this.#handlers.turn(one), batches: [] }];
+    return this.#results('the first initial state', turn, process, NONE)[0]!.local;
+  }
+
+  alphabet(process: number): readonly number[] {
+    // Each message is an alternative, as their order does not matter.
+    const alphabet = (one: number) =>
+      this.#handlers.alphabet(one).map((envelope) => ({
+        local: this.#handlers.turn(one),
+        batches: [{ to: one, envelopes: this.#values.batches.idOf([envelope]) }],
+      }));
+    this.#results('alphabet', alphabet, process, NONE);
+    return this.#handlers.alphabet(process);
+  }
+
+  #results(
+    what: string,
+    run: Call['run'],
+    process: number,
+    local: number,
+  ): readonly HandlerResult[] {
+    return this.#checked.answerTo({ what, process, local, envelope: NONE, run }) ?? [];
+  }
+
+  #inputText({ process, local, envelope }: Call): string {
+    const values = this.#values;
+    const state = local < 0 ? '' : ` in ${this.#localText(local)}`;
+    if (envelope < 0) return `${values.process(process).id}${state}`;
+    const sender = values.process(values.senderOf(envelope)).id;
+    return `${values.process(process).id}${state} with ${canonicalKey(values.message(envelope))} from ${sender}`;
+  }
+
+  #resultText({ local, batches, isFailure }: HandlerResult): string {
+    if (isFailure) return 'an exception';
+    const values = this.#values;
+    const sent = batches.flatMap(({ to, envelopes }) =>
+      values.batches
+        .tupleOf(envelopes)
+        .map((one) => `${values.process(to).id} ← ${canonicalKey(values.message(one))}`),
+    );
+    return [this.#localText(local), ...sent].join(', ');
+  }
+
+  #localText(local: number): string {
+    const { timers } = this.#values.conditionOf(local);
+    const left = Object.entries(timers).map(([timer, ticks]) => `${timer} in ${ticks}`);
+    return [canonicalKey(this.#values.local(local)), ...left].join(', ');
+  }
+}
+
+/** Equal for equal results, in whatever order they are. */
+const keyOf = (results: Results): string =>
+  results === undefined
+    ? 'ignored'
+    : results
+        .map(({ local, batches, isFailure }) =>
+          isFailure
+            ? 'failure'
+            : [local, ...batches.map(({ to, envelopes }) => `${to}:${envelopes}`)].join(),
+        )
+        .sort()
+        .join(' ');

@@ -1,0 +1,31 @@
+import type { ProcessId } from '../../../../language/values/process-id.ts';
+import type { Interner } from '../memo/interner.ts';
+import { type Field, toSingleSlot, widthOf } from '../slots/slots.ts';
+import type { Members } from './symmetry/symmetric-members.ts';
+
+/** For each slot of some fields, the images of its values. The slots of one field have them in common. */
+export const imagesBySlot = <Images>(
+  fields: readonly Field[],
+  imagesOf: (values: Interner) => Images,
+): readonly Images[] =>
+  fields.flatMap((field) => {
+    const images = imagesOf(field.values);
+    return Array.from({ length: widthOf(field) }, () => images);
+  });
+
+/** The slots of some fields that are keyed by an id. */
+export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly number[] =>
+  fields.flatMap(({ keys, slot }) => {
+    const index = keys?.findIndex((key) => String(key) === String(id)) ?? -1;
+    return index < 0 ? [] : [slot + index];
+  });
+
+/** @throws LayoutChange if a field is keyed by some members of a class and not by all: renaming gives it other keys */
+export function refuseHalf(model: string, fields: readonly Field[], members: Members): void {
+  for (const { name, keys = [] } of fields)
+    for (const { start, end } of members.ranges) {
+      const all = members.ids.slice(start, end);
+      const there = all.filter((member) => keys.some((key) => String(key) === String(member)));
+      if (there.length !== 0 && there.length !== all.length) throw toSingleSlot(model, name);
+    }
+}

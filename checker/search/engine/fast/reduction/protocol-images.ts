@@ -1,0 +1,75 @@
+import type { NetworkOrder } from '../../../../language/spec/faults.ts';
+import type { Interner } from '../memo/interner.ts';
+import { internPair, secondOf } from '../memo/pair-interner.ts';
+import type { ProcessStates } from '../protocol/process-states.ts';
+import type { MessageBatch, ProtocolValues } from '../protocol/protocol-values.ts';
+
+/** Interned values with their memoised images under changes. */
+interface Images {
+  image(id: number, change: number): number;
+}
+
+/** The images under changes of every kind of value in a protocol, all known by id. */
+export abstract class ProtocolImages<Values extends Images = Images> {
+  readonly events: Values;
+  protected readonly locals: Values;
+  protected readonly messages: Values;
+  protected readonly values: ProtocolValues;
+  protected readonly order: NetworkOrder;
+
+  constructor(values: ProtocolValues, order: NetworkOrder, imagesOf: (of: Interner) => Values) {
+    this.values = values;
+    this.order = order;
+    this.locals = imagesOf(values.locals);
+    this.messages = imagesOf(values.messages);
+    this.events = imagesOf(values.events);
+  }
+
+  /** The process that takes the place of another. */
+  abstract process(process: number, change: number): number;
+
+  protected abstract readonly inboxes: Values;
+
+  local(local: number, change: number): number {
+    const { values } = this;
+    return values.withState(local, this.locals.image(values.stateOf(local), change));
+  }
+
+  envelope(envelope: number, change: number): number {
+    const { envelopes } = this.values;
+    return internPair(
+      envelopes,
+      this.process(this.values.senderOf(envelope), change),
+      this.messages.image(secondOf(envelopes, envelope), change),
+    );
+  }
+
+  /** The messages sent in one step, sorted by receiver. */
+  batches(batches: readonly MessageBatch[], change: number): readonly MessageBatch[] {
+    const { batches: tuples } = this.values;
+    return batches
+      .map(({ to, envelopes }) => {
+        const images = tuples.tupleOf(envelopes).map((one) => this.envelope(one, change));
+        if (this.order !== 'fifo') images.sort((a, b) => a - b);
+        return { to: this.process(to, change), envelopes: tuples.idOf(images) };
+      })
+      .sort((a, b) => a.to - b.to);
+  }
+
+  /** An inbox with all envelopes changed; `inboxes` remembers it. */
+  protected inbox(inbox: number, change: number): number {
+    const { inboxes } = this.values;
+    return inboxes.with(
+      inboxes.empty,
+      inboxes.envelopesOf(inbox).map((envelope) => this.envelope(envelope, change)),
+    );
+  }
+
+  /** A process state with its local state and inbox changed. */
+  protected processState(states: ProcessStates, id: number, change: number): number {
+    return states.idOf(
+      this.local(states.localOf(id), change),
+      this.inboxes.image(states.inboxOf(id), change),
+    );
+  }
+}

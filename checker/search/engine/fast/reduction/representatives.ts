@@ -1,0 +1,123 @@
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import type { Normalisation } from './rising/normalisation.ts';
+import { ABSENT } from './rising/shifted-values.ts';
+import { type Window, windowsOf } from './rising/windows.ts';
+import type { Symmetry } from './symmetry/symmetry.ts';
+
+/** The reductions of a model: normalisation, then symmetry. The two commute. */
+interface Reductions {
+  readonly symmetry: Symmetry | undefined;
+  readonly normalisation: Normalisation | undefined;
+  /** Whether states are normalised. If not, `normalisation` only serves the windows. */
+  readonly isShifting: boolean;
+  readonly windows: readonly Window[];
+  /** Whether unreduced successors are kept too, for properties of steps. */
+  readonly keepsSteps: boolean;
+}
+
+/** Replaces states by their representatives under symmetry and normalisation. */
+export class Representatives {
+  /** For each successor of the current state, the families whose least number has risen, as bits; after `noteRises`. */
+  readonly rises: number[] = [];
+  #notesRises = false;
+  readonly #symmetry: Symmetry | undefined;
+  readonly #normalisation: Normalisation | undefined;
+  readonly #reductions: Reductions;
+  #successors: { readonly after: Int32Array; readonly representative: Int32Array }[] = [];
+
+  constructor(reductions: Reductions) {
+    this.#reductions = reductions;
+    this.#symmetry = reductions.symmetry;
+    this.#normalisation = reductions.isShifting ? reductions.normalisation : undefined;
+  }
+
+  /** Whether `beyond` must be called. */
+  get hasWindows(): boolean {
+    return this.#reductions.windows.length > 0;
+  }
+
+  /** From now on, `rises` has an entry for each successor. */
+  noteRises(): void {
+    this.#notesRises = true;
+  }
+
+  /** Starts the expansion of another state. */
+  begin(): void {
+    if (this.#successors.length > 0) this.#successors = [];
+    if (this.#notesRises) this.rises.length = 0;
+  }
+
+  /** The window that the numbers of a state exceed, as the index of its bound, or -1. */
+  beyond(state: Int32Array): number {
+    const { normalisation, windows } = this.#reductions;
+    if (normalisation === undefined) return -1;
+    const { states } = normalisation;
+    for (const { bound, family, limit, fromFirst } of windows) {
+      const greatest = states.greatestIn(state, family);
+      if (greatest > limit && (fromFirst || greatest - states.leastIn(state, family) > limit))
+        return bound;
+    }
+    return -1;
+  }
+
+  /** Replaces a successor of the current state by its representative. */
+  canonicalize(state: Int32Array): void {
+    const after = this.#reductions.keepsSteps ? state.slice() : undefined;
+    const risen = this.#reduce(state);
+    if (this.#notesRises) this.rises.push(risen);
+    if (after !== undefined) this.#successors.push({ after, representative: state.slice() });
+  }
+
+  /** The unreduced successors of the current state that a state represents. */
+  representedBy(state: Int32Array): readonly Int32Array[] {
+    return this.#successors
+      .filter(({ representative }) => representative.every((id, slot) => state[slot] === id))
+      .map(({ after }) => after);
+  }
+
+  /** The representative of a state that is no successor of the current one. */
+  representativeOf(state: Int32Array): Int32Array {
+    const own = state.slice();
+    this.#reduce(own);
+    return own;
+  }
+
+  /** The families whose least number is higher after a step than before, as bits. */
+  risenBetween(before: Int32Array, after: Int32Array): number {
+    const normalisation = this.#normalisation;
+    if (normalisation === undefined) return 0;
+    return normalisation.families.reduce((bits, _, family) => {
+      const least = normalisation.states.leastIn(after, family);
+      const was = normalisation.states.leastIn(before, family);
+      const isRisen = least !== ABSENT && least > (was === ABSENT ? 0 : was);
+      return isRisen ? bits | (1 << family) : bits;
+    }, 0);
+  }
+
+  #reduce(state: Int32Array): number {
+    const risen = this.#normalisation?.states.normalize(state) ?? 0;
+    this.#symmetry?.states.canonicalize(state);
+    return risen;
+  }
+}
+
+/**
+ * The reductions of states: by symmetry, and by normalisation of rising numbers. If the configuration only limits how far these are
+ * apart (not `isShifting`), `orbits` checks that, and `shift` is undefined.
+ */
+export const reductionsOf = <Shift extends Normalisation>(
+  configuration: Configuration,
+  symmetry: Symmetry | undefined,
+  normalisation: Shift | undefined,
+  isShifting: boolean,
+) => ({
+  shift: isShifting ? normalisation : undefined,
+  orbits:
+    symmetry === undefined && normalisation === undefined
+      ? undefined
+      : new Representatives({
+          ...{ symmetry, normalisation, isShifting },
+          windows: windowsOf(configuration),
+          keepsSteps: configuration.properties.some(({ predicate }) => predicate.over === 'states'),
+        }),
+});

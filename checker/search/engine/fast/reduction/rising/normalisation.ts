@@ -1,0 +1,82 @@
+import { ModelError } from '../../../../../language/errors.ts';
+import { shifted, spansIn } from '../../../../../language/values/risen.ts';
+import { certainNumbers } from '../../../../../language/values/rising.ts';
+import type { Interner } from '../../memo/interner.ts';
+import type { Changes, Fault } from '../changes.ts';
+import type { Normaliser } from './normaliser.ts';
+import { familyOf, riseOf, ShiftedValues, shiftOf } from './shifted-values.ts';
+
+/**
+ * The tested shifts: the numbers that are added to all numbers of a family. The small ones reach a constant in an `===` comparison, the
+ * large one exceeds any constant in a `<` comparison.
+ */
+const TESTED_RISES = [1, 2, 3, 4, 5, 6, 7, 8, 1000];
+
+/** The shifts that raise a low number to a constant with which the model has compared, or past it. */
+const risesToCertain = (): readonly number[] =>
+  certainNumbers().flatMap((number) =>
+    number > 8 ? [number - 2, number - 1, number, number + 1] : [],
+  );
+
+/** The shifts of a thorough test. */
+const ALL_RISES = [...Array.from({ length: 128 }, (_, at) => at + 1), 1000];
+
+/** The normalisation of rising numbers, and the shifts by which it is tested that only their differences matter. */
+export class Normalisation implements Changes {
+  readonly families: readonly string[];
+  readonly states: Normaliser;
+  /** There are infinitely many shifts. */
+  readonly isExhaustive = false;
+  /** Numbers start at 0. */
+  readonly keepsInitial = false;
+  readonly translated = ' (with the old numbers)';
+  #rises: readonly number[] = TESTED_RISES;
+
+  constructor(families: readonly string[], states: Normaliser) {
+    this.families = families;
+    this.states = states;
+  }
+
+  get samples(): readonly number[] {
+    const { length } = this.families;
+    const rises = [...this.#rises, ...risesToCertain()];
+    return this.families.flatMap((_, family) => rises.map((by) => shiftOf(family, by, length)));
+  }
+
+  get untested(): number {
+    return (ALL_RISES.length - this.#rises.length) * this.families.length;
+  }
+
+  testAll(): void {
+    this.#rises = ALL_RISES;
+  }
+
+  faultOf(shift: number): Fault {
+    const { length } = this.families;
+    const family = this.families[familyOf(shift, length)];
+    const how = `with every ${family} ${riseOf(shift, length)} higher`;
+    return {
+      fault: `depends on how far the numbers of ${family} have risen, which it must not`,
+      how,
+      remedy: `The second answer must be the first one ${how}. Look for a number that is compared with a constant, or made from the first number in the middle of a run; before the first one use \`none\`. Or turn this off: --set rising=false.`,
+      ErrorClass: ModelError,
+    };
+  }
+}
+
+/** Interned values with their images under shifts. */
+export const shiftedInterner = (families: readonly string[], interner: Interner): ShiftedValues => {
+  const spans: ReturnType<typeof spansIn>[] = [];
+  return new ShiftedValues(families.length, {
+    spanOf: (id, family) => {
+      spans[id] ??= spansIn(interner.valueOf(id));
+      return spans[id].get(families[family]!);
+    },
+    shifted: (id, family, by) =>
+      interner.idOf(shifted(interner.valueOf(id), new Map([[families[family]!, by]]))),
+  });
+};
+
+/** Ids of values without rising numbers. */
+export const numberless = (families: number): ShiftedValues =>
+  new ShiftedValues(families, { spanOf: () => undefined, shifted: (id) => id });

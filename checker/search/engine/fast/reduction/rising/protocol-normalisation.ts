@@ -1,0 +1,136 @@
+import type { NetworkOrder } from '../../../../../language/spec/faults.ts';
+import { Rising } from '../../../../../language/values/rising.ts';
+import { secondOf } from '../../memo/pair-interner.ts';
+import type { HistorySlots } from '../../protocol/history-slots.ts';
+import type { ProcessStates } from '../../protocol/process-states.ts';
+import type { ProtocolValues } from '../../protocol/protocol-values.ts';
+import type { ProtocolChanges } from '../changes.ts';
+import { imagesBySlot } from '../keyed-fields.ts';
+import { ProtocolImages } from '../protocol-images.ts';
+import { RecordTest } from '../record-test.ts';
+import { Normalisation, numberless, shiftedInterner } from './normalisation.ts';
+import { Normaliser } from './normaliser.ts';
+import { ABSENT, familyOf, riseOf, ShiftedValues, shiftOf } from './shifted-values.ts';
+
+/** The normalisation of a protocol, which has rising numbers in local states, messages and the history. */
+export class ProtocolNormalisation extends Normalisation implements ProtocolChanges {
+  readonly images: ShiftedProtocol;
+  readonly record: RecordTest;
+
+  constructor(
+    families: readonly string[],
+    values: ProtocolValues,
+    processStates: readonly ProcessStates[],
+    history: HistorySlots,
+    order: NetworkOrder,
+  ) {
+    const images = new ShiftedProtocol(families, values, order);
+    const known = new Map<ProcessStates, ShiftedValues>();
+    const shiftedStates = processStates.map((one) => {
+      const shifted = known.get(one) ?? images.processStates(one);
+      known.set(one, shifted);
+      return shifted;
+    });
+    super(
+      families,
+      new Normaliser(families.length, [
+        ...shiftedStates,
+        numberless(families.length),
+        ...imagesBySlot(history.fields, (interner) => shiftedInterner(families, interner)),
+      ]),
+    );
+    this.images = images;
+    this.record = new RecordTest(values, history, this);
+  }
+}
+
+/** The images under shifts of every kind of value in a protocol, with the spans of their rising numbers. */
+class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
+  protected readonly inboxes: ShiftedValues;
+  readonly #families: number;
+  readonly #names: readonly string[];
+
+  constructor(families: readonly string[], values: ProtocolValues, order: NetworkOrder) {
+    super(values, order, (interner) => shiftedInterner(families, interner));
+    this.#families = families.length;
+    this.#names = families;
+    const { inboxes, envelopes } = values;
+    this.inboxes = new ShiftedValues(families.length, {
+      spanOf: (inbox, family) =>
+        union(
+          inboxes
+            .envelopesOf(inbox)
+            .map((one) => spanIn(this.messages, secondOf(envelopes, one), family)),
+        ),
+      shifted: (inbox, family, by) => this.inbox(inbox, shiftOf(family, by, this.#families)),
+    });
+  }
+
+  /** Shifts leave processes as they are. */
+  process(process: number): number {
+    return process;
+  }
+
+  /** Also shifts the clock. */
+  override local(local: number, change: number): number {
+    const image = super.local(local, change);
+    const condition = this.values.conditionOf(image);
+    const { clock } = condition;
+    const family = this.#names[familyOf(change, this.#families)];
+    if (clock === undefined || clock.family !== family) return image;
+    const by = riseOf(change, this.#families);
+    return this.values.withCondition(image, { ...condition, clock: shifted(clock, by) });
+  }
+
+  /** The process states of one process, or of all processes of a class. */
+  processStates(states: ProcessStates): ShiftedValues {
+    return new ShiftedValues(this.#families, {
+      spanOf: (id, family) =>
+        union([
+          spanIn(this.locals, this.values.stateOf(states.localOf(id)), family),
+          this.#spanOfClock(states.localOf(id), family),
+          spanIn(this.inboxes, states.inboxOf(id), family),
+        ]),
+      shifted: (id, family, by) =>
+        this.processState(states, id, shiftOf(family, by, this.#families)),
+    });
+  }
+
+  #spanOfClock(local: number, family: number): Span {
+    const { clock } = this.values.conditionOf(local);
+    if (clock === undefined || clock.family !== this.#names[family]) return NO_SPAN;
+    const number = Rising.numberOf(clock);
+    return { least: number, greatest: number };
+  }
+
+  /** The families that a message has rising numbers of, as bits. */
+  familiesIn(message: number): number {
+    let families = 0;
+    for (let family = 0; family < this.#families; family++)
+      if (this.messages.greatest(message, family) >= 0) families |= 1 << family;
+    return families;
+  }
+}
+
+interface Span {
+  readonly least: number;
+  readonly greatest: number;
+}
+
+const NO_SPAN: Span = { least: ABSENT, greatest: -1 };
+
+const shifted = (clock: Rising, by: number): Rising =>
+  Rising.at(clock.family, Rising.numberOf(clock) + by);
+
+const spanIn = (values: ShiftedValues, id: number, family: number): Span => ({
+  least: values.least(id, family),
+  greatest: values.greatest(id, family),
+});
+
+/** The span of all; undefined if there is no number. */
+function union(spans: readonly Span[]): Span | undefined {
+  const least = Math.min(ABSENT, ...spans.map((one) => one.least));
+  return least === ABSENT
+    ? undefined
+    : { least, greatest: Math.max(...spans.map((one) => one.greatest)) };
+}

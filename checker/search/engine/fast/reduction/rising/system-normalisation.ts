@@ -1,0 +1,44 @@
+import type { SystemInstance } from '../../../../../language/model/instance.ts';
+import type { Slots } from '../../slots/slots.ts';
+import type { MemoisedAction } from '../../system/memoised-action.ts';
+import { checkedAction } from '../checked-action.ts';
+import { imagesBySlot } from '../keyed-fields.ts';
+import type { RenamedStates, SymmetryCheck } from '../symmetry-check.ts';
+import { Normalisation, shiftedInterner } from './normalisation.ts';
+import { Normaliser } from './normaliser.ts';
+import { familyOf, riseOf, shiftOf } from './shifted-values.ts';
+
+/** The normalisation of a plain system. */
+export const systemNormalisation = (
+  families: readonly string[],
+  { fields }: Slots,
+): Normalisation =>
+  new Normalisation(
+    families,
+    new Normaliser(
+      families.length,
+      imagesBySlot(fields, (values) => shiftedInterner(families, values)),
+    ),
+  );
+
+/** For each action, the check that it does the same when all rising numbers are higher. */
+export const shiftChecks = (
+  { name, actions }: SystemInstance,
+  parts: readonly (readonly MemoisedAction[])[],
+  renamed: RenamedStates,
+  { states, families: { length } }: Normalisation,
+): readonly SymmetryCheck[] =>
+  actions.map((action, number) =>
+    checkedAction(
+      `${name}: action "${action.name}"`,
+      renamed,
+      () => parts[number]!,
+      (shift, slot, id) => {
+        const [family, by] = [familyOf(shift, length), riseOf(shift, length)];
+        const values = states.valuesOf(slot);
+        // A number that is lower than the shift was not shifted with the others.
+        const isRaised = values.least(id, family) >= by;
+        return [slot, isRaised ? values.image(id, shiftOf(family, -by, length)) : 'not raised'];
+      },
+    ),
+  );

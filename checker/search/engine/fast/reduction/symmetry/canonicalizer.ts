@@ -1,0 +1,151 @@
+import { enlarged } from '../../memo/enlarged.ts';
+import type { Permutations } from './permutations.ts';
+import type { RenamedSlots } from './renamed-values.ts';
+import { Ties } from './ties.ts';
+
+/**
+ * Replaces each state by the representative of its orbit: the states that are equal up to renaming.
+ *
+ * The members of a class are sorted by the signatures of the values in their slots: numbers for the values with the member itself marked and
+ * all other members replaced by their class. Renaming does not change signatures. If no two members are equal in all of them, their order
+ * is the permutation; `Ties` orders equal members. Hot: without ties, only integers are looked up, and mostly those of the first slots.
+ */
+export class Canonicalizer {
+  /** The size of the stabilizer of the last canonicalized state: the number of permutations that fix it. */
+  stabilizer = 1;
+  readonly layout: RenamedSlots;
+  readonly permutations: Permutations;
+  /** For each member its own slots, then those that no member owns. */
+  readonly #compared: readonly Int32Array[];
+  /** The members, sorted by signatures. */
+  readonly #order: Int32Array;
+  readonly #image: Int32Array;
+  /** For each permutation and slot, the slot that its value moves to; filled for `#placed` permutations. */
+  #targets: Int32Array = new Int32Array(1 << 8);
+  /** The inverse of `#targets`. */
+  #sources: Int32Array = new Int32Array(1 << 8);
+  #placed = 0;
+  /** The count of keys of split collections for which `#targets` is valid. */
+  #keys = 0;
+  /** For each slot the member that owns it, or -1, and its row among the slots of that member. */
+  readonly #owner: Int32Array;
+  readonly #row: Int32Array;
+  readonly #ties: Ties;
+
+  constructor(layout: RenamedSlots, permutations: Permutations) {
+    const { width, columns } = layout;
+    this.layout = layout;
+    this.permutations = permutations;
+    this.#order = new Int32Array(permutations.members.count);
+    this.#image = new Int32Array(width);
+    this.#owner = new Int32Array(width).fill(-1);
+    this.#row = new Int32Array(width);
+    columns.forEach((slots, member) => {
+      slots.forEach((slot, row) => {
+        this.#owner[slot] = member;
+        this.#row[slot] = row;
+      });
+    });
+    const common = [...this.#owner.keys()].filter(
+      (slot) => this.#owner[slot]! < 0 && !layout.split?.has(slot),
+    );
+    this.#compared = columns.map((own) => Int32Array.from([...own, ...common]));
+    this.#ties = new Ties(this);
+  }
+
+  /** Replaces a state by its representative. */
+  canonicalize(state: Int32Array): void {
+    const order = this.#order;
+    let tied = false;
+    for (const { start, end } of this.permutations.members.ranges) {
+      for (let member = start; member < end; member++) {
+        let place = member;
+        let difference = 1;
+        while (place > start) {
+          difference = this.compare(state, order[place - 1]!, member);
+          if (difference <= 0) break;
+          order[place] = order[place - 1]!;
+          place--;
+        }
+        order[place] = member;
+        tied ||= difference === 0;
+      }
+    }
+    this.stabilizer = 1;
+    if (tied) {
+      this.#ties.settle(state, order);
+      return;
+    }
+    const permutation = this.permutations.numberOf(order);
+    if (permutation === 0) return;
+    this.imageOf(state, permutation, this.#image);
+    for (let slot = 0; slot < this.#image.length; slot++) state[slot] = this.#image[slot]!;
+  }
+
+  /** Writes the renamed state into `into`. */
+  imageOf(state: Int32Array, permutation: number, into: Int32Array): void {
+    const { values, width } = this.layout;
+    const base = this.#targetsOf(permutation);
+    for (let slot = 0; slot < width; slot++)
+      into[this.#targets[base + slot]!] = values[slot]!.image(state[slot]!, permutation);
+  }
+
+  /** Whether a permutation fixes a state. */
+  fixes(state: Int32Array, permutation: number): boolean {
+    const { values, width } = this.layout;
+    const base = this.#targetsOf(permutation);
+    for (let slot = 0; slot < width; slot++) {
+      const image = values[slot]!.image(state[slot]!, permutation);
+      if (image !== state[this.#targets[base + slot]!]) return false;
+    }
+    return true;
+  }
+
+  /** The slot whose value moves to a slot. */
+  sourceOf(permutation: number, slot: number): number {
+    const base = this.#targetsOf(permutation);
+    return this.#sources[base + slot]!;
+  }
+
+  /** Compares two members by their signatures in their own slots, then in those that no member owns. */
+  compare(state: Int32Array, one: number, other: number): number {
+    const { values } = this.layout;
+    const slots = this.#compared[one]!;
+    const others = this.#compared[other]!;
+    for (let row = 0; row < slots.length; row++) {
+      const first = values[slots[row]!]!.signature(state[slots[row]!]!, one);
+      const second = values[others[row]!]!.signature(state[others[row]!]!, other);
+      if (first !== second) return first - second;
+    }
+    return 0;
+  }
+
+  /** The place where the targets of a permutation start. */
+  #targetsOf(permutation: number): number {
+    const { width, split } = this.layout;
+    if (split !== undefined && split.keyCounter.count !== this.#keys) {
+      this.#keys = split.keyCounter.count;
+      this.#placed = 0;
+    }
+    for (; this.#placed <= permutation; this.#placed++) {
+      const base = this.#placed * width;
+      while (base + width > this.#targets.length) {
+        this.#targets = enlarged(this.#targets);
+        this.#sources = enlarged(this.#sources);
+      }
+      for (let slot = 0; slot < width; slot++) {
+        const target = this.#targetOf(slot, this.#placed);
+        this.#targets[base + slot] = target;
+        this.#sources[base + target] = slot;
+      }
+    }
+    return permutation * width;
+  }
+
+  #targetOf(slot: number, permutation: number): number {
+    const { columns, split } = this.layout;
+    if (split?.has(slot)) return split.targetOf(slot, permutation);
+    const owner = this.#owner[slot]!;
+    return owner < 0 ? slot : columns[this.permutations.to(permutation, owner)]![this.#row[slot]!]!;
+  }
+}

@@ -1,0 +1,29 @@
+import type { Slots } from '../../slots/slots.ts';
+import type { Permutations } from './permutations.ts';
+import { rename } from './rename.ts';
+import type { SplitSlots } from './renamed-values.ts';
+
+/** Under symmetry, a renaming moves the item of a key to the slot of the renamed key. From now on a key gets slots for its whole orbit. */
+export function renamedKeys(
+  { fields, keyCounter }: Slots,
+  permutations: Permutations,
+): SplitSlots | undefined {
+  const imageOf = (key: unknown, permutation: number) =>
+    rename(key, (id) => permutations.newName(permutation, id));
+  const owners = fields.flatMap(({ slot, split }) => {
+    if (split === undefined) return [];
+    split.orbitOf = (key) => permutations.samples.map((one) => imageOf(key, one));
+    return Array.from({ length: split.capacity }, (_, at) => [slot + at, { slot, split }] as const);
+  });
+  const bySlot = new Map(owners);
+  if (bySlot.size === 0) return undefined;
+  return {
+    keyCounter,
+    has: (slot) => bySlot.has(slot),
+    targetOf(slot, permutation) {
+      const { slot: first, split } = bySlot.get(slot)!;
+      if (slot - first >= split.keys.length) return slot;
+      return first + split.indexOf(imageOf(split.keys[slot - first], permutation));
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import { ProcessId } from '../../../../../language/values/process-id.ts';
+
+/** The members of all symmetric classes: ids that may be exchanged within their class, numbered from 0. */
+export class Members {
+  readonly ids: readonly ProcessId[];
+  readonly count: number;
+  /** For each class, its first member and the end of its range. */
+  readonly ranges: readonly { readonly start: number; readonly end: number }[];
+  /** The number of permutations: the product of the factorials of the class sizes. */
+  readonly permutations: number;
+  readonly #numbers: ReadonlyMap<string, number>;
+  readonly #classes: readonly number[];
+
+  constructor(classes: readonly (readonly ProcessId[])[]) {
+    const real = classes.filter((one) => one.length > 1);
+    this.ids = real.flat();
+    this.count = this.ids.length;
+    this.#numbers = new Map(this.ids.map((id, number) => [String(id), number]));
+    this.#classes = real.flatMap((one, index) => one.map(() => index));
+    let start = 0;
+    this.ranges = real.map(({ length }) => {
+      start += length;
+      return { start: start - length, end: start };
+    });
+    this.permutations = real.reduce((product, { length }) => product * factorial(length), 1);
+  }
+
+  /** Classes of the given sizes, with made-up ids. */
+  static nameless(sizes: readonly number[]): Members {
+    return new Members(sizes.map((size, index) => ProcessId.family(`class ${index}`, size)));
+  }
+
+  /** The number of a member by its id's text; undefined for an id of no class. */
+  numberOf(name: string): number | undefined {
+    return this.#numbers.get(name);
+  }
+
+  classOf(member: number): number {
+    return this.#classes[member]!;
+  }
+
+  idOf(member: number): ProcessId {
+    return this.ids[member]!;
+  }
+}
+
+export const factorial = (count: number): number => (count < 2 ? 1 : count * factorial(count - 1));

@@ -1,0 +1,47 @@
+import { Asymmetry } from '../../../../../language/errors.ts';
+import type { Fault } from '../changes.ts';
+import type { Permutations } from './permutations.ts';
+
+/**
+ * Names the members of a class that a function does not treat alike.
+ * @param showsBy whether the function does not commute with another renaming either
+ */
+export function asymmetryOf(
+  permutations: Permutations,
+  permutation: number,
+  showsBy: (permutation: number) => boolean,
+): Fault {
+  const { members } = permutations;
+  const moved = [...members.ids.keys()].filter(
+    (member) => permutations.to(permutation, member) !== member,
+  );
+  const renaming = moved.map(
+    (member) =>
+      `${members.idOf(member)} is now ${members.idOf(permutations.to(permutation, member))}`,
+  );
+  const pairs = members.ranges.flatMap(({ start, end }) =>
+    pairsOf(start, end).filter((pair) => showsBy(permutations.exchange(...pair))),
+  );
+  const suspects = pairs.length === 0 ? moved : [...new Set(pairs.flat())];
+  const common = suspects.filter((member) => pairs.every((pair) => pair.includes(member)));
+  const names = suspects.map((member) => String(members.idOf(member)));
+  const whom =
+    pairs.length > 1 && common.length === 1
+      ? `${members.idOf(common[0]!)} specially`
+      : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} differently`;
+  return {
+    fault: `treats ${whom}, though symmetric`,
+    how: `renamed (${renaming.join(', ')})`,
+    remedy:
+      'The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry.',
+    ErrorClass: Asymmetry,
+  };
+}
+
+const pairsOf = (start: number, end: number): readonly (readonly [number, number])[] =>
+  Array.from({ length: end - start }, (_, at) => start + at).flatMap((one) =>
+    Array.from({ length: end - one - 1 }, (_, at): readonly [number, number] => [
+      one,
+      one + 1 + at,
+    ]),
+  );

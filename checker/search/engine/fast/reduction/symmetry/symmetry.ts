@@ -1,0 +1,58 @@
+import { type ModelInstance, symmetricClasses } from '../../../../../language/model/instance.ts';
+import type { Changes, Fault } from '../changes.ts';
+import { Canonicalizer } from './canonicalizer.ts';
+import { Permutations } from './permutations.ts';
+import type { RenamedSlots } from './renamed-values.ts';
+import { Members } from './symmetric-members.ts';
+import { asymmetryOf } from './symmetry-report.ts';
+
+/** The symmetry of a model: its representatives, and the permutations by which it is tested. */
+export class Symmetry implements Changes {
+  readonly permutations: Permutations;
+  readonly states: Canonicalizer;
+  samples: readonly number[];
+  /** The functions that were tested only in a sample of the states. */
+  readonly sampled = new Set<string>();
+  readonly keepsInitial = true;
+  readonly translated = ' (in the old names)';
+
+  constructor(permutations: Permutations, layout: RenamedSlots) {
+    this.permutations = permutations;
+    this.states = new Canonicalizer(layout, permutations);
+    this.samples = permutations.samples;
+  }
+
+  get isExhaustive(): boolean {
+    return this.samples.length + 1 === this.permutations.members.permutations;
+  }
+
+  get untested(): number {
+    const tested = this.sampled.size === 0 ? this.samples.length : 0;
+    return this.permutations.members.permutations - tested - 1;
+  }
+
+  testAll(): void {
+    this.samples = this.permutations.numberAll().slice(1);
+  }
+
+  faultOf(permutation: number, showsBy: (permutation: number) => boolean): Fault {
+    return asymmetryOf(this.permutations, permutation, showsBy);
+  }
+
+  /** The size of the orbit of the state canonicalized last. */
+  get orbit(): number {
+    return this.permutations.members.permutations / this.states.stabilizer;
+  }
+}
+
+/** The permutations of classes of ids; undefined if no class has two. */
+export function permutationsOf(
+  classes: ConstructorParameters<typeof Members>[0],
+): Permutations | undefined {
+  const members = new Members(classes);
+  return members.count === 0 ? undefined : new Permutations(members);
+}
+
+/** The number of permutations in the symmetry group that a model declares. */
+export const groupSizeOf = (model: ModelInstance): number =>
+  new Members(symmetricClasses(model)).permutations;

@@ -1,0 +1,129 @@
+import { textOf } from '../../../../language/values/canonical.ts';
+import type { Lasso } from '../../../liveness/decide.ts';
+import { type Graph, risesIn } from '../../../liveness/graph.ts';
+import type { Transition } from '../../../semantics/transition.ts';
+import type { Path } from '../../../trace/trace.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import type { Successor } from '../steps/steps.ts';
+import type { Step } from './expander.ts';
+import type { Way } from './parent-pointers.ts';
+import type { Found, Search } from './search.ts';
+
+/** A walk through concrete, unreduced states. */
+interface Walk {
+  readonly start: Int32Array;
+  readonly steps: readonly Successor[];
+}
+
+/** The path on which a property is decided, in plain data. */
+export function pathOf({ compiled, expander }: Search, { property, way, step }: Found): Path {
+  const walk = walkAlong(compiled, expander, way());
+  if (step === undefined) return formOfWalk(compiled, walk);
+  const before = endOf(walk);
+  const last = stepWith(expander, before, (one) =>
+    compiled.orbits === undefined
+      ? one.number === step
+      : compiled.propertyChecker.decides(property, one.label, before, one.state),
+  );
+  return formOfWalk(compiled, { ...walk, steps: [...walk.steps, last] });
+}
+
+/** The path along a way, in plain data. */
+export const pathAlong = ({ compiled, expander }: Search, way: Way): Path =>
+  formOfWalk(compiled, walkAlong(compiled, expander, way));
+
+/**
+ * The path to the source of a lasso, and along its stem and cycle. If rising numbers rise on the cycle of a reduced search, the
+ * path ends in the state that the cycle starts in, but for a shift.
+ */
+export function lassoPathOf(search: Search, graph: Graph, { source, stem, cycle }: Lasso): Path {
+  const { compiled, expander } = search;
+  const { labels, orbits } = compiled;
+  const { start, steps } = walkAlong(compiled, expander, search.wayTo(source));
+  const all = [...steps];
+  for (const edge of [...stem, ...cycle]) {
+    const before = endOf({ start, steps: all });
+    const edgeLabel = graph.labels[edge]!;
+    const shape = shapeOf(labels.transitionOf(edgeLabel));
+    const target = search.stateAt(graph.targets[edge]!);
+    const isOfEdge = ({ label, state }: Successor): boolean =>
+      orbits === undefined
+        ? label === edgeLabel
+        : orbits.risenBetween(before, state) === risesIn(graph, edge) &&
+          shapeOf(labels.transitionOf(label)) === shape;
+    all.push(
+      stepWith(
+        expander,
+        before,
+        (one) => areEqual(representative(compiled, one.state), target) && isOfEdge(one),
+      ),
+    );
+  }
+  const path = formOfWalk(compiled, { start, steps: all });
+  return { ...path, loop: steps.length + stem.length };
+}
+
+/** A walk in plain data. */
+export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Path => ({
+  initial: compiled.formOf(start),
+  steps: steps.flatMap(({ label, state }) => {
+    const transition = compiled.labels.transitionOf(label);
+    return transition === undefined ? [] : [{ transition, state: compiled.formOf(state) }];
+  }),
+});
+
+/**
+ * Takes the steps of a way again. In a reduced search they were taken from representatives. There is a concrete step to a state of each one's
+ * orbit, as the states of an orbit have the same steps up to renaming and shifts.
+ */
+function walkAlong(
+  compiled: CompiledModel,
+  expander: Search['expander'],
+  [first = 0, ...numbers]: Way,
+): Walk {
+  const { orbits } = compiled;
+  const start = compiled.initial[first]!;
+  const steps: Successor[] = [];
+  let reached = representative(compiled, start);
+  for (const number of numbers) {
+    const taken = stepWith(expander, reached, (one) => one.number === number);
+    reached = representative(compiled, taken.state);
+    steps.push(
+      orbits === undefined
+        ? taken
+        : stepWith(expander, endOf({ start, steps }), ({ state }) =>
+            areEqual(representative(compiled, state), reached),
+          ),
+    );
+  }
+  return { start, steps };
+}
+
+const endOf = ({ start, steps }: Walk): Int32Array => steps.at(-1)?.state ?? start;
+
+/** The first wanted step from a state. */
+function stepWith(
+  expander: Search['expander'],
+  state: Int32Array,
+  isWanted: (step: Step) => boolean,
+): Step {
+  const step = expander.stepsFrom(state).find(isWanted);
+  if (step === undefined) throw new Error('a path has two states without a step between them');
+  return step;
+}
+
+function representative({ orbits }: CompiledModel, state: Int32Array): Int32Array {
+  return orbits === undefined ? state : orbits.representativeOf(state);
+}
+
+/** A text for a transition without the content of its message, which may have rising numbers. */
+const shapeOf = (transition: Transition | undefined): string =>
+  transition === undefined
+    ? ''
+    : textOf({
+        ...transition,
+        ...('message' in transition ? { message: transition.message.kind } : {}),
+      });
+
+const areEqual = (one: Int32Array, other: Int32Array): boolean =>
+  one.every((id, slot) => id === other[slot]);

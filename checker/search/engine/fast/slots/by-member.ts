@@ -1,0 +1,36 @@
+import type { SystemAction } from '../../../../language/model/instance.ts';
+import { presentCopier } from '../memo/call-context.ts';
+import { SET } from './key-slots.ts';
+import type { Field, Slots } from './slots.ts';
+
+type Act = SystemAction['act'];
+
+/** Divides `forEach(({ messages }) => messages, …)` over a split Set into one part per slot, each of which reads only what its member needs. */
+export function partsOf({ act, each }: SystemAction, slots: Slots): readonly Act[] {
+  const field = each && slots.hasSplitSet ? selectedBy(each.members, slots) : undefined;
+  if (each === undefined || field?.split?.kind !== SET) return [act];
+  const { keys, capacity } = field.split;
+  return Array.from({ length: capacity }, (_, index) => (state: never) => {
+    const members: ReadonlySet<unknown> = Reflect.get(state, field.name);
+    const member = keys[index];
+    if (index >= keys.length || !members.has(member)) return false;
+    return each.act(state, presentCopier()?.copyOf(member) ?? member);
+  });
+}
+
+/** The field that a function returns in every state: it reads no other field, and does nothing with this one. */
+function selectedBy(members: (state: never) => unknown, slots: Slots): Field | undefined {
+  const { proxy: opaque, revoke } = Proxy.revocable({}, {});
+  revoke();
+  const read = new Set<string>();
+  const state = {};
+  for (const { name } of slots.fields)
+    Object.defineProperty(state, name, { enumerable: true, get: () => read.add(name) && opaque });
+  try {
+    // The state has the fields of the function's own system.
+    const isSelected = members(state as never) === opaque && read.size === 1;
+    return isSelected ? slots.fields.find(({ name }) => read.has(name)) : undefined;
+  } catch {
+    return undefined;
+  }
+}

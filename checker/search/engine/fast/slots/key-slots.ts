@@ -1,0 +1,89 @@
+import { isOrdered, List, Map, Set } from 'immutable';
+import { isComparedByIdentity } from '../../../../language/values/canonical.ts';
+import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import { flawOfArray, flawOfCollection } from '../../../../language/values/flaws.ts';
+import { stateValue } from '../../../../language/values/state-value.ts';
+import type { KeyCounter } from '../memo/components.ts';
+import { noteText } from '../memo/intern-counter.ts';
+
+export type Entry = readonly [key: unknown, item: unknown];
+
+/** The item of a key that a collection lacks. */
+export const ABSENT = Symbol('absent');
+
+/** A kind of collection, seen as a function from keys to items. The keys of a Set are its members; those of a List or array are its indices. */
+export interface Kind {
+  make(entries: readonly Entry[]): object;
+}
+
+export const SET: Kind = { make: (all) => Set(all.map(([key]) => key)) };
+export const MAP: Kind = { make: (all) => Map(all.map(([key, item]) => [key, item])) };
+export const LIST: Kind = { make: (all) => List(all.map(([, item]) => item)) };
+export const ARRAY: Kind = { make: (all) => stateValue(all.map(([, item]) => item)) };
+
+/** Returns undefined for a value that cannot be split. */
+export function kindOf(value: unknown): Kind | undefined {
+  if (Array.isArray(value)) return flawOfArray(value) ? undefined : ARRAY;
+  const unordered = Set.isSet(value) ? SET : Map.isMap(value) ? MAP : undefined;
+  const kind = List.isList(value) ? LIST : isOrdered(value) ? undefined : unordered;
+  return kind && flawOfCollection(Object(value)) === undefined ? kind : undefined;
+}
+
+/** The entries of a value that has a `Kind`. The item of each member of a Set is `true`. */
+export function entriesOf(value: unknown): readonly Entry[] {
+  if (Set.isSet(value)) return value.toArray().map((member) => [member, true]);
+  return Array.isArray(value) || List.isList(value) || Map.isMap(value) ? [...value.entries()] : [];
+}
+
+/** The result of `KeySlots.assign` if all slots are taken, and if no slot can represent the key. */
+export const FULL = -1;
+export const UNSUITABLE = -2;
+
+/** Assigns a slot to each key that a split collection has in any state. A slot holds the id of the key's item, or 0 if the state lacks the key. */
+export class KeySlots {
+  readonly kind: Kind;
+  /** The number of slots. Unassigned ones are 0 in every state. */
+  readonly capacity: number;
+  /** The keys, by index. */
+  readonly keys: unknown[] = [];
+  /** The keys that must get a slot together with a key: under symmetry, all its renamings. */
+  orbitOf: (key: unknown) => readonly unknown[] = () => [];
+  /** An Immutable.js Map, so that two keys are equal exactly if they are equal for the model. */
+  readonly #indices = Map<unknown, number>().asMutable();
+  readonly #counter: KeyCounter;
+
+  constructor(kind: Kind, capacity: number, counter: KeyCounter) {
+    this.kind = kind;
+    this.capacity = capacity;
+    this.#counter = counter;
+  }
+
+  /** The index of a key, or -1 if it has no slot. */
+  indexOf(key: unknown): number {
+    return this.#indices.get(key, -1);
+  }
+
+  /**
+   * Returns the index of a key, assigning a slot if necessary; or FULL, or UNSUITABLE.
+   * @throws ModelError if the key is not plain data
+   */
+  assign(key: unknown): number {
+    const known = this.indexOf(key);
+    // Immutable.js considers Records of two classes equal, but a model can tell them apart.
+    if (known >= 0)
+      return key === this.keys[known] || canonicalKey(key) === canonicalKey(this.keys[known])
+        ? known
+        : UNSUITABLE;
+    if (this.keys.length === this.capacity) return FULL;
+    noteText(canonicalKey(key));
+    if (isComparedByIdentity(key)) return UNSUITABLE;
+    const kept = stateValue(key);
+    const index = this.keys.push(kept) - 1;
+    this.#indices.set(kept, index);
+    this.#counter.count++;
+    const failure = this.orbitOf(kept)
+      .map((image) => this.assign(image))
+      .find((one) => one < 0);
+    return failure ?? index;
+  }
+}

@@ -1,0 +1,76 @@
+import { Set as ImmutableSet } from 'immutable';
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import type { SearchOptions } from '../../result.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import { whyUnreduced } from '../reduction/applicability.ts';
+import { familiesOf } from '../reduction/rising/windows.ts';
+import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
+import { entriesOf, kindOf } from './key-slots.ts';
+import { type Layout, LayoutChange, type Slots } from './slots.ts';
+
+/** The numbers of states at which a search considers splitting. Only counts decide, so that every run decides alike. */
+const REVIEWS = [2_000, 16_000, 128_000];
+/** The least and the greatest number of slots for one collection. */
+const MIN_CAPACITY = 8;
+const MAX_CAPACITY = 512;
+/** A collection is split only if it has a distinct value for every this many states. */
+const STATES_PER_VALUE = 64;
+/** Split collections give no signatures, so finding a representative may try the whole symmetry group. */
+const MAX_GROUP = 120;
+
+/** A shift of rising numbers would need slots for unboundedly many keys. */
+const canSplit = (configuration: Configuration, options: SearchOptions): boolean =>
+  configuration.model.kind === 'system' &&
+  familiesOf(configuration).length === 0 &&
+  (whyUnreduced(configuration, options) !== undefined ||
+    groupSizeOf(configuration.model) <= MAX_GROUP);
+
+/** The layout with which a search starts. `--engine plain` splits every collection at once. */
+export function initialLayout(configuration: Configuration, options: SearchOptions): Layout {
+  const { model } = configuration;
+  const isForced = options.engine === 'plain' && canSplit(configuration, options);
+  const fields = isForced && model.kind === 'system' ? Object.entries(model.initial[0] ?? {}) : [];
+  const split = fields.flatMap(([name, value]) => (kindOf(value) ? [[name, MIN_CAPACITY]] : []));
+  return { whole: [], split: Object.fromEntries(split) };
+}
+
+/**
+ * Returns a function that a search calls with its number of states. That function throws `LayoutChange` if memoisation hardly helps
+ * because a collection has a new value in many states.
+ * @param restored the number of states that an earlier run has reviewed
+ */
+export function splitReviewer(
+  configuration: Configuration,
+  options: SearchOptions,
+  { calls, slotLayout }: CompiledModel,
+  restored = 0,
+): (states: number) => void {
+  const isAutomatic = options.engine === 'auto' && canSplit(configuration, options);
+  const pending = isAutomatic ? REVIEWS.filter((states) => states > restored) : [];
+  return (states) => {
+    if (states < (pending[0] ?? Infinity)) return;
+    pending.shift();
+    const split = slotLayout && calls.runs >= states / 2 ? worthSplitting(slotLayout, states) : [];
+    if (split.length > 0) throw new LayoutChange('', Object.fromEntries(split));
+  };
+}
+
+/** The collections with many values and few keys, each with a capacity that leaves room for more keys. */
+const worthSplitting = ({ fields, layout }: Slots, states: number) =>
+  fields.flatMap(({ name, keys, split, values: { all } }): [string, number][] => {
+    if (keys || split || layout.whole.includes(name)) return [];
+    if (all.length < states / STATES_PER_VALUE || !all.every(kindOf)) return [];
+    const { size } = ImmutableSet(all.flatMap((one) => entriesOf(one).map(([key]) => key)));
+    if (size > MAX_CAPACITY / 2 || size > all.length / 2) return [];
+    return [[name, size <= MIN_CAPACITY ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];
+  });
+
+/** The layout with which a search restarts. A collection that needs too many slots becomes a single slot. */
+export function layoutAfter({ whole, split }: Layout, { capacities }: LayoutChange): Layout {
+  const all = Object.entries({ ...split, ...capacities });
+  const isSplit = ([, capacity]: readonly [string, number]) => capacity <= MAX_CAPACITY;
+  return {
+    whole: [...whole, ...all.filter((one) => !isSplit(one)).map(([name]) => name)],
+    split: Object.fromEntries(all.filter(isSplit)),
+  };
+}

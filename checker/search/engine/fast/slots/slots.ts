@@ -1,0 +1,198 @@
+import { Map as ImmutableMap, isOrdered } from 'immutable';
+import { ModelError } from '../../../../language/errors.ts';
+import { unknownName } from '../../../../language/nearest.ts';
+import { canonicalForm, type Json, textOf } from '../../../../language/values/canonical.ts';
+import { canonicalKey, fieldInKey } from '../../../../language/values/canonical-key.ts';
+import { ProcessId } from '../../../../language/values/process-id.ts';
+import type { KeyCounter } from '../memo/components.ts';
+import { Interner } from '../memo/interner.ts';
+import { ABSENT, type Entry, entriesOf, FULL, KeySlots, kindOf, SET } from './key-slots.ts';
+
+/** A field of a plain system's state: one slot, or one a key where it is a Map keyed by process ids. */
+export interface Field {
+  readonly name: string;
+  /** The first of its slots. */
+  readonly slot: number;
+  /** The keys of its slots, in order; undefined where the field is one slot. */
+  readonly keys: readonly ProcessId[] | undefined;
+  /** The slots of a split collection, one for each key that it has in any state. */
+  readonly split: KeySlots | undefined;
+  /** The values of the field, or of each of its keys. */
+  readonly values: Interner;
+}
+
+type State = Readonly<Record<string, unknown>>;
+
+/** The fields whose slots do not follow from their initial values. */
+export interface Layout {
+  /** The fields that are a single slot, whatever they contain. */
+  readonly whole: readonly string[];
+  /** The split collections, with their numbers of slots. */
+  readonly split: Readonly<Record<string, number>>;
+}
+
+export const DEFAULT_LAYOUT: Layout = { whole: [], split: {} };
+
+/** Restarts a search with other slots for some fields. */
+export class LayoutChange extends ModelError {
+  /** The number of slots that each of these fields needs; infinite if it must become a single slot. */
+  readonly capacities: Layout['split'];
+
+  /** @param place starts the message, so that the error passes through a model call unchanged */
+  constructor(place: string, capacities: Layout['split']) {
+    super(`${place} needs other slots for ${Object.keys(capacities).join(', ')}.`);
+    this.capacities = capacities;
+  }
+}
+
+/** The change that makes a field a single slot. */
+export const toSingleSlot = (place: string, field: string): LayoutChange =>
+  new LayoutChange(place, { [field]: Infinity });
+
+/** Divides the state of a state-machine model into slots, and interns the value of each slot. */
+export class Slots {
+  readonly model: string;
+  readonly layout: Layout;
+  readonly fields: readonly Field[];
+  readonly count: number;
+  readonly keyCounter: KeyCounter = { count: 0 };
+  readonly #byName: ReadonlyMap<string, Field>;
+
+  constructor(model: string, initial: readonly State[], layout = DEFAULT_LAYOUT) {
+    const first = initial[0];
+    if (first === undefined) throw new ModelError(`${model}: there is no initial state.`);
+    this.model = model;
+    this.layout = layout;
+    let slot = 0;
+    this.fields = Object.entries(first).map(([name, value]) => {
+      const kind = Object.hasOwn(layout.split, name) ? kindOf(value) : undefined;
+      const split = kind && new KeySlots(kind, layout.split[name]!, this.keyCounter);
+      const keys = split || layout.whole.includes(name) ? undefined : familyKeys(value);
+      const field = { name, slot, keys, split, values: new Interner() };
+      // Id 0 stands for an absent key.
+      if (split) field.values.reserve();
+      slot += widthOf(field);
+      return field;
+    });
+    this.count = slot;
+    this.#byName = new Map(this.fields.map((field) => [field.name, field]));
+  }
+
+  get hasSplitSet(): boolean {
+    return this.fields.some(({ split }) => split?.kind === SET);
+  }
+
+  fieldNamed(name: string): Field | undefined {
+    return this.#byName.get(name);
+  }
+
+  /** Whether the canonical key of the state's fields, or of a value in it, has all these parts. */
+  hasInKey(parts: readonly string[]): boolean {
+    const own = this.fields.map(({ name }) => fieldInKey(name));
+    return (
+      parts.every((part) => own.includes(part)) ||
+      this.fields.some(
+        ({ values, split }) =>
+          values.hasInKey(parts) ||
+          split?.keys.some((key) => parts.every((part) => canonicalKey(key).includes(part))),
+      )
+    );
+  }
+
+  /**
+   * The ids of a state, slot by slot.
+   * @throws ModelError if the state has other fields than the first initial state.
+   */
+  vectorOf(state: State): readonly number[] {
+    const names = this.fields
+      .map(({ name }) => name)
+      .sort()
+      .join();
+    if (Object.keys(state).sort().join() !== names) {
+      throw new ModelError(
+        `${this.model}: an initial state has the fields ${Object.keys(state).join()}, another has ${names}.`,
+      );
+    }
+    return this.fields
+      .flatMap(({ name }) => this.writes('initial state', name, state[name]))
+      .filter((_, index) => index % 2 === 1);
+  }
+
+  /**
+   * What gives a field a value: each of its slots, followed by an id.
+   * @throws ModelError if there is no such field
+   * @throws LayoutChange if the value does not fit the field's slots
+   */
+  writes(place: string, name: string, value: unknown): readonly number[] {
+    const field = this.fieldNamed(name);
+    if (field === undefined) {
+      throw new ModelError(
+        `${place} changes ${name}, which the initial state does not have. ${unknownName(
+          'field',
+          name,
+          this.fields.map((one) => one.name),
+        )} If it is optional, begin with ${name}: undefined.`,
+      );
+    }
+    const { keys, slot, values, split } = field;
+    if (split !== undefined) {
+      if (kindOf(value) !== split.kind) throw toSingleSlot(place, name);
+      const ids = new Map(entriesOf(value).map((entry) => writeOf(place, field, entry)));
+      const writes: number[] = [];
+      for (let at = slot; at < slot + split.capacity; at++) writes.push(at, ids.get(at) ?? 0);
+      return writes;
+    }
+    if (keys === undefined) return [slot, values.idOf(value)];
+    if (
+      !isUnorderedMap(value) ||
+      value.size !== keys.length ||
+      !keys.every((key) => value.has(key))
+    )
+      throw toSingleSlot(place, name);
+    return keys.flatMap((key, index) => [slot + index, values.idOf(value.get(key))]);
+  }
+
+  /** The canonical form of a field, given the id of each slot. */
+  formOf(field: Field, idOf: (slot: number) => number): Json {
+    const { keys, slot, values, split } = field;
+    if (split !== undefined) {
+      const entries = split.keys.flatMap((key, index): Entry[] => {
+        const id = idOf(slot + index);
+        return id === 0 ? [] : [[key, values.valueOf(id)]];
+      });
+      return canonicalForm(split.kind.make(entries));
+    }
+    if (keys === undefined) return values.formOf(idOf(slot));
+    const entries = keys.map((key, index): [Json, Json] => [
+      canonicalForm(key),
+      values.formOf(idOf(slot + index)),
+    ]);
+    return { '#map': entries.sort(([a], [b]) => (textOf(a) < textOf(b) ? -1 : 1)) };
+  }
+}
+
+export const widthOf = ({ keys, split }: Field): number => split?.capacity ?? keys?.length ?? 1;
+
+/**
+ * The slot and the id that give a split field an entry.
+ * @throws LayoutChange if there is no slot for the key
+ */
+export function writeOf(place: string, field: Field, [key, item]: Entry): [number, number] {
+  const { name, slot, values } = field;
+  const split = field.split!;
+  const index = split.assign(key);
+  if (index === FULL) throw new LayoutChange(place, { [name]: Math.max(1, 2 * split.capacity) });
+  if (index < 0) throw toSingleSlot(place, name);
+  return [slot + index, item === ABSENT ? 0 : values.idOf(item)];
+}
+
+const isUnorderedMap = (value: unknown): value is ImmutableMap<unknown, unknown> =>
+  ImmutableMap.isMap(value) && !isOrdered(value);
+
+/** The keys of a non-empty Map whose keys are all process ids, in the order of the Map; undefined for any other value. */
+function familyKeys(value: unknown): readonly ProcessId[] | undefined {
+  if (!isUnorderedMap(value) || value.size === 0) return undefined;
+  const keys: readonly unknown[] = [...value.keys()];
+  const ids = keys.filter((key) => key instanceof ProcessId);
+  return ids.length === keys.length ? ids : undefined;
+}

@@ -1,0 +1,301 @@
+import { is, List, Map, Set } from 'immutable';
+import { withoutRuleCalls } from '../../../../language/model/rules.ts';
+import { REAL } from '../../../../language/values/state-value.ts';
+import { syntaxOf } from '../../function-syntax.ts';
+import { canSpeculate, presentCopier } from '../memo/call-context.ts';
+import type { Reader } from '../memo/components.ts';
+import type { Interner } from '../memo/interner.ts';
+import { ABSENT, ARRAY, type Entry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
+
+/** The property through which a proxy exposes its `TrackedCollection`. */
+const HANDLER = Symbol('handler');
+
+/** The handler of a collection that derives from a split field; undefined for any other value. */
+export const trackedCollectionOf = (value: unknown): TrackedCollection | undefined =>
+  typeof value === 'object' && value !== null ? Reflect.get(value, HANDLER) : undefined;
+
+/** A split field: its first slot, its keys and its items. */
+interface Source {
+  readonly slot: number;
+  readonly split: KeySlots;
+  readonly values: Interner;
+}
+
+type Method = (...given: readonly unknown[]) => unknown;
+/** A key whose item differs from that in the state, with its index or -1. */
+type Change = readonly [key: unknown, item: unknown, index: number];
+
+/** The markers by which Immutable.js recognises its types, and the methods that it implements with `get`, `set` and `remove`. */
+const GENERIC = /^(@@__IMMUTABLE_.*|constructor|update|(get|has|set|update|delete|remove)In)$/;
+
+const isFalsy = (result: unknown): boolean => !result;
+
+/** For each method that calls a callback on every member: whether a member with this result affects the method's result. */
+const IS_RELEVANT: Readonly<Record<string, (result: unknown) => boolean>> = {
+  some: Boolean,
+  find: Boolean,
+  count: Boolean,
+  filter: Boolean,
+  every: isFalsy,
+  filterNot: isFalsy,
+  flatMap: (result) => !Array.isArray(result) || result.length > 0,
+};
+
+/** The value of a split field, as the model sees it. An array has no methods that read less than all of it. */
+export function trackedCollection(source: Source, reader: Reader): object {
+  const { proxy } = new TrackedCollection(source, reader, [], []);
+  return source.split.kind === ARRAY ? Reflect.get(proxy, REAL) : proxy;
+}
+
+/**
+ * A split Set, Map or List that reads as few slots as it can: one for an operation on a key, and those of the relevant members for `some`,
+ * `filter` and the like. Any other method reads all slots into a real collection and runs there.
+ */
+export class TrackedCollection implements ProxyHandler<object> {
+  readonly split: KeySlots;
+  readonly changes: readonly Change[];
+  readonly proxy: object;
+  readonly #source: Source;
+  readonly #reader: Reader;
+  /** The items that this call has read, by index. */
+  readonly #items: unknown[];
+  #real: object | undefined;
+
+  constructor(source: Source, reader: Reader, changes: readonly Change[], items: unknown[]) {
+    const { kind } = source.split;
+    this.split = source.split;
+    this.changes = changes;
+    this.proxy = new Proxy(kind === SET ? Set() : kind === MAP ? Map() : List(), this);
+    this.#source = source;
+    this.#reader = reader;
+    this.#items = items;
+  }
+
+  get(empty: object, name: string | symbol): unknown {
+    if (name === HANDLER) return this;
+    if (name === REAL) return this.#whole();
+    const { kind } = this.split;
+    // Building a real Set would hash every member.
+    if (name === Symbol.iterator && kind === SET) return () => this.#members().values();
+    if (name === 'size') return this.#entries().length;
+    // Probing for a property that no collection has must not read the state.
+    if (!(name in empty)) return undefined;
+    if (typeof name !== 'string') return this.#ofWhole(name);
+    const own =
+      kind === SET ? this.#ofSet(name) : kind === MAP ? this.#ofMap(name) : this.#ofList(name);
+    return own ?? (GENERIC.test(name) ? Reflect.get(empty, name) : this.#ofWhole(name));
+  }
+
+  #ofSet(name: string): Method | undefined {
+    switch (name) {
+      case 'has':
+      case 'includes':
+      case 'contains':
+        return (member) => this.#itemOf(member) !== ABSENT;
+      case 'add':
+        return (member) => this.#with(member, true).proxy;
+      case 'delete':
+      case 'remove':
+        return (member) => this.#with(member, ABSENT).proxy;
+      case 'union':
+        return (...all) => {
+          const added: Set<unknown> = Reflect.apply(Set().union, Set(), all);
+          return added.reduce((set: TrackedCollection, one) => set.#with(one, true), this).proxy;
+        };
+      case 'toArray':
+        return () => this.#lazyArray();
+      // Unlike that of an array, it flattens any collection.
+      case 'flatMap':
+        return undefined;
+      default:
+        return this.#speculative(name, Set, (given) => this.#onWhole(name, ...given));
+    }
+  }
+
+  #ofMap(name: string): Method | undefined {
+    switch (name) {
+      case 'has':
+        return (key) => this.#itemOf(key) !== ABSENT;
+      case 'get':
+        return (key, otherwise) => orElse(this.#itemOf(key), otherwise);
+      case 'set':
+        return (key, item) => this.#with(key, item).proxy;
+      case 'delete':
+      case 'remove':
+        return (key) => this.#with(key, ABSENT).proxy;
+      default:
+        return undefined;
+    }
+  }
+
+  #ofList(name: string): Method | undefined {
+    switch (name) {
+      case 'get':
+        return (key, otherwise) =>
+          isIndex(key) ? orElse(this.#itemOf(key), otherwise) : this.#onWhole(name, key, otherwise);
+      case 'set':
+        return (key, item) =>
+          isIndex(key) && this.#itemOf(key) !== ABSENT
+            ? this.#with(key, item).proxy
+            : this.#onWhole(name, key, item);
+      default:
+        return undefined;
+    }
+  }
+
+  /** The members as an array that is filled only when something other than a speculative method needs it. */
+  #lazyArray(): unknown[] {
+    if (!canSpeculate()) return this.#members();
+    const array: unknown[] = [];
+    let isFilled = false;
+    const filled = (): unknown[] => {
+      if (!isFilled) array.push(...this.#members());
+      isFilled = true;
+      return array;
+    };
+    const traps = Object.getOwnPropertyNames(Reflect).map((trap) => [
+      trap,
+      (_: unknown, ...given: readonly unknown[]) => Reflect.get(Reflect, trap)(filled(), ...given),
+    ]);
+    const get = (_: unknown, name: string | symbol) => {
+      if (name === REAL) return [...filled()];
+      const onAll = (given: readonly unknown[]) => Reflect.get(filled(), name).apply(array, given);
+      const isMethod = !isFilled && typeof name === 'string' && name in array;
+      const method = isMethod ? this.#speculative(name, (some) => some, onAll) : undefined;
+      return method ?? Reflect.get(filled(), name);
+    };
+    return new Proxy(array, { ...Object.fromEntries(traps), get });
+  }
+
+  /**
+   * A method of `IS_RELEVANT` that runs on the relevant members only. It finds them by calling the callback with every known key, so the slots
+   * of the other members need not be read.
+   * @param collect builds the collection on which the method runs
+   * @param onAll runs the method on all members
+   */
+  #speculative(
+    name: string,
+    collect: (members: unknown[]) => object,
+    onAll: (given: readonly unknown[]) => unknown,
+  ): Method | undefined {
+    if (!canSpeculate() || !Object.hasOwn(IS_RELEVANT, name)) return undefined;
+    return (...given) => {
+      const [callback] = given;
+      if (given.length !== 1 || !takesOnlyMember(callback)) return onAll(given);
+      const isOneEnough = name === 'some' || name === 'every';
+      const found = this.#relevant(callback, IS_RELEVANT[name]!, isOneEnough);
+      // A purity test thus permutes the few relevant members, however large the set is.
+      const results = new globalThis.Map(presentCopier()?.reordered(found) ?? found);
+      const some = collect([...results.keys()]);
+      return Reflect.get(some, name).call(some, (one: unknown) => results.get(one));
+    };
+  }
+
+  /** The relevant members with the callback's results. @param isOneEnough whether the first one decides */
+  #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
+    const found: Entry[] = [];
+    const copier = presentCopier();
+    for (const [key, index] of this.#candidates()) {
+      const isPresent = () => this.#itemAt(key, index) !== ABSENT;
+      // A purity test does not speculate, and so also tests that speculation makes no difference.
+      const isRead = copier !== undefined || index in this.#items;
+      if (isRead && !isPresent()) continue;
+      const member = copier?.copyOf(key) ?? key;
+      const result = isRead ? callback(member) : speculate(callback, member, isPresent);
+      if (result !== ABSENT && isRelevant(result) && isPresent()) found.push([member, result]);
+      if (isOneEnough && found.length > 0) break;
+    }
+    return found;
+  }
+
+  /** All keys that the collection may have, each with its index or -1. */
+  #candidates(): readonly (readonly [key: unknown, index: number])[] {
+    return [
+      ...this.split.keys.map((key, index) => [key, index] as const),
+      ...this.changes.flatMap(([key, , index]) => (index < 0 ? [[key, -1] as const] : [])),
+    ];
+  }
+
+  #itemOf(key: unknown): unknown {
+    return this.#itemAt(key, this.split.indexOf(key));
+  }
+
+  #itemAt(key: unknown, index: number): unknown {
+    for (const change of this.changes) if (isOf(change, key, index)) return change[1];
+    if (index < 0) return ABSENT;
+    if (index in this.#items) return this.#items[index];
+    const id = this.#reader.whole(this.#source.slot + index);
+    this.#items[index] = id === 0 ? ABSENT : this.#source.values.inputOf(id);
+    return this.#items[index];
+  }
+
+  #with(key: unknown, item: unknown): TrackedCollection {
+    const index = this.split.indexOf(key);
+    // As in Immutable.js, so that an action can ask whether anything has changed.
+    if (this.#itemAt(key, index) === item) return this;
+    const others = this.changes.filter((change) => !isOf(change, key, index));
+    const changes: readonly Change[] = [...others, [key, item, index]];
+    return new TrackedCollection(this.#source, this.#reader, changes, this.#items);
+  }
+
+  /** All entries. In a purity test the keys are clones, in another order. */
+  #entries(): readonly Entry[] {
+    const entries: Entry[] = [];
+    for (const [key, index] of this.#candidates()) {
+      const item = this.#itemAt(key, index);
+      if (item !== ABSENT) entries.push([key, item]);
+    }
+    const copier = presentCopier();
+    const { kind } = this.split;
+    if (copier === undefined || kind === LIST || kind === ARRAY) return entries;
+    return copier.reordered(entries).map(([key, item]) => [copier.copyOf(key), item]);
+  }
+
+  #members(): unknown[] {
+    return this.#entries().map(([member]) => member);
+  }
+
+  #whole(): object {
+    this.#real ??= this.split.kind.make(this.#entries());
+    return this.#real;
+  }
+
+  #onWhole(name: string | symbol, ...given: readonly unknown[]): unknown {
+    const whole = this.#whole();
+    const result: unknown = Reflect.get(whole, name).apply(whole, given);
+    return result === whole ? this.proxy : result;
+  }
+
+  #ofWhole(name: string | symbol): unknown {
+    const member: unknown = Reflect.get(this.#whole(), name);
+    return typeof member === 'function'
+      ? (...given: readonly unknown[]) => this.#onWhole(name, ...given)
+      : member;
+  }
+}
+
+/** Whether a callback ignores the index and the collection. Its `length` does not count default and rest parameters. */
+function takesOnlyMember(callback: unknown): callback is Method {
+  const node = typeof callback === 'function' ? syntaxOf(callback)?.node : undefined;
+  if (node === undefined || !('params' in node)) return false;
+  return node.params.length === 1 && node.params[0]?.type !== 'RestElement';
+}
+
+/**
+ * Calls a callback on a member that the set may lack. If it throws or calls a rule, that must count only for a real member: then the member's
+ * slot is read, and the call is repeated or yields ABSENT.
+ */
+function speculate(callback: Method, member: unknown, isPresent: () => boolean): unknown {
+  try {
+    return withoutRuleCalls(() => callback(member));
+  } catch {
+    return isPresent() ? callback(member) : ABSENT;
+  }
+}
+
+const isIndex = (key: unknown): boolean => Number.isInteger(key) && Number(key) >= 0;
+
+const isOf = (change: Change, key: unknown, index: number): boolean =>
+  change[2] === index && (index >= 0 || is(change[0], key));
+
+const orElse = (item: unknown, otherwise: unknown): unknown => (item === ABSENT ? otherwise : item);

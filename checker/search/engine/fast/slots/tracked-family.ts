@@ -1,0 +1,209 @@
+import { is, Map } from 'immutable';
+import type { ProcessId } from '../../../../language/values/process-id.ts';
+import { REAL } from '../../../../language/values/state-value.ts';
+import { presentCopier } from '../memo/call-context.ts';
+import type { Reader } from '../memo/components.ts';
+import type { Field } from './slots.ts';
+
+/** The new values, by the index of the key; `UNCHANGED` or nothing for the others. */
+type Changes = readonly unknown[];
+type Visit = (this: unknown, value: unknown, key: ProcessId, map: unknown) => unknown;
+
+/** A field that is a Map keyed by process ids, and the reader of its slots. */
+interface Source {
+  readonly field: Field;
+  readonly keys: readonly ProcessId[];
+  readonly reader: Reader;
+  /** In a test of purity the copies of the values read so far, by the index of the key. */
+  readonly copies: unknown[];
+}
+
+/** The field and the changed keys of a tracked family, so that a change of one key writes only that slot. */
+interface Family {
+  readonly field: Field;
+  /** Each changed slot, followed by its new id. */
+  writes(): readonly number[];
+}
+
+/** The property by which a tracked family returns its `Family`. */
+const FAMILY = Symbol('family');
+
+/** The field and changes of a Map returned by an action, if it derives from a tracked family; else undefined. */
+export const trackedFamilyOf = (value: unknown): Family | undefined =>
+  typeof value === 'object' && value !== null
+    ? // Only tracked families have this symbol. Testing for a Map would read all keys.
+      (Reflect.get(value, FAMILY) as Family | undefined)
+    : undefined;
+
+const EMPTY = Map<ProcessId, unknown>();
+const NO_CHANGES: Changes = [];
+const UNCHANGED = Symbol('unchanged');
+
+/**
+ * A Map from process ids that reads only the slots that are needed: one for a key, and for `every`, `some`,
+ * `includes` and `forEach` those up to the first decisive one; `map` reads all. Any other method reads all keys into a real Map and is
+ * called there, also `set` and `update` of a key that the field does not have.
+ */
+export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknown>> {
+  readonly #source: Source;
+  readonly #changes: Changes;
+  /** All keys and values, once a method needs them. */
+  #real: Map<ProcessId, unknown> | undefined;
+  /** The proxy that this handles. */
+  #map: Map<ProcessId, unknown> | undefined;
+
+  private constructor(source: Source, changes: Changes) {
+    this.#source = source;
+    this.#changes = changes;
+  }
+
+  static mapOf(source: Source, changes: Changes = NO_CHANGES): Map<ProcessId, unknown> {
+    const family = new TrackedFamily(source, changes);
+    // The handler covers every member of a Map.
+    const map = new Proxy(EMPTY, family) as Map<ProcessId, unknown>;
+    family.#map = map;
+    return map;
+  }
+
+  get field(): Field {
+    return this.#source.field;
+  }
+
+  writes(): readonly number[] {
+    const { field, reader } = this.#source;
+    const changes = this.#changes;
+    const writes: number[] = [];
+    for (let index = 0; index < changes.length; index++) {
+      if (changes[index] === UNCHANGED) continue;
+      const id = field.values.idOf(changes[index]);
+      // An equal value changes nothing, whether or not it is the same object. The function has read the slot to set it.
+      if (reader.peek(field.slot + index) !== id) writes.push(field.slot + index, id);
+    }
+    return writes;
+  }
+
+  get(_: unknown, name: string | symbol): unknown {
+    switch (name) {
+      case REAL:
+        return this.#realMap();
+      case FAMILY:
+        return this;
+      case 'get':
+        return this.#get.bind(this);
+      case 'has':
+        return this.#has.bind(this);
+      case 'set':
+        return this.#set.bind(this);
+      case 'update':
+        return this.#update.bind(this);
+      case 'map':
+        return this.#mapped.bind(this);
+      case 'every':
+        return this.#every.bind(this);
+      case 'some':
+        return this.#some.bind(this);
+      case 'forEach':
+        return this.#forEach.bind(this);
+      case 'includes':
+      case 'contains':
+        return this.#includes.bind(this);
+      case 'constructor':
+        return Map;
+      case 'size':
+        return this.#source.keys.length;
+      default:
+        return this.#memberOfReal(name);
+    }
+  }
+
+  #get(key: ProcessId, otherwise?: unknown): unknown {
+    const index = this.#indexOf(key);
+    return index < 0 ? otherwise : this.#at(index);
+  }
+
+  /** While a search runs, `indexOf` and `includes` of arrays are guarded, and slow. */
+  #indexOf(key: ProcessId): number {
+    const { keys } = this.#source;
+    for (let index = 0; index < keys.length; index++) if (keys[index] === key) return index;
+    return -1;
+  }
+
+  #at(index: number): unknown {
+    const changes = this.#changes;
+    if (index < changes.length && changes[index] !== UNCHANGED) return changes[index];
+    const { field, reader, copies } = this.#source;
+    const id = reader.whole(field.slot + index);
+    if (presentCopier() === undefined) return field.values.valueOf(id);
+    copies[index] ??= field.values.inputOf(id);
+    return copies[index];
+  }
+
+  #has(key: ProcessId): boolean {
+    return this.#indexOf(key) >= 0;
+  }
+
+  #set(key: ProcessId, value: unknown): Map<ProcessId, unknown> {
+    const index = this.#indexOf(key);
+    if (index < 0) return this.#realMap().set(key, value);
+    // As in Immutable.js, so that an action can ask whether anything has changed.
+    if (this.#at(index) === value) return this.#map!;
+    const changes = this.#changes.slice();
+    while (changes.length <= index) changes.push(UNCHANGED);
+    changes[index] = value;
+    return TrackedFamily.mapOf(this.#source, changes);
+  }
+
+  #mapped(visit: Visit, self?: unknown): Map<ProcessId, unknown> {
+    const values = this.#source.keys.map((key, index) =>
+      visit.call(self, this.#at(index), key, this.#map),
+    );
+    const isSame = values.every((value, index) => value === this.#at(index));
+    return isSame ? this.#map! : TrackedFamily.mapOf(this.#source, values);
+  }
+
+  /** `update(change)`, `update(key, change)` or `update(key, otherwise, change)`, as in Immutable.js. */
+  #update(...given: readonly unknown[]): unknown {
+    // By the signature of Immutable.js the first argument is a key, unless it is the only one, and the last is the change.
+    const key = given[0] as ProcessId;
+    if (given.length === 1 || !this.#has(key))
+      return Reflect.apply(this.#realMap().update, this.#realMap(), given);
+    const change = given.at(-1) as (value: unknown) => unknown;
+    return this.#set(key, change(this.#get(key)));
+  }
+
+  #every(visit: Visit, self?: unknown): boolean {
+    return this.#source.keys.every((key) => visit.call(self, this.#get(key), key, this.#map));
+  }
+
+  #some(visit: Visit, self?: unknown): boolean {
+    return this.#source.keys.some((key) => visit.call(self, this.#get(key), key, this.#map));
+  }
+
+  /** Stops at the first `false`, and returns the number of visited entries, as in Immutable.js. */
+  #forEach(visit: Visit, self?: unknown): number {
+    const { keys } = this.#source;
+    const last = keys.findIndex(
+      (key) => visit.call(self, this.#get(key), key, this.#map) === false,
+    );
+    return last < 0 ? keys.length : last + 1;
+  }
+
+  #includes(value: unknown): boolean {
+    return this.#source.keys.some((key) => is(this.#get(key), value));
+  }
+
+  #memberOfReal(name: string | symbol): unknown {
+    const real = this.#realMap();
+    const member: unknown = Reflect.get(real, name);
+    if (typeof member !== 'function') return member;
+    return (...given: readonly unknown[]) => {
+      const result: unknown = Reflect.apply(member, real, given);
+      return result === real ? this.#map : result;
+    };
+  }
+
+  #realMap(): Map<ProcessId, unknown> {
+    this.#real ??= Map(this.#source.keys.map((key): [ProcessId, unknown] => [key, this.#get(key)]));
+    return this.#real;
+  }
+}

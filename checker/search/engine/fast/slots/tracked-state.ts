@@ -1,0 +1,55 @@
+import { REAL } from '../../../../language/values/state-value.ts';
+import { presentCopier } from '../memo/call-context.ts';
+import type { Reader } from '../memo/components.ts';
+import { TrackedObject } from '../memo/tracked-object.ts';
+import type { Slots } from './slots.ts';
+import { trackedCollection } from './tracked-collection.ts';
+import { TrackedFamily } from './tracked-family.ts';
+
+/**
+ * The state of a plain system as a read-only object that reads its slots through a reader.
+ * @param isForProperties whether equal maps may be one object: an action must know which field a map is
+ */
+export const trackedState = (slots: Slots, reader: Reader, isForProperties = false): object =>
+  new Proxy({}, new TrackedState(slots, reader, isForProperties));
+
+class TrackedState extends TrackedObject {
+  readonly #slots: Slots;
+  readonly #reader: Reader;
+  readonly #isForProperties: boolean;
+
+  constructor(slots: Slots, reader: Reader, isForProperties: boolean) {
+    super();
+    this.#isForProperties = isForProperties;
+    this.#slots = slots;
+    this.#reader = reader;
+  }
+
+  protected override get names(): readonly string[] {
+    return this.#slots.fields.map(({ name }) => name);
+  }
+
+  protected override hasField(name: string): boolean {
+    return this.#slots.fieldNamed(name) !== undefined;
+  }
+
+  protected override valueOf(name: string): unknown {
+    const reader = this.#reader;
+    // `TrackedObject` only asks for fields that exist.
+    const field = this.#slots.fieldNamed(name)!;
+    const { keys, slot, values, split } = field;
+    if (split) return this.once(name, () => trackedCollection({ slot, split, values }, reader));
+    const copier = presentCopier();
+    if (keys === undefined) {
+      const id = reader.whole(slot);
+      return copier ? this.once(name, () => values.inputOf(id)) : values.valueOf(id);
+    }
+    return this.once(name, () => {
+      const map = TrackedFamily.mapOf({ field, keys, reader, copies: [] });
+      // Twins outlive the call, but the reader does not.
+      return copier && this.#isForProperties
+        ? copier.oneOf(map, () => Reflect.get(map, REAL))
+        : map;
+    });
+  }
+}

@@ -1,0 +1,119 @@
+import { List, Map, Record, Set } from 'immutable';
+import { expect, test } from 'vitest';
+import { rulebook, value } from '../../../../../checker/index.ts';
+import { allowsSpeculation } from '../../../../../checker/search/engine/fast/slots/effect-analysis.ts';
+
+interface State {
+  readonly sent: Set<number>;
+  readonly logs: Map<number, List<number>>;
+}
+
+const Message = Record({ n: 0 });
+const rules = rulebook({ isEven: (n: number) => n % 2 === 0 });
+const TABLE = Map([[1, List([2])]]);
+const handlers: { readonly [name: string]: (n: number) => boolean } = { one: (n) => n > 1 };
+const double = (n: number): number => (n > 8 ? n : double(2 * n));
+
+const seen = new globalThis.Set<number>();
+const noted: number[] = [];
+const note = (n: number) => noted.push(n);
+const inMap = Map({ note });
+const inObject = { get: note };
+const bound = noted.push.bind(noted);
+const mutable = Set<number>().asMutable();
+const counter = {
+  get next() {
+    return noted.push(0);
+  },
+};
+
+const WITHOUT_EFFECTS: { readonly [name: string]: (state: State) => unknown } = {
+  'methods of Immutable.js': ({ sent }) => sent.some((n) => sent.add(n + 1).size > 1),
+  'records, values and rules': ({ sent }) =>
+    sent.filter((n) => rules.isEven(Message(value({ n })).n)),
+  'constants and recursive helpers': ({ sent }) => sent.some((n) => TABLE.has(double(n))),
+  'a table of handlers': ({ sent }) => sent.some((n) => handlers[`${n}`]!(n)),
+  'a push to a List of the state': ({ sent, logs }) => {
+    const log = logs.get(0)!;
+    return sent.toArray().flatMap((n) => log.push(n));
+  },
+  'sorting a copy': ({ sent }) => sent.some((n) => [n, 1].sort()[0] === Math.max(n, 1)),
+  "a callback's own variables": ({ sent, logs }) =>
+    sent.some((n) => {
+      let sum = 0;
+      for (const key of logs.keys()) sum += key;
+      return sum > n;
+    }),
+  'imperative code outside of callbacks': ({ sent }) => {
+    const steps = [];
+    for (let n = 0; n < 3; n++) if (sent.some((one) => one > n)) steps.push({ sent: sent.add(n) });
+    return steps;
+  },
+};
+
+const WITH_EFFECTS: { readonly [name: string]: (state: State) => unknown } = {
+  'an outer variable': ({ sent }) => {
+    let count = 0;
+    return sent.some(() => ++count > 1);
+  },
+  'a field of an outer object': ({ sent }) => {
+    const last = { n: 0 };
+    return sent.some((n) => n === last.n++);
+  },
+  'an outer array': ({ sent }) => {
+    const all: number[] = [];
+    return sent.some((n) => all.push(n) > 1);
+  },
+  'a default value in place of a part of the state': ({ sent, logs }) => {
+    const log = logs.get(0, [0]);
+    return sent.some((n) => Boolean(log.push(n)));
+  },
+  'a detached mutator': ({ sent }) => {
+    const all: unknown[] = [];
+    return sent.some((n) => [n].map(all.push, all).length > 1);
+  },
+  'a new native Set': ({ sent }) => {
+    const own = new globalThis.Set();
+    return sent.some((n) => own.add(n).size > 1);
+  },
+  'Object.assign under another name': ({ sent }) => {
+    const [last, { assign }] = [{}, Object];
+    return sent.some((n) => assign(last, { n }).n > 1);
+  },
+  'a shared iterator': ({ sent, logs }) => {
+    const keys = logs.keys();
+    return sent.some((n) => [...keys].length > n);
+  },
+  'a loop that may not end': ({ sent }) =>
+    sent.some((n) => {
+      let at = n;
+      while (!sent.has(at)) at++;
+      return at > 1;
+    }),
+  'a native Set of the module': ({ sent }) => sent.some((n) => seen.add(n).size > 1),
+  'a mutable collection': ({ sent }) => sent.some((n) => mutable.add(n).size > 1),
+  'a helper': ({ sent }) => sent.some((n) => note(n) > 1),
+  'a function in a Map': ({ sent }) => sent.some((n) => inMap.get('note')(n) > 1),
+  'a function with the name of a harmless method': ({ sent }) =>
+    sent.some((n) => inObject.get(n) > 1),
+  'a bound function': ({ sent }) => sent.some((n) => bound(n) > 1),
+  'a getter': ({ sent }) => sent.some((n) => Object.values(counter).includes(n)),
+  'an unknown global': ({ sent }) => sent.some((n) => Math.random() > n),
+};
+
+test.each(Object.entries(WITHOUT_EFFECTS))('speculation is allowed with %s', (_, action) => {
+  expect(allowsSpeculation([action])).toBe(true);
+});
+
+test.each(Object.entries(WITH_EFFECTS))('speculation is not allowed with %s', (_, action) => {
+  expect(allowsSpeculation([action])).toBe(false);
+});
+
+test('a replacement of a rule, or a member of forEach, can rule out speculation', () => {
+  const action = ({ sent }: State) => sent.some((n) => rules.isEven(n));
+  expect([double, note, seen].map((other) => allowsSpeculation([action], [other]))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
