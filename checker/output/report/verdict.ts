@@ -297,8 +297,6 @@ function shortfall({ result, limits, seed }: Answer): string {
     memory: `The search ran out of memory${limits.megabytes === undefined ? '' : ` (limit: ${count(limits.megabytes)} MB)`}. Raise the limit with --memory, or the JavaScript heap's with NODE_OPTIONS=--max-old-space-size.`,
     disk: 'The disk is full. Free some space and repeat the command to resume the search.',
     interrupted: 'The search was interrupted.',
-    'a worker thread ended':
-      'A worker thread ended unexpectedly, which stopped the search; --workers 1 avoids worker threads.',
     'workers ended':
       'Every queue worker that took this search died before finishing it, most likely for lack of memory.',
     'random walks never end': `Random walks (seed ${seed}) only sample the state space.`,

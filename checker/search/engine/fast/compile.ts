@@ -1,17 +1,18 @@
+import { noted } from '../limits/running-call.ts';
+import type { SearchOptions } from '../result.ts';
 import type { CompiledModel, DividedConfiguration } from './compiled-model.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
+import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { compileSystem } from './system/compile-system.ts';
 
-/**
- * Compiles a configured model to tables, ready for a search.
- * @param symmetric whether to reduce states by the symmetry that the model declares
- * @param normalising whether to normalise rising numbers; as configured, unless given
- */
-export const compile = (
-  configuration: DividedConfiguration,
-  symmetric = false,
-  normalising = configuration.rising,
-): CompiledModel =>
-  configuration.model.kind === 'protocol'
-    ? compileProtocol(configuration.model, configuration, symmetric, normalising)
-    : compileSystem(configuration.model, configuration, symmetric, normalising);
+/** Compiles a configured model for a search, with the reductions that the options allow. */
+export function compile(configuration: DividedConfiguration, options: SearchOptions): CompiledModel {
+  const { model, spec } = configuration;
+  const isSymmetric = whyUnreduced(configuration, options) === undefined;
+  const isShifting = shiftsFor(configuration, options);
+  return noted(`${spec}: an initial state or a symmetry`, () =>
+    model.kind === 'protocol'
+      ? compileProtocol(model, configuration, isSymmetric, isShifting)
+      : compileSystem(model, configuration, isSymmetric, isShifting),
+  );
+}

@@ -1,6 +1,6 @@
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { resourceLimits } from 'node:worker_threads';
-import { DiskFull, LimitReached } from '../../../language/errors.ts';
+import { DiskFull } from '../../../language/errors.ts';
 import type {
   DiskProgress,
   Progress,
@@ -80,7 +80,6 @@ export async function runWithin(
     }
   } catch (error) {
     if (error instanceof DiskFull) search.stop('disk');
-    else if (error instanceof LimitReached) search.stop('a worker thread ended');
     else if (isOutOfMemory(error)) search.stop('memory');
     else throw error;
   }

@@ -13,3 +13,10 @@ export function widen(ints: GrowingInts, length: number): void {
   ints.data = new Int32Array(Math.max(length, 2 * data.length));
   ints.data.set(data);
 }
+
+/** The same integers in an array twice as long, the rest zero. */
+export function enlarged(array: Int32Array): Int32Array {
+  const larger = new Int32Array(2 * array.length);
+  larger.set(array);
+  return larger;
+}

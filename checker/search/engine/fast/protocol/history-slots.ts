@@ -129,13 +129,6 @@ export class HistorySlots {
     return next;
   }
 
-  /** The number of interned values of each slot. */
-  sizes(): readonly number[] {
-    return (this.#slots?.fields ?? []).flatMap(({ keys, values }) =>
-      Array.from({ length: keys?.length ?? 1 }, () => values.size),
-    );
-  }
-
   /** What an event changes in the history of a state: slots, with their new ids. */
   record(state: Int32Array, event: number): ReturnType<typeof pairsOf> {
     this.#events.event = event;

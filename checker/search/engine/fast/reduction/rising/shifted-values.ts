@@ -1,4 +1,4 @@
-import { enlarged } from '../../memo/enlarged.ts';
+import { enlarged } from '../../memo/growing-ints.ts';
 import { findPair, pairTable, setPair } from '../../memo/pair-table.ts';
 
 /**

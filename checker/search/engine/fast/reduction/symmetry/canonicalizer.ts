@@ -1,4 +1,4 @@
-import { enlarged } from '../../memo/enlarged.ts';
+import { enlarged } from '../../memo/growing-ints.ts';
 import type { Permutations } from './permutations.ts';
 import type { RenamedSlots } from './renamed-values.ts';
 import { Ties } from './ties.ts';

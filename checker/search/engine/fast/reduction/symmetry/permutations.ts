@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
-import { enlarged } from '../../memo/enlarged.ts';
+import { enlarged } from '../../memo/growing-ints.ts';
 import type { Members } from './symmetric-members.ts';
 
 /** If there are more permutations, only some are tested. */

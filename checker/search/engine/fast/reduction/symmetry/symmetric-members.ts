@@ -1,4 +1,4 @@
-import { ProcessId } from '../../../../../language/values/process-id.ts';
+import type { ProcessId } from '../../../../../language/values/process-id.ts';
 
 /** The members of all symmetric classes: ids that may be exchanged within their class, numbered from 0. */
 export class Members {
@@ -23,11 +23,6 @@ export class Members {
       return { start: start - length, end: start };
     });
     this.permutations = real.reduce((product, { length }) => product * factorial(length), 1);
-  }
-
-  /** Classes of the given sizes, with made-up ids. */
-  static nameless(sizes: readonly number[]): Members {
-    return new Members(sizes.map((size, index) => ProcessId.family(`class ${index}`, size)));
   }
 
   /** The number of a member by its id's text; undefined for an id of no class. */

@@ -1,0 +1,207 @@
+import { FunctionFailed } from '../../../language/errors.ts';
+import { isLiveness } from '../../../language/property/property.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { actionNames } from '../../semantics/action-names.ts';
+import type { Path } from '../../trace/trace.ts';
+import type { Decision, Exploration } from '../engine.ts';
+import { betweenEvents } from '../limits/between-events.ts';
+import { runWithin } from '../limits/run-within.ts';
+import type { SearchOptions, SymmetryEffect } from '../result.ts';
+import { statePartsOf } from '../state-parts.ts';
+import { strategyNamed } from '../strategies.ts';
+import { compile } from './compile.ts';
+import type { DividedConfiguration } from './compiled-model.ts';
+import type { DiskSearch } from './disk/disk-search.ts';
+import { judgeLiveness, leavingRoomToJudge } from './liveness/check-liveness.ts';
+import { examiner } from './liveness/walked-runs.ts';
+import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
+import { breadthFirst } from './search/breadth-first.ts';
+import { retryWithWiderSlots } from './search/new-search.ts';
+import { oneByOne } from './search/one-by-one.ts';
+import { pathAlong, pathOf } from './search/path.ts';
+import { randomWalk } from './search/random-walk.ts';
+import type { Search } from './search/search.ts';
+import { HASH_BITS } from './search/visited-set.ts';
+import { splitReviewer } from './slots/layout.ts';
+
+/** Runs one search to its end, decides liveness, and collects the result. */
+export async function runSearch(
+  search: Search,
+  configuration: DividedConfiguration,
+  given: SearchOptions,
+  seconds: () => number,
+  disk?: DiskSearch,
+): Promise<Exploration> {
+  const { compiled } = search;
+  const results = new Map<number, Decision>();
+  const options = leavingRoomToJudge(configuration, given);
+  let failure: FunctionFailed | undefined;
+  const untilFailure = async (running: Promise<void>) => {
+    try {
+      await running;
+    } catch (error) {
+      if (!(error instanceof FunctionFailed)) throw error;
+      failure = error;
+      search.end();
+    }
+  };
+  const turns = turnsOf(search, configuration, options, results, disk);
+  await untilFailure(runWithin(options, search, turns, seconds));
+  disk?.finish();
+  const complete = !search.isOver;
+  const modelRuns = modelRunsOf(search);
+  const isProven = complete && (await passesAllTests(configuration, options, search, seconds));
+  const { states, transitions, depth } = search;
+  const taken = search.taken();
+  await untilFailure(judgeLiveness(configuration, given, search, results, seconds));
+  return betweenEvents(() => ({
+    symmetry: reductionOf(search, isProven),
+    whyUnreduced: whyUnreduced(configuration, options),
+    ...(shiftsFor(configuration, options) && { rising: true }),
+    ...{ workers: 1, complete: complete && !failure, stopped: search.stopped },
+    ...{ states, transitions, depth, hashBits: HASH_BITS },
+    cuts: search.expander.cuts,
+    bytesPerState: search.bytes / Math.max(1, search.size),
+    actions: compiled.labels.coverage(actionNames(configuration), (label) => taken[label] ?? 0),
+    ...modelRuns,
+    ...(complete && { unsentFields: compiled.unsentFields() }),
+    ...(search.stopped !== undefined &&
+      search.samples.states.length > 0 && {
+        levels: search.levels,
+        parts: statePartsOf(search.sampled()),
+      }),
+    samples: failure || search.isGivenUp || options.strategy === 'random' ? [] : samplesOf(search),
+    ...disk?.figures,
+    ...{ hasInKey: compiled.hasInKey, sent: compiled.sent },
+    ...(failure && { failure: { error: failure, path: failingPath(search, failure) } }),
+    covered: coveredPaths(search),
+    decisions: configuration.properties.map(({ kind }, property) => {
+      if (failure) return { kind: 'undecided' };
+      const found = search.found.find((one) => one.property === property);
+      if (found !== undefined) return { kind: 'found', path: pathOf(search, found) };
+      if (isLiveness(kind)) return results.get(property) ?? { kind: 'undecided' };
+      if (!complete) return { kind: 'undecided' };
+      // A property need not read the members of a split collection that it finds irrelevant.
+      const readsConstants =
+        states > 1 &&
+        !compiled.slotLayout?.fields.some(({ split }) => split) &&
+        compiled.propertyChecker.readsConstants(property);
+      return { kind: 'nothing', ...(readsConstants && { readsConstants }) };
+    }),
+  }));
+}
+
+/** The turns of the strategy. Calls `onTurn` after each. */
+function* turnsOf(
+  search: Search,
+  configuration: Configuration,
+  options: SearchOptions,
+  results: Map<number, Decision>,
+  disk: DiskSearch | undefined,
+): Generator<void, void, void> {
+  const { strategy, seed, onTurn } = options;
+  const open = strategyNamed(strategy).open?.();
+  const examine = examiner(configuration, options, search, results);
+  const turns =
+    open !== undefined
+      ? oneByOne(open)(search)
+      : strategy === 'random'
+        ? randomWalk(seed, examine)(search)
+        : breadthFirst(search, disk);
+  const review = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
+  for (const _ of turns) {
+    review(search.states);
+    onTurn?.();
+    yield;
+  }
+}
+
+/** The paths on which the search first met what it was to cover. */
+function coveredPaths(search: Search): Exploration['covered'] {
+  const { covered } = search.compiled.labels;
+  if (covered === undefined) return undefined;
+  const names = new Map(Array.from(covered.numbers, ([name, number]) => [number, name]));
+  return new Map(
+    search.found.flatMap((found) => {
+      const name = names.get(found.property);
+      return name === undefined ? [] : [[name, pathOf(search, found)]];
+    }),
+  );
+}
+
+/** The number of runs of the model, and the function that ran for most states of a large search, so that memoising it did not help. */
+function modelRunsOf({ compiled: { calls }, states }: Search) {
+  const { runs, busiest, sampled: sampledCalls } = calls;
+  const isBusy = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
+  return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.place }) };
+}
+
+/** The path to the state in which a function of the model failed. @throws the error of the function, if it does not fail again */
+function failingPath(search: Search, error: FunctionFailed): Path {
+  const way = search.wayToFailure();
+  if (way === undefined) throw error;
+  return pathAlong(search, way);
+}
+
+/** The most sampled states. */
+const SAMPLES = 16;
+/** The most steps of the paths to all sampled states together, unless the first one is longer. */
+const SAMPLE_STEPS = 64;
+/** The most steps of the first path, which is to lead to one of the deepest states. */
+const DEEPEST = 1024;
+
+/** Paths to a sample of states, evenly spread over the search, the last state first. */
+function samplesOf(search: Search): readonly Path[] {
+  // Without memory for their check nothing would be reported.
+  if (search.stopped === 'memory') return [];
+  const { size } = search;
+  const paths: Path[] = [];
+  for (
+    let left = SAMPLE_STEPS, at = size - 1;
+    left > 0 && at >= 0;
+    at -= Math.ceil(size / SAMPLES)
+  ) {
+    const way = search.wayTo(at).slice(0, (paths.length === 0 ? DEEPEST : left) + 1);
+    left -= way.length;
+    paths.push(pathAlong(search, way));
+  }
+  return paths;
+}
+
+/** The most tests of a state with a change that `passesAllTests` makes. */
+const MOST_TESTS = 1 << 18;
+
+/**
+ * Searches once more, and tests each function with every renaming and shift that it was not tested with before.
+ * @returns false if there are too many changes to test
+ * @throws ModelError if a function treats symmetric processes differently, or depends on how far numbers have risen
+ */
+async function passesAllTests(
+  configuration: DividedConfiguration,
+  options: SearchOptions,
+  { states, compiled }: Search,
+  seconds: () => number,
+): Promise<boolean> {
+  const untested = compiled.changes.reduce((sum, one) => sum + one.untested, 0);
+  if (untested === 0) return true;
+  if (states * untested > MOST_TESTS) return false;
+  const again = compile({ ...configuration, provesSymmetry: true }, options);
+  for (const one of again.changes) one.testAll();
+  return retryWithWiderSlots(again, configuration, options, async (search) => {
+    await runWithin(options, search, breadthFirst(search), seconds);
+    return search.stopped === undefined;
+  });
+}
+
+/** The size of the symmetry group, and the number of states without reduction: the sum of the sizes of all orbits. */
+function reductionOf(
+  { compiled: { symmetry }, expander }: Search,
+  isProven: boolean,
+): false | SymmetryEffect {
+  if (symmetry === undefined) return false;
+  const group = symmetry.permutations.members.permutations;
+  const { unreduced } = expander;
+  if (isProven || symmetry.untested === 0) return { group, unreduced, isProven: true };
+  const sampled = [...symmetry.sampled];
+  return { group, unreduced, isProven: false, ...(sampled.length > 0 && { sampled }) };
+}

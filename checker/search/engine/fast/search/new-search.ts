@@ -1,0 +1,51 @@
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { isEnoughFor } from '../../limits/is-enough.ts';
+import type { SearchOptions } from '../../result.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import { TooNarrow } from '../kernel/kernel-memory.ts';
+import { needsGraph } from '../liveness/check-liveness.ts';
+import { type Found, Search, type SearchForm } from './search.ts';
+
+export function newSearch(
+  compiled: CompiledModel,
+  configuration: Configuration,
+  options: SearchOptions,
+  storage: Pick<SearchForm, 'slotSize' | 'storeIn'>,
+  found: readonly Found[] = [],
+): Search {
+  const { limits, strategy } = options;
+  const goal = {
+    mostStates: limits.states ?? Number.MAX_SAFE_INTEGER,
+    mostDepth: limits.depth ?? Number.MAX_SAFE_INTEGER,
+    isEnough: isEnoughFor(configuration, options),
+  };
+  const isOrdered = strategy === 'bfs';
+  const keepsRows = !isOrdered || needsGraph(configuration, options);
+  return new Search(compiled, goal, { ...storage, isOrdered, keepsRows }, found);
+}
+
+/** Runs a search, and restarts it with wider slots if the id of a value does not fit. The memoised results of the model survive. */
+export async function retryWithWiderSlots<Result>(
+  compiled: CompiledModel,
+  configuration: Configuration,
+  options: SearchOptions,
+  run: (search: Search) => Promise<Result>,
+): Promise<Result> {
+  let found: readonly Found[] = [];
+  // Local states and inboxes have many values, and short rows gain nothing from narrow slots.
+  const isWide = compiled.width <= 8 || compiled.slots > compiled.width + 1;
+  for (const slotSize of isWide ? ([4] as const) : ([1, 2, 4] as const)) {
+    const search = newSearch(compiled, configuration, options, { slotSize }, found);
+    try {
+      return await run(search);
+    } catch (error) {
+      if (!(error instanceof TooNarrow)) throw error;
+      // The paths are computed now, so that the memory of this search can be freed.
+      found = search.found.map((one) => {
+        const way = one.way();
+        return { ...one, way: () => way };
+      });
+    }
+  }
+  throw new Error('the id of a value has more than 31 bits');
+}
