@@ -1,12 +1,12 @@
 import { noted } from '../limits/running-call.ts';
 import type { SearchOptions } from '../result.ts';
-import type { CompiledModel, DividedConfiguration } from './compiled-model.ts';
+import type { CompiledModel, EngineConfiguration } from './compiled-model.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { compileSystem } from './system/compile-system.ts';
 
 /** Compiles a configured model for a search, with the reductions that the options allow. */
-export function compile(configuration: DividedConfiguration, options: SearchOptions): CompiledModel {
+export function compile(configuration: EngineConfiguration, options: SearchOptions): CompiledModel {
   const { model, spec } = configuration;
   const isSymmetric = whyUnreduced(configuration, options) === undefined;
   const isShifting = shiftsFor(configuration, options);

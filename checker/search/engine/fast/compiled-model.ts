@@ -2,7 +2,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { StateForm } from '../../semantics/transition.ts';
 import type { Covers } from '../covers.ts';
 import type { Receivers } from '../unhandled.ts';
-import type { LoopMemory } from './kernel/kernel-memory.ts';
+import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';
 import type { MemoisedPropertyChecker } from './properties/memoised-property-checker.ts';
 import type { StateBounds } from './properties/state-bounds.ts';
@@ -22,7 +22,7 @@ interface MentionedMessage {
 }
 
 /** A configuration with the choices that the engine has made for it. */
-export interface DividedConfiguration extends Configuration {
+export interface EngineConfiguration extends Configuration {
   readonly layout?: Layout;
   /** Whether symmetry is tested in every state, beyond the budget of the guards. */
   readonly provesSymmetry?: boolean;
@@ -35,7 +35,7 @@ export interface DividedConfiguration extends Configuration {
  * values; no value of the model passes to the search.
  */
 export interface CompiledModel {
-  /** The number of integers in a vector, and that of slots in a row, see `loops/source/rows.ts`. */
+  /** The number of integers in a vector, and that of slots in a row, see `kernel/source/rows.ts`. */
   readonly width: number;
   readonly slots: number;
   /** The number of bounds, with one for functions that throw exceptions. */
@@ -45,7 +45,7 @@ export interface CompiledModel {
   /** What the steps ask for values, see `disk/calls.ts`. */
   readonly asked: readonly object[];
   /** The steps of the model, for the loops in a memory. */
-  stepsIn(memory: LoopMemory): Steps;
+  stepsIn(memory: KernelMemory): Steps;
   /** Undefined if time never passes and there are no partitions. */
   readonly environment?: EnvironmentSteps | undefined;
   readonly stateBounds: StateBounds;

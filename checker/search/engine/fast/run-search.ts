@@ -10,9 +10,9 @@ import type { SearchOptions, SymmetryEffect } from '../result.ts';
 import { statePartsOf } from '../state-parts.ts';
 import { strategyNamed } from '../strategies.ts';
 import { compile } from './compile.ts';
-import type { DividedConfiguration } from './compiled-model.ts';
+import type { EngineConfiguration } from './compiled-model.ts';
 import type { DiskSearch } from './disk/disk-search.ts';
-import { judgeLiveness, leavingRoomToJudge } from './liveness/check-liveness.ts';
+import { checkLiveness, reservingForLiveness } from './liveness/check-liveness.ts';
 import { examiner } from './liveness/walked-runs.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { breadthFirst } from './search/breadth-first.ts';
@@ -21,20 +21,20 @@ import { oneByOne } from './search/one-by-one.ts';
 import { pathAlong, pathOf } from './search/path.ts';
 import { randomWalk } from './search/random-walk.ts';
 import type { Search } from './search/search.ts';
-import { HASH_BITS } from './search/visited-set.ts';
+import { FINGERPRINT_BITS } from './search/visited-set.ts';
 import { splitReviewer } from './slots/layout.ts';
 
 /** Runs one search to its end, decides liveness, and collects the result. */
 export async function runSearch(
   search: Search,
-  configuration: DividedConfiguration,
+  configuration: EngineConfiguration,
   given: SearchOptions,
   seconds: () => number,
   disk?: DiskSearch,
 ): Promise<Exploration> {
   const { compiled } = search;
   const results = new Map<number, Decision>();
-  const options = leavingRoomToJudge(configuration, given);
+  const options = reservingForLiveness(configuration, given);
   let failure: FunctionFailed | undefined;
   const untilFailure = async (running: Promise<void>) => {
     try {
@@ -50,16 +50,16 @@ export async function runSearch(
   disk?.finish();
   const complete = !search.isOver;
   const modelRuns = modelRunsOf(search);
-  const isProven = complete && (await passesAllTests(configuration, options, search, seconds));
+  const isProven = complete && (await completeProof(configuration, options, search, seconds));
   const { states, transitions, depth } = search;
   const taken = search.taken();
-  await untilFailure(judgeLiveness(configuration, given, search, results, seconds));
+  await untilFailure(checkLiveness(configuration, given, search, results, seconds));
   return betweenEvents(() => ({
     symmetry: reductionOf(search, isProven),
     whyUnreduced: whyUnreduced(configuration, options),
     ...(shiftsFor(configuration, options) && { rising: true }),
     ...{ workers: 1, complete: complete && !failure, stopped: search.stopped },
-    ...{ states, transitions, depth, hashBits: HASH_BITS },
+    ...{ states, transitions, depth, hashBits: FINGERPRINT_BITS },
     cuts: search.expander.cuts,
     bytesPerState: search.bytes / Math.max(1, search.size),
     actions: compiled.labels.coverage(actionNames(configuration), (label) => taken[label] ?? 0),
@@ -70,7 +70,7 @@ export async function runSearch(
         levels: search.levels,
         parts: statePartsOf(search.sampled()),
       }),
-    samples: failure || search.isGivenUp || options.strategy === 'random' ? [] : samplesOf(search),
+    samples: failure || search.isAborted || options.strategy === 'random' ? [] : samplesOf(search),
     ...disk?.figures,
     ...{ hasInKey: compiled.hasInKey, sent: compiled.sent },
     ...(failure && { failure: { error: failure, path: failingPath(search, failure) } }),
@@ -138,9 +138,9 @@ function modelRunsOf({ compiled: { calls }, states }: Search) {
 
 /** The path to the state in which a function of the model failed. @throws the error of the function, if it does not fail again */
 function failingPath(search: Search, error: FunctionFailed): Path {
-  const way = search.wayToFailure();
-  if (way === undefined) throw error;
-  return pathAlong(search, way);
+  const indexPath = search.indexPathToFailure();
+  if (indexPath === undefined) throw error;
+  return pathAlong(search, indexPath);
 }
 
 /** The most sampled states. */
@@ -161,14 +161,14 @@ function samplesOf(search: Search): readonly Path[] {
     left > 0 && at >= 0;
     at -= Math.ceil(size / SAMPLES)
   ) {
-    const way = search.wayTo(at).slice(0, (paths.length === 0 ? DEEPEST : left) + 1);
-    left -= way.length;
-    paths.push(pathAlong(search, way));
+    const indexPath = search.indexPathTo(at).slice(0, (paths.length === 0 ? DEEPEST : left) + 1);
+    left -= indexPath.length;
+    paths.push(pathAlong(search, indexPath));
   }
   return paths;
 }
 
-/** The most tests of a state with a change that `passesAllTests` makes. */
+/** The most tests of a state with a change that `completeProof` makes. */
 const MOST_TESTS = 1 << 18;
 
 /**
@@ -176,8 +176,8 @@ const MOST_TESTS = 1 << 18;
  * @returns false if there are too many changes to test
  * @throws ModelError if a function treats symmetric processes differently, or depends on how far numbers have risen
  */
-async function passesAllTests(
-  configuration: DividedConfiguration,
+async function completeProof(
+  configuration: EngineConfiguration,
   options: SearchOptions,
   { states, compiled }: Search,
   seconds: () => number,

@@ -105,7 +105,10 @@ export const limitsOfSearch = (limits: SearchLimits): SearchLimits => {
 };
 
 /** The limits for judging liveness after a search that was cut short. They leave the time that was kept, and as much memory. */
-export const limitsOfJudging = (limits: SearchLimits, stopped: Stop | undefined): SearchLimits => {
+export const limitsOfLivenessCheck = (
+  limits: SearchLimits,
+  stopped: Stop | undefined,
+): SearchLimits => {
   const { seconds, megabytes } = limits;
   const isHurried = seconds !== undefined || stopped === 'interrupted';
   const used = process.memoryUsage.rss() / 2 ** 20;

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { CompiledModel } from '../compiled-model.ts';
-import { news } from '../memo/intern-counter.ts';
+import { internCounter } from '../memo/intern-counter.ts';
 import type { GrowingFile } from './growing-file.ts';
 
 type Given = readonly unknown[];
@@ -24,7 +24,7 @@ const WATCHED = new Set([
  * Records the calls that ran functions of the model, or gave numbers to values. The values are not stored, since only the model can make them. But the
  * same calls in the same order give them the same numbers again, so rows and keys keep their meaning.
  */
-export class Calls {
+export class CallLog {
   readonly #compiled: CompiledModel;
   /** The functions as they were. */
   readonly #functions: Callable[] = [];
@@ -52,9 +52,9 @@ export class Calls {
     of[name] = (...given) => {
       if (this.#isInside) return original(...given);
       const before = isChanged ? given.map(copied) : given;
-      const known = calls.runs + news.count;
+      const known = calls.runs + internCounter.count;
       const answer = this.#ask(original, given);
-      const isNew = calls.runs + news.count > known || name === 'drop';
+      const isNew = calls.runs + internCounter.count > known || name === 'drop';
       if (name === 'begin') this.#successors = [];
       if (!isNew && !(isOfSuccessors && propertyChecker.checksTransitions)) return answer;
       const sum = this.#sumOf(answer, given);
@@ -68,7 +68,7 @@ export class Calls {
   #ask(run: Callable, given: Given): unknown {
     this.#isInside = true;
     this.#told = [];
-    news.sum = 0;
+    internCounter.sum = 0;
     const last = given.at(-1);
     try {
       if (typeof last !== 'function') return run(...given);
@@ -85,7 +85,7 @@ export class Calls {
   #sumOf(answer: unknown, given: Given): number {
     // Addresses differ from run to run, but not what was written there.
     const said = this.#told.length > 0 ? this.#told : answer;
-    return crc32(JSON.stringify([said, given]), news.sum);
+    return crc32(JSON.stringify([said, given]), internCounter.sum);
   }
 
   /** Adds what is new to the file. */

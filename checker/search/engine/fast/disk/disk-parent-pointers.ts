@@ -1,12 +1,12 @@
-import type { Way } from '../search/parent-pointers.ts';
+import type { IndexPath } from '../search/parent-pointers.ts';
 import type { GrowingFile } from './growing-file.ts';
 
 /** An origin is one number: that of the state before, and that of the step from there; of an initial state only its own, below 0. */
 const STEPS = 2 ** 21;
-export const ORIGIN_BYTES = 8;
+export const PARENT_BYTES = 8;
 
 /** How each state was found: in a file, but for the new ones. */
-export class DiskOrigins {
+export class DiskParentPointers {
   readonly #file: GrowingFile;
   #new: number[] = [];
 
@@ -15,7 +15,7 @@ export class DiskOrigins {
   }
 
   get bytes(): number {
-    return ORIGIN_BYTES * this.#new.length;
+    return PARENT_BYTES * this.#new.length;
   }
 
   begin(number: number): void {
@@ -38,7 +38,7 @@ export class DiskOrigins {
     this.#new = [];
   }
 
-  wayTo(state: number): Way {
+  indexPathTo(state: number): IndexPath {
     return this.statesTo(state).map((one) => {
       const origin = this.#of(one);
       return origin < 0 ? -1 - origin : origin % STEPS;
@@ -46,17 +46,17 @@ export class DiskOrigins {
   }
 
   statesTo(state: number): readonly number[] {
-    const way = [state];
-    for (let origin = this.#of(state); origin >= 0; origin = this.#of(way.at(-1)!))
-      way.push(Math.floor(origin / STEPS));
-    return way.reverse();
+    const indexPath = [state];
+    for (let origin = this.#of(state); origin >= 0; origin = this.#of(indexPath.at(-1)!))
+      indexPath.push(Math.floor(origin / STEPS));
+    return indexPath.reverse();
   }
 
   #of(state: number): number {
-    const stored = this.#file.written.bytes / ORIGIN_BYTES;
+    const stored = this.#file.written.bytes / PARENT_BYTES;
     if (state >= stored) return this.#new[state - stored]!;
     const origin = new Float64Array(1);
-    this.#file.read(ORIGIN_BYTES * state, origin);
+    this.#file.read(PARENT_BYTES * state, origin);
     return origin[0]!;
   }
 }

@@ -1,4 +1,4 @@
-import type { LoopMemory } from '../kernel/kernel-memory.ts';
+import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import { Rows } from '../search/rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
 import type { GrowingFile } from './growing-file.ts';
@@ -15,7 +15,7 @@ interface Level {
 
 /** The rows of states, by number: in a file for each depth, but for the new ones. */
 export class DiskRows {
-  readonly #memory: LoopMemory;
+  readonly #memory: KernelMemory;
   readonly #folder: Folder;
   #new: Rows;
   /** The number of the first new one. */
@@ -23,7 +23,7 @@ export class DiskRows {
   #levels: Level[] = [];
   readonly #room: number;
 
-  constructor(memory: LoopMemory, folder: Folder) {
+  constructor(memory: KernelMemory, folder: Folder) {
     this.#memory = memory;
     this.#folder = folder;
     this.#new = new Rows(memory);
@@ -31,7 +31,7 @@ export class DiskRows {
   }
 
   /** Takes over the files of an earlier run. */
-  goOn({ states, at, end, depth }: Checkpoint): void {
+  resume({ states, at, end, depth }: Checkpoint): void {
     this.#stored = states;
     const { file } = at < end ? this.#level(depth, 0) : {};
     if (file)

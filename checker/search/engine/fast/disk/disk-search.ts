@@ -1,16 +1,16 @@
 import type { Exploration } from '../../engine.ts';
 import { hasRoomFor, megabytesToGoOn } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
-import type { CompiledModel, DividedConfiguration } from '../compiled-model.ts';
-import type { LoopMemory } from '../kernel/kernel-memory.ts';
+import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
+import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import type { Search, Store } from '../search/search.ts';
-import { KeySet } from '../search/visited-set.ts';
+import { VisitedSet } from '../search/visited-set.ts';
 import { DEFAULT_LAYOUT, type Layout } from '../slots/slots.ts';
-import { Calls } from './call-log.ts';
-import { DiskOrigins, ORIGIN_BYTES } from './disk-parent-pointers.ts';
+import { CallLog } from './call-log.ts';
+import { DiskParentPointers, PARENT_BYTES } from './disk-parent-pointers.ts';
 import { DiskRows } from './disk-rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
-import { KEY_BYTES, NewKeys } from './new-fingerprints.ts';
+import { FINGERPRINT_BYTES, NewFingerprints } from './new-fingerprints.ts';
 
 /** The least time between two checkpoints, in seconds, and as a multiple of the time for the last one. */
 const INTERVAL = 1;
@@ -37,9 +37,9 @@ export class DiskSearch {
   readonly #options: SearchOptions;
   readonly #folder: Folder;
   readonly #seconds: () => number;
-  readonly #calls: Calls;
-  readonly #keys = new KeySet();
-  readonly #origins: DiskOrigins;
+  readonly #calls: CallLog;
+  readonly #keys = new VisitedSet();
+  readonly #parents: DiskParentPointers;
   readonly #rows: DiskRows;
   readonly search: Search;
   /** The number of states in the last checkpoint. */
@@ -65,24 +65,24 @@ export class DiskSearch {
   /** @param searchIn makes the search, with its states here */
   constructor(
     compiled: CompiledModel,
-    { layout = DEFAULT_LAYOUT }: DividedConfiguration,
+    { layout = DEFAULT_LAYOUT }: EngineConfiguration,
     options: SearchOptions,
     folder: Folder,
     seconds: () => number,
-    searchIn: (storeIn: (memory: LoopMemory) => Store) => Search,
+    searchIn: (storeIn: (memory: KernelMemory) => Store) => Search,
   ) {
     this.#compiled = compiled;
     this.#layout = layout;
     this.#options = options;
     this.#folder = folder;
     this.#seconds = seconds;
-    this.#calls = new Calls(compiled);
-    this.#origins = new DiskOrigins(folder.file('origins'));
+    this.#calls = new CallLog(compiled);
+    this.#parents = new DiskParentPointers(folder.file('origins'));
     this.savedStates = folder.saved?.states ?? 0;
     let rows: DiskRows | undefined;
     this.search = searchIn((memory) => {
       rows = new DiskRows(memory, folder);
-      return { keys: this.#keys, rows, origins: this.#origins };
+      return { keys: this.#keys, rows, parents: this.#parents };
     });
     if (rows === undefined) throw new Error('a search on disk has its rows there');
     this.#rows = rows;
@@ -111,12 +111,12 @@ export class DiskSearch {
       if (search.stopped === 'states' && search.size <= mostStates) search.stopped = undefined;
     }
     yield* search.checkNewStates();
-    if (search.isGivenUp) return;
+    if (search.isAborted) return;
     const isDue = this.#isDue();
     const { isFull, isCrowded } = this.#memoryLeft();
     const isUncertain = this.#forgotten > 0 && (search.isOver || search.size < FIXED_ROUNDS);
     if (at === end || isDue || isFull || isCrowded || isUncertain) yield* this.#store();
-    if (search.isGivenUp) return;
+    if (search.isAborted) return;
     if (isFull) {
       this.#keys.clear();
       this.#held = 0;
@@ -158,18 +158,20 @@ export class DiskSearch {
     const { found, samples, expander } = search;
     const { symmetry } = this.#compiled;
     const first = this.#stored;
-    const keys = new NewKeys(search.size - first, (index) => this.#rows.keyOf(first + index));
+    const keys = new NewFingerprints(search.size - first, (index) =>
+      this.#rows.keyOf(first + index),
+    );
     const file = this.#folder.file('keys');
     for (const _ of keys.compare(file, this.#forgotten)) {
       yield;
-      if (search.isGivenUp) return;
+      if (search.isAborted) return;
     }
     this.#folder.refuseSuccessor();
     // These ways are found by numbers that will change.
     for (; this.#fixed < found.length; this.#fixed++) {
       const one = found[this.#fixed]!;
-      const way = one.way();
-      found[this.#fixed] = { ...one, way: () => way };
+      const indexPath = one.indexPath();
+      found[this.#fixed] = { ...one, indexPath: () => indexPath };
     }
     const numbers = new Set(search.undecided);
     search.undecided = [];
@@ -188,7 +190,7 @@ export class DiskSearch {
     const isKept = (index: number) => !keys.isKnown(index);
     keys.store(file);
     this.#rows.store(depth, isKept);
-    this.#origins.store(isKept);
+    this.#parents.store(isKept);
     this.#stored = number;
     this.#unreduced = expander.unreduced;
     search.size = number;
@@ -203,7 +205,11 @@ export class DiskSearch {
       ...{ unreduced: expander.unreduced, transitions: expander.transitions },
       taken: Array.from(expander.taken(), (times) => times ?? 0),
       cuts: [...expander.cuts],
-      found: found.map(({ property, way, step }) => ({ property, way: way(), step })),
+      found: found.map(({ property, indexPath, step }) => ({
+        property,
+        indexPath: indexPath(),
+        step,
+      })),
       apart: samples.apart,
       sampled: samples.states.map((state) => [...state]),
     };
@@ -233,10 +239,10 @@ export class DiskSearch {
       this.#folder.refuseOtherReadings();
     }
     if (search.isOver) search.restored = undefined;
-    else this.#goOn(saved);
+    else this.#resume(saved);
   }
 
-  #goOn(saved: Checkpoint): void {
+  #resume(saved: Checkpoint): void {
     const { search } = this;
     const { states, depth, levels, found, apart, sampled, unreduced } = saved;
     search.restored = { states, seconds: this.#seconds() };
@@ -244,13 +250,17 @@ export class DiskSearch {
     search.depth = depth;
     search.levels.push(...levels);
     search.found.push(
-      ...found.map(({ way, ...one }) => ({ step: undefined, ...one, way: () => way })),
+      ...found.map(({ indexPath, ...one }) => ({
+        step: undefined,
+        ...one,
+        indexPath: () => indexPath,
+      })),
     );
     search.samples.apart = apart;
     search.samples.states = sampled.map((state) => Int32Array.from(state));
-    search.expander.goOn(saved.transitions, saved.taken, saved.cuts);
+    search.expander.resume(saved.transitions, saved.taken, saved.cuts);
     search.expander.unreduced = unreduced;
-    this.#rows.goOn(saved);
+    this.#rows.resume(saved);
     this.#stored = states;
     this.#size = states;
     this.#unreduced = unreduced;
@@ -263,7 +273,7 @@ export class DiskSearch {
     const { restored, stopped } = this.search;
     return {
       ...{ restored, isOutdated: this.#folder.isOutdated },
-      bytesPerState: KEY_BYTES + ORIGIN_BYTES,
+      bytesPerState: FINGERPRINT_BYTES + PARENT_BYTES,
       ...(stopped === 'memory' && {
         lacking: { states: this.savedStates, megabytes: megabytesToGoOn() },
       }),

@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../../../../language/errors.ts';
 import { readingsSoFar } from '../../outside-world.ts';
-import type { Way } from '../search/parent-pointers.ts';
+import type { IndexPath } from '../search/parent-pointers.ts';
 import type { Layout } from '../slots/slots.ts';
 import { GrowingFile, type Written, writing } from './growing-file.ts';
 import { Lock } from './lock.ts';
@@ -49,7 +49,7 @@ export interface Checkpoint {
   readonly cuts: readonly number[];
   readonly found: readonly {
     readonly property: number;
-    readonly way: Way;
+    readonly indexPath: IndexPath;
     readonly step?: number | undefined;
   }[];
   /** See `Samples`. */
@@ -268,7 +268,7 @@ async function lockOf(path: string, isAlone: boolean): Promise<Lock> {
 
 /** Also the files of earlier formats. */
 const OWN_FILE =
-  /^(keys|origins|calls|rows-\d+|(keys|tables)-\d+-\d+|checkpoint(\.next)?|depth|process(-\d+|\.next)?)$/;
+  /^(keys|parents|calls|rows-\d+|(keys|tables)-\d+-\d+|checkpoint(\.next)?|depth|process(-\d+|\.next)?)$/;
 
 /** Creates a folder. Its parents come first: where a folder cannot be, as in /proc, Node.js never returns if it is to create them. */
 function create(path: string): void {

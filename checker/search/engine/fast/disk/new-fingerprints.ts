@@ -2,7 +2,7 @@ import type { GrowingFile } from './growing-file.ts';
 
 /** The integers of a key in the file: 96 bits. */
 const INTS = 3;
-export const KEY_BYTES = 4 * INTS;
+export const FINGERPRINT_BYTES = 4 * INTS;
 
 /** How many keys are read at once. */
 const CHUNK = 2 ** 18;
@@ -11,7 +11,7 @@ const CHUNK = 2 ** 18;
 const MOST_BITS = 24;
 
 /** New keys, ordered by their first bits, so that old ones are found among them. */
-export class NewKeys {
+export class NewFingerprints {
   readonly #ints: Uint32Array;
   readonly #shift: number;
   /** For each value of the first bits the end of the keys that begin with it. */
@@ -47,7 +47,7 @@ export class NewKeys {
     const old = new Uint32Array(INTS * Math.min(CHUNK, count));
     for (let first = 0; first < count; first += CHUNK) {
       const part = old.subarray(0, INTS * Math.min(CHUNK, count - first));
-      file.read(KEY_BYTES * first, part);
+      file.read(FINGERPRINT_BYTES * first, part);
       this.#mark(part);
       yield;
     }

@@ -1,7 +1,7 @@
-import { type AskedModel, type Loops, loopsIn, newMemory } from './kernel.ts';
+import { type Kernel, type KernelHost, kernelIn, newMemory } from './kernel.ts';
 
 /** The bytes of a key, and those of an integer. */
-export const KEY = 16;
+export const FINGERPRINT = 16;
 export const WORD = 4;
 
 /** The keys that are remembered as found last, see `recent` in `source/expand.ts`. */
@@ -27,10 +27,10 @@ export class TooNarrow extends Error {}
  * The memory in which the loops of a search work, and what they read there: rows, readers, and remembered answers. Addresses are in bytes, and nothing
  * ever moves.
  */
-export class LoopMemory {
-  readonly loops: Loops;
+export class KernelMemory {
+  readonly kernel: Kernel;
   /** What the loops ask if they do not know an answer. */
-  model: AskedModel | undefined;
+  model: KernelHost | undefined;
   /** The whole memory, in three forms. */
   readonly bytes: Uint8Array;
   readonly ints: Int32Array;
@@ -54,23 +54,23 @@ export class LoopMemory {
     this.slotSize = slotSize;
     this.#answers = this.#top;
     this.#mostId = slotSize === 4 ? 2 ** 31 - 1 : 2 ** (8 * slotSize) - 1;
-    this.rowSize = KEY + KEY * Math.ceil((slotSize * slots) / KEY);
+    this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
     // Free places in the table of answers lead to address 0, where no reader has an entry.
     this.ints[0] = -1;
-    this.loops = loopsIn(memory, {
+    this.kernel = kernelIn(memory, {
       learn: (reader, row) => this.model!.learn(reader, row),
       enable: (faults, room) => this.model!.enable(faults, room),
     });
-    this.loops.slotSize.value = slotSize;
-    this.loops.rowSize.value = this.rowSize;
-    this.loops.slotsEnd.value = this.place(slots);
-    this.loops.recent.value = this.reserve(8 * RECENT);
+    this.kernel.slotSize.value = slotSize;
+    this.kernel.rowSize.value = this.rowSize;
+    this.kernel.slotsEnd.value = this.place(slots);
+    this.kernel.recent.value = this.reserve(8 * RECENT);
     this.#renewTable(FIRST_PLACES);
   }
 
   /** The kernel may read a vector beyond the end of an entry. */
   get #top(): number {
-    return this.bytes.length - 4 * KEY;
+    return this.bytes.length - 4 * FINGERPRINT;
   }
 
   get answerBytes(): number {
@@ -82,7 +82,7 @@ export class LoopMemory {
    * @throws RangeError if there is no memory left
    */
   reserve(bytes: number): number {
-    const address = KEY * Math.ceil(this.#end / KEY);
+    const address = FINGERPRINT * Math.ceil(this.#end / FINGERPRINT);
     return this.#take(address, bytes);
   }
 
@@ -113,8 +113,8 @@ export class LoopMemory {
 
   /** Forgets all answers, and reuses their memory. */
   clearAnswers(): void {
-    const first = (this.loops.memo.value >>> 0) / WORD;
-    this.ints.fill(0, first, first + this.loops.memoMask.value + 1);
+    const first = (this.kernel.memo.value >>> 0) / WORD;
+    this.ints.fill(0, first, first + this.kernel.memoMask.value + 1);
     this.#entries = 0;
     this.#answers = this.#top;
   }
@@ -126,12 +126,12 @@ export class LoopMemory {
 
   /** The place of a slot in a row. */
   place(slot: number): number {
-    return KEY + this.slotSize * slot;
+    return FINGERPRINT + this.slotSize * slot;
   }
 
   /** The index of the first slot of a row in `slots`. */
   firstSlot(row: number): number {
-    return (row + KEY) / this.slotSize;
+    return (row + FINGERPRINT) / this.slotSize;
   }
 
   /** The number of a value. @throws TooNarrow if it does not fit into a slot */
@@ -142,7 +142,7 @@ export class LoopMemory {
 
   /** The number of a new reader of some slots. */
   newReader(slots: Iterable<number>): number {
-    const { readers } = this.loops;
+    const { readers } = this.kernel;
     if (this.#readers === this.#mostReaders) {
       this.#mostReaders = Math.max(64, 2 * this.#mostReaders);
       const wider = this.reserve(WORD * this.#mostReaders);
@@ -158,14 +158,14 @@ export class LoopMemory {
   setReader(reader: number, slots: Iterable<number>): void {
     const read = [...slots];
     const first = Math.min(...read);
-    const from = read.length === 0 ? KEY : this.place(first);
-    const end = read.length === 0 ? KEY : this.place(Math.max(...read) + 1);
-    const mask = new Uint8Array(KEY * Math.ceil((end - from) / KEY));
+    const from = read.length === 0 ? FINGERPRINT : this.place(first);
+    const end = read.length === 0 ? FINGERPRINT : this.place(Math.max(...read) + 1);
+    const mask = new Uint8Array(FINGERPRINT * Math.ceil((end - from) / FINGERPRINT));
     for (const slot of read) {
       const at = this.place(slot) - from;
       mask.fill(255, at, at + this.slotSize);
     }
-    this.ints[(this.loops.readers.value >>> 0) / WORD + reader] = this.keep([
+    this.ints[(this.kernel.readers.value >>> 0) / WORD + reader] = this.keep([
       ...[from, mask.length],
       ...new Int32Array(mask.buffer),
     ]);
@@ -182,23 +182,23 @@ export class LoopMemory {
       this.ints.set(answer, address / WORD);
       return address;
     }
-    const mask = this.addressAt((this.loops.readers.value >>> 0) + WORD * reader);
+    const mask = this.addressAt((this.kernel.readers.value >>> 0) + WORD * reader);
     const size = this.ints[mask / WORD + 1]!;
     const entry = this.allocateAnswer(1 + size / WORD + answer.length);
     this.ints[entry / WORD] = reader;
     this.ints.set(answer, (entry + WORD + size) / WORD);
-    if (4 * this.#entries++ > this.loops.memoMask.value)
-      this.#renewTable(2 * (this.loops.memoMask.value + 1));
-    return this.loops.remember(entry, row) >>> 0;
+    if (4 * this.#entries++ > this.kernel.memoMask.value)
+      this.#renewTable(2 * (this.kernel.memoMask.value + 1));
+    return this.kernel.remember(entry, row) >>> 0;
   }
 
   /** Forgets all answers to some readers. */
   forget(isForgotten: (reader: number) => boolean): void {
-    this.#renewTable(this.loops.memoMask.value + 1, isForgotten);
+    this.#renewTable(this.kernel.memoMask.value + 1, isForgotten);
   }
 
   #renewTable(places: number, isForgotten: (reader: number) => boolean = () => false): void {
-    const { memo, memoMask, place } = this.loops;
+    const { memo, memoMask, place } = this.kernel;
     const first = (memo.value >>> 0) / WORD;
     const table = this.ints.subarray(first, first + (memo.value === 0 ? 0 : memoMask.value + 1));
     const entries = table.length === places ? table.slice() : table;

@@ -6,7 +6,7 @@ interface Variable {
 }
 
 /** The exports of the compiled loops, which `source/` describes. Addresses are in bytes; those from 2 GB on come back as negative numbers. */
-export interface Loops {
+export interface Kernel {
   readonly rowSize: Variable;
   readonly slotSize: Variable;
   readonly slotsEnd: Variable;
@@ -56,7 +56,7 @@ export interface Loops {
 }
 
 /** What the loops ask of a model, see `source/answers.ts` and `source/expand.ts`. */
-export interface AskedModel {
+export interface KernelHost {
   learn(reader: number, row: number): number;
   enable(faults: number, room: number): number;
 }
@@ -67,7 +67,7 @@ const FILE = new URL('../kernel/kernel.wasm', import.meta.url);
 let compiled: WebAssembly.Module | undefined;
 
 /** The loops, working in a memory. */
-export function loopsIn(memory: WebAssembly.Memory, model: AskedModel): Loops {
+export function kernelIn(memory: WebAssembly.Memory, model: KernelHost): Kernel {
   compiled ??= new WebAssembly.Module(readFileSync(FILE));
   const { exports } = new WebAssembly.Instance(compiled, {
     env: { memory },
@@ -75,7 +75,7 @@ export function loopsIn(memory: WebAssembly.Memory, model: AskedModel): Loops {
     expand: { enable: (faults: number, room: number) => model.enable(faults, room) },
   });
   // A test compares the module with its source.
-  return exports as unknown as Loops;
+  return exports as unknown as Kernel;
 }
 
 /** All that can be addressed but one page, since V8 cannot make an array of 4 GB. */

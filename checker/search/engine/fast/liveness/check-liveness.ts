@@ -2,7 +2,7 @@ import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { Decision } from '../../engine.ts';
 import {
-  limitsOfJudging,
+  limitsOfLivenessCheck,
   limitsOfSearch,
   runWithin,
   type Stoppable,
@@ -21,7 +21,7 @@ export const needsGraph = ({ properties }: Configuration, { strategy }: SearchOp
   strategy !== 'random' && properties.some(({ kind }) => isLiveness(kind));
 
 /** The options of a search that leaves time and memory for judging liveness. */
-export const leavingRoomToJudge = (
+export const reservingForLiveness = (
   configuration: Configuration,
   options: SearchOptions,
 ): SearchOptions =>
@@ -36,7 +36,7 @@ export const leavingRoomToJudge = (
  * @param results receives the decision on each property, by number
  * @param seconds returns the time since the search began
  */
-export async function judgeLiveness(
+export async function checkLiveness(
   configuration: Configuration,
   options: SearchOptions,
   search: Search,
@@ -45,20 +45,20 @@ export async function judgeLiveness(
 ): Promise<void> {
   if (!needsGraph(configuration, options) || search.hasEnough) return;
   // The model has run for these states, and need not run again.
-  const expanded = search.isGivenUp ? search.states - search.frontier : search.states;
-  if (!search.isGivenUp) {
-    const turns = untilGivenUp(decideLiveness(configuration, search, results), search);
-    await runWithin(leavingRoomToJudge(configuration, options), search, turns, seconds);
+  const expanded = search.isAborted ? search.states - search.frontier : search.states;
+  if (!search.isAborted) {
+    const turns = untilAborted(decideLiveness(configuration, search, results), search);
+    await runWithin(reservingForLiveness(configuration, options), search, turns, seconds);
   }
-  if (search.isGivenUp && expanded > 0 && options.signal?.reason !== NEEDLESS)
+  if (search.isAborted && expanded > 0 && options.signal?.reason !== NEEDLESS)
     await judgeEarly(configuration, options, search, expanded, results);
 }
 
 /** Ends a generator early once the search is given up. */
-function* untilGivenUp(turns: Generator<void, void, void>, search: Search) {
+function* untilAborted(turns: Generator<void, void, void>, search: Search) {
   for (const _ of turns) {
     yield;
-    if (search.isGivenUp) return;
+    if (search.isAborted) return;
   }
 }
 
@@ -92,7 +92,7 @@ async function judgeEarly(
   try {
     await runWithin(
       {
-        limits: limitsOfJudging(limits, search.stopped),
+        limits: limitsOfLivenessCheck(limits, search.stopped),
         ...(!isInterrupted && signal && { signal }),
         ...(onProgress && { onProgress }),
       },

@@ -57,15 +57,15 @@ function examineWalk(
     const decision = decide(graph, fair, demandOf(predicate, kind, states));
     if (decision.verdict !== 'violated') continue;
     const { source, stem, cycle } = decision.lasso;
-    const way = walked.steps.slice(
+    const indexPath = walked.steps.slice(
       0,
       walked.states.findIndex(({ state }) => state === states[source]),
     );
-    const steps = [...way, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
+    const steps = [...indexPath, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
     const path = formOfWalk(compiled, { start: walked.states[0]!.state, steps });
     results.set(predicate.property, {
       kind: 'found',
-      path: { ...path, loop: way.length + stem.length },
+      path: { ...path, loop: indexPath.length + stem.length },
     });
   }
   return results.size > before;

@@ -6,7 +6,7 @@ let copier: Copier | undefined;
  * Copies the inputs of a function of the model while it is run again to test its purity. Undefined in the first run, whose answer is used: there
  * the function gets the values themselves, in objects that record what it reads.
  */
-export const presentCopier = (): Copier | undefined => copier;
+export const currentCopier = (): Copier | undefined => copier;
 
 let isSpeculationAllowed = false;
 

@@ -1,6 +1,6 @@
 import type { Components } from './components.ts';
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
-import { news } from './intern-counter.ts';
+import { internCounter } from './intern-counter.ts';
 import * as pairTables from './pair-table.ts';
 
 // Module constants: an imported binding would be read anew each time.
@@ -169,7 +169,7 @@ function addRead(reads: GrowingInts, component: number): void {
 /** Adds the node after `node` by `id`, or the root if `node` is negative. */
 function addChild(tree: DecisionTree, node: number, id: number, read: number): number {
   const added = addNode(tree.nodes, read);
-  news.count++;
+  internCounter.count++;
   if (node < 0) return added;
   if (added === node + 1) tree.nodes.data[2 + 2 * node] = id;
   else setPair(tree.next, node, id, added);

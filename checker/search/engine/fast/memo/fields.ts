@@ -2,7 +2,7 @@ import { Record } from 'immutable';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
 import { REAL } from '../../../../language/values/state-value.ts';
-import { presentCopier } from './call-context.ts';
+import { currentCopier } from './call-context.ts';
 import { MOST_FIELDS } from './decision-tree.ts';
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import { Interner } from './interner.ts';
@@ -77,7 +77,7 @@ const isOne = (value: object): boolean => value instanceof ProcessId || isRising
  * noted at once, since no proxy can observe `value === null`.
  */
 export function trackFields(value: unknown, note: (field?: string) => void): unknown {
-  if (presentCopier() !== undefined) return value;
+  if (currentCopier() !== undefined) return value;
   note(SHAPE);
   if (typeof value !== 'object' || value === null || Array.isArray(value) || isOne(value)) {
     note();

@@ -1,5 +1,5 @@
 import type { GrowingInts } from './growing-ints.ts';
-import { news } from './intern-counter.ts';
+import { internCounter } from './intern-counter.ts';
 
 const FIRST_CAPACITY = 1 << 5;
 
@@ -35,7 +35,7 @@ export function setPair(table: PairTable, first: number, second: number, result:
   if (8 * table.size >= table.rows.data.length) grow(table.rows);
   put(table.rows.data, first, second, result);
   table.size++;
-  news.count++;
+  internCounter.count++;
 }
 
 function put(rows: Int32Array, first: number, second: number, result: number): void {

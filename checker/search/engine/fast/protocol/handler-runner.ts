@@ -14,7 +14,7 @@ import {
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { afterCrash } from '../../../semantics/fault-transitions.ts';
 import { afterTimerChanges } from '../../../semantics/turn.ts';
-import { presentCopier } from '../memo/call-context.ts';
+import { currentCopier } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import { type Condition, UP } from './conditions.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
@@ -120,7 +120,7 @@ export class HandlerRunner implements Handlers {
   /** A message as its handler gets it. In a test of purity the fields that the handler reads are noted. */
   #delivered(process: number, envelope: number): Delivered<Message> {
     const delivered = this.#values.delivered(envelope);
-    if (presentCopier() === undefined) return delivered;
+    if (currentCopier() === undefined) return delivered;
     const place = this.#place(process, `handler "${delivered.kind}"`);
     return this.#values.unsentFields.watched(place, delivered);
   }

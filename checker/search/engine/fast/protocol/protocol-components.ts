@@ -4,7 +4,7 @@ import type { Envelope, World } from '../../../../language/model/subject.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { REAL } from '../../../../language/values/state-value.ts';
 import { numberOfProcess } from '../../../semantics/protocol-state.ts';
-import { presentCopier } from '../memo/call-context.ts';
+import { currentCopier } from '../memo/call-context.ts';
 import { type Components, type Reader, Renumbered } from '../memo/components.ts';
 import { MOST_FIELDS } from '../memo/decision-tree.ts';
 import { type FieldIds, trackFields } from '../memo/fields.ts';
@@ -115,7 +115,7 @@ export class ProtocolComponents implements Components {
       get: (_, name) => {
         if (name === 'isEmpty') return () => this.#areInboxesEmpty(reader);
         list ??= List(
-          presentCopier()?.reordered(this.#envelopes(reader)) ?? this.#envelopes(reader),
+          currentCopier()?.reordered(this.#envelopes(reader)) ?? this.#envelopes(reader),
         );
         if (name === REAL) return list;
         const member: unknown = Reflect.get(list, name);

@@ -1,6 +1,6 @@
-import { type LoopMemory, WORD } from '../kernel/kernel-memory.ts';
+import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { RecordTest } from '../reduction/record-test.ts';
-import { StepAnswers } from '../steps/step-answers.ts';
+import { StepTable } from '../steps/step-answers.ts';
 import type { StepConditions } from '../steps/step-conditions.ts';
 import type { Steps } from '../steps/steps.ts';
 import type { FaultStates } from './fault-states.ts';
@@ -33,8 +33,8 @@ const UNLIMITED = 2 ** 30;
  * readers of its own, so the model runs only for new combinations of the values that one of them reads.
  */
 export class ProtocolSteps implements Steps {
-  readonly answers: StepAnswers;
-  readonly #memory: LoopMemory;
+  readonly answers: StepTable;
+  readonly #memory: KernelMemory;
   readonly #parts: Parts;
   readonly #processes: number;
   readonly #width: number;
@@ -49,11 +49,11 @@ export class ProtocolSteps implements Steps {
   /** The number of conditions in the rows that the loops have. */
   #conditions = -1;
 
-  constructor(memory: LoopMemory, parts: Parts) {
-    this.answers = new StepAnswers(memory);
+  constructor(memory: KernelMemory, parts: Parts) {
+    this.answers = new StepTable(memory);
     this.#memory = memory;
     this.#parts = parts;
-    const { loops } = memory;
+    const { kernel } = memory;
     const processes = parts.values.processes.length;
     this.#processes = processes;
     this.#width = processes + 1 + parts.history.count;
@@ -61,9 +61,9 @@ export class ProtocolSteps implements Steps {
       this.#newReader([1 + process, 1 + processes + process], (reader, row) =>
         this.#findSteps(process, reader, row),
       );
-    loops.firstReader.value = 0;
-    loops.lastReader.value = processes;
-    loops.mostInFlight.value = Math.min(UNLIMITED, parts.mostInFlight);
+    kernel.firstReader.value = 0;
+    kernel.lastReader.value = processes;
+    kernel.mostInFlight.value = Math.min(UNLIMITED, parts.mostInFlight);
   }
 
   #newReader(slots: Iterable<number>, find: (reader: number, row: number) => number): number {
@@ -206,16 +206,16 @@ export class ProtocolSteps implements Steps {
     const { conditions, faultStates } = this.#parts;
     if (conditions.count === this.#conditions) return;
     this.#conditions = conditions.count;
-    const { loops } = this.#memory;
-    loops.mostRoom.value = conditions.mostAdded;
+    const { kernel } = this.#memory;
+    kernel.mostRoom.value = conditions.mostAdded;
     const size = WORD * faultStates.size * (conditions.mostAdded + 1);
-    loops.conditions.value = this.#memory.reserve(size);
+    kernel.conditions.value = this.#memory.reserve(size);
   }
 
   enable(faults: number, room: number): number {
     if (room < 0) throw new Error('a state beyond the bound on messages in flight');
     const memory = this.#memory;
-    const { conditions, mostRoom } = memory.loops;
+    const { conditions, mostRoom } = memory.kernel;
     const row = memory.keep(this.#parts.conditions.entriesFor(faults, room));
     const index = faults * (mostRoom.value + 1) + Math.min(room, mostRoom.value);
     memory.ints[(conditions.value >>> 0) / WORD + index] = row;

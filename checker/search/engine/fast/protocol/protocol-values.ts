@@ -13,7 +13,7 @@ import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { isOverConnection } from '../../../semantics/inbox.ts';
 import type { MessageForm } from '../../../semantics/transition.ts';
 import { Receivers } from '../../unhandled.ts';
-import { presentCopier } from '../memo/call-context.ts';
+import { currentCopier } from '../memo/call-context.ts';
 import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
@@ -156,7 +156,7 @@ export class ProtocolValues {
   /** The message of an envelope with its sender, as a handler gets it. All handlers get the same frozen object. */
   delivered(envelope: number): Delivered<Message> {
     const known = this.#delivered[envelope];
-    const copier = presentCopier();
+    const copier = currentCopier();
     if (known !== undefined && copier === undefined) return known;
     const from = this.process(this.senderOf(envelope)).id;
     const delivered = Object.freeze({ ...this.messageInput(envelope), from });
@@ -171,7 +171,7 @@ export class ProtocolValues {
 
   /** A message as the input of a model's function. */
   messageInput(envelope: number): Message {
-    return presentCopier()?.copyOf(this.message(envelope)) ?? this.message(envelope);
+    return currentCopier()?.copyOf(this.message(envelope)) ?? this.message(envelope);
   }
 
   /** Whether the canonical key of a local state, a message or an event has all these parts. */

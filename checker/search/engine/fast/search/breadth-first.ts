@@ -43,7 +43,7 @@ function* level(
   for (let at = from; at < end && !search.isOver; ) {
     const to = Math.min(end, at + Math.min(MAX_ROUND, Math.max(MIN_ROUND, search.size >>> 4)));
     const size = Math.min(MOST_EXPANDED, Math.max(MIN_SLICE, search.size >>> 6));
-    for (; at < to && !search.isGivenUp; at += size) {
+    for (; at < to && !search.isAborted; at += size) {
       search.expand(at, Math.min(to, at + size));
       search.frontier = search.size - Math.min(to, at + size);
       yield;

@@ -42,8 +42,8 @@ export async function retryWithWiderSlots<Result>(
       if (!(error instanceof TooNarrow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
       found = search.found.map((one) => {
-        const way = one.way();
-        return { ...one, way: () => way };
+        const indexPath = one.indexPath();
+        return { ...one, indexPath: () => indexPath };
       });
     }
   }

@@ -1,13 +1,13 @@
 import { SmallNumbers } from './small-numbers.ts';
 
 /** The number of an initial state, then for each state on a path the number of the step from there, among all steps from that state. */
-export type Way = readonly number[];
+export type IndexPath = readonly number[];
 
 /** States expanded between two entries of `#before`. */
 const PIECE = 2 ** 10;
 
 /** How each state was found: the number of the step that led to it, and for each expanded state how many were found from it. */
-export class Origins {
+export class ParentPointers {
   readonly #steps = new SmallNumbers();
   readonly #found = new SmallNumbers();
   /** How many states were found before the first state of each piece was expanded. */
@@ -36,8 +36,8 @@ export class Origins {
     this.#order?.push(state);
   }
 
-  wayTo(state: number): Way {
-    const way = [this.#steps.at(state)];
+  indexPathTo(state: number): IndexPath {
+    const indexPath = [this.#steps.at(state)];
     const initial = this.#before[0] ?? Infinity;
     for (let last = state; last >= initial; ) {
       const piece = this.#before.findLastIndex((before) => before <= last);
@@ -45,9 +45,9 @@ export class Origins {
       let expanded = piece * PIECE;
       while (first + this.#found.at(expanded) <= last) first += this.#found.at(expanded++);
       last = this.#order?.at(expanded) ?? expanded;
-      way.push(this.#steps.at(last));
+      indexPath.push(this.#steps.at(last));
     }
-    return way.reverse();
+    return indexPath.reverse();
   }
 
   get bytes(): number {

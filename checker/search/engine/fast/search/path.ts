@@ -6,7 +6,7 @@ import type { Path } from '../../../trace/trace.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { Successor } from '../steps/steps.ts';
 import type { Step } from './expander.ts';
-import type { Way } from './parent-pointers.ts';
+import type { IndexPath } from './parent-pointers.ts';
 import type { Found, Search } from './search.ts';
 
 /** A walk through concrete, unreduced states. */
@@ -16,8 +16,8 @@ interface Walk {
 }
 
 /** The path on which a property is decided, in plain data. */
-export function pathOf({ compiled, expander }: Search, { property, way, step }: Found): Path {
-  const walk = walkAlong(compiled, expander, way());
+export function pathOf({ compiled, expander }: Search, { property, indexPath, step }: Found): Path {
+  const walk = walkAlong(compiled, expander, indexPath());
   if (step === undefined) return formOfWalk(compiled, walk);
   const before = endOf(walk);
   const last = stepWith(expander, before, (one) =>
@@ -29,8 +29,8 @@ export function pathOf({ compiled, expander }: Search, { property, way, step }: 
 }
 
 /** The path along a way, in plain data. */
-export const pathAlong = ({ compiled, expander }: Search, way: Way): Path =>
-  formOfWalk(compiled, walkAlong(compiled, expander, way));
+export const pathAlong = ({ compiled, expander }: Search, indexPath: IndexPath): Path =>
+  formOfWalk(compiled, walkAlong(compiled, expander, indexPath));
 
 /**
  * The path to the source of a lasso, and along its stem and cycle. If rising numbers rise on the cycle of a reduced search, the
@@ -39,7 +39,7 @@ export const pathAlong = ({ compiled, expander }: Search, way: Way): Path =>
 export function lassoPathOf(search: Search, graph: Graph, { source, stem, cycle }: Lasso): Path {
   const { compiled, expander } = search;
   const { labels, orbits } = compiled;
-  const { start, steps } = walkAlong(compiled, expander, search.wayTo(source));
+  const { start, steps } = walkAlong(compiled, expander, search.indexPathTo(source));
   const all = [...steps];
   for (const edge of [...stem, ...cycle]) {
     const before = endOf({ start, steps: all });
@@ -79,7 +79,7 @@ export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Pat
 function walkAlong(
   compiled: CompiledModel,
   expander: Search['expander'],
-  [first = 0, ...numbers]: Way,
+  [first = 0, ...numbers]: IndexPath,
 ): Walk {
   const { orbits } = compiled;
   const start = compiled.initial[first]!;

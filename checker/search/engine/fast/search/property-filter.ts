@@ -1,11 +1,11 @@
-import { type LoopMemory, WORD } from '../kernel/kernel-memory.ts';
+import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { MemoisedPropertyChecker } from '../properties/memoised-property-checker.ts';
 import type { Steps } from '../steps/steps.ts';
 
 /** Finds the new states that may decide a property. One that agrees with an earlier one in all that properties read decides nothing new. */
-export class Judge {
+export class PropertyFilter {
   readonly #properties: MemoisedPropertyChecker;
-  readonly #memory: LoopMemory;
+  readonly #memory: KernelMemory;
   readonly #steps: Steps;
   readonly #slots: number;
   /** Has an answer, without content, for what decides nothing. */
@@ -19,7 +19,7 @@ export class Judge {
   /** @param slots the number of slots in a row */
   constructor(
     properties: MemoisedPropertyChecker,
-    memory: LoopMemory,
+    memory: KernelMemory,
     steps: Steps,
     slots: number,
   ) {
@@ -44,16 +44,16 @@ export class Judge {
       this.#most = 2 * count;
       this.#numbers = this.#memory.reserve(WORD * this.#most);
     }
-    const { loops, ints } = this.#memory;
-    const found = loops.findUnknown(this.#reader, rows, count, this.#numbers);
+    const { kernel, ints } = this.#memory;
+    const found = kernel.findUnknown(this.#reader, rows, count, this.#numbers);
     return ints.slice(this.#numbers / WORD, this.#numbers / WORD + found);
   }
 
   /** The properties that the state in a row decides. @param number the number of states found before */
   decidedBy(row: number, number: number): readonly number[] {
-    const { loops } = this.#memory;
+    const { kernel } = this.#memory;
     // An earlier one of the same rows may have been equal.
-    if (!this.#readsAll && loops.recall(this.#reader, row) !== 0) return [];
+    if (!this.#readsAll && kernel.recall(this.#reader, row) !== 0) return [];
     const decided = this.#properties.decidedByState(this.#steps.read(row), number);
     this.#refresh();
     if (decided.length === 0 && !this.#readsAll) this.#memory.answer(this.#reader, row, []);

@@ -1,4 +1,4 @@
-import { KEY, type LoopMemory, WORD } from '../kernel/kernel-memory.ts';
+import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 
 /** The rows of a piece. */
 const PIECE = 2 ** 12;
@@ -6,13 +6,13 @@ const PIECE = 2 ** 12;
 /** The rows of states, by the number of the state, outside of the memory of the loops. */
 export class Rows {
   count = 0;
-  readonly #memory: LoopMemory;
+  readonly #memory: KernelMemory;
   readonly #pieces: (Uint8Array | undefined)[] = [];
   /** The first piece that is still needed, and one that is not. */
   #first = 0;
   #spare: Uint8Array | undefined;
 
-  constructor(memory: LoopMemory) {
+  constructor(memory: KernelMemory) {
     this.#memory = memory;
   }
 
@@ -47,7 +47,11 @@ export class Rows {
   /** The key of a state. */
   keyOf(number: number): Int32Array {
     const piece = this.#pieces[Math.floor(number / PIECE)]!;
-    return new Int32Array(piece.buffer, (number % PIECE) * this.#memory.rowSize, KEY / WORD);
+    return new Int32Array(
+      piece.buffer,
+      (number % PIECE) * this.#memory.rowSize,
+      FINGERPRINT / WORD,
+    );
   }
 
   /** Forgets the rows before that of a state. */

@@ -3,14 +3,14 @@ import type { StateForm } from '../../../semantics/transition.ts';
 import type { Stoppable } from '../../limits/run-within.ts';
 import type { DiskProgress, Restored, Stop } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import { KEY, LoopMemory, type SlotSize, WORD } from '../kernel/kernel-memory.ts';
+import { FINGERPRINT, KernelMemory, type SlotSize, WORD } from '../kernel/kernel-memory.ts';
 import type { Steps } from '../steps/steps.ts';
 import { Expander, INFO, NUMBER, ORIGIN, type Step, type Visit } from './expander.ts';
-import { Origins, type Way } from './parent-pointers.ts';
-import { Judge } from './property-filter.ts';
+import { type IndexPath, ParentPointers } from './parent-pointers.ts';
+import { PropertyFilter } from './property-filter.ts';
 import { Rows } from './rows.ts';
 import { Samples } from './samples.ts';
-import { KeySet } from './visited-set.ts';
+import { VisitedSet } from './visited-set.ts';
 
 /** States checked between two checks of the clock. */
 const SLICE = 64;
@@ -19,7 +19,7 @@ const SLICE = 64;
 export interface Found {
   readonly property: number;
   /** The way to the state that decides it, or that the step leads from. */
-  readonly way: () => Way;
+  readonly indexPath: () => IndexPath;
   /** The number of the step that decides it, if one does. */
   readonly step: number | undefined;
 }
@@ -34,9 +34,9 @@ export interface Goal {
 
 /** Where the states of a search are. */
 export interface Store {
-  readonly keys: Pick<KeySet, 'add' | 'bytes'>;
+  readonly keys: Pick<VisitedSet, 'add' | 'bytes'>;
   readonly rows: Pick<Rows, 'add' | 'copy' | 'keyOf' | 'forget' | 'bytes'>;
-  readonly origins: Pick<Origins, 'begin' | 'add' | 'expanded' | 'wayTo' | 'bytes'>;
+  readonly parents: Pick<ParentPointers, 'begin' | 'add' | 'expanded' | 'indexPathTo' | 'bytes'>;
 }
 
 export interface SearchForm {
@@ -46,7 +46,7 @@ export interface SearchForm {
   /** Whether the rows of expanded states are still needed. */
   readonly keepsRows: boolean;
   /** Makes the store of states, if they are not kept in memory. */
-  readonly storeIn?: ((memory: LoopMemory) => Store) | undefined;
+  readonly storeIn?: ((memory: KernelMemory) => Store) | undefined;
 }
 
 /**
@@ -70,10 +70,10 @@ export class Search implements Stoppable {
   /** The number of states found. */
   size = 0;
   readonly #form: SearchForm;
-  readonly #memory: LoopMemory;
+  readonly #memory: KernelMemory;
   readonly #keys: Store['keys'];
-  readonly #judge: Judge;
-  readonly #origins: Store['origins'];
+  readonly #judge: PropertyFilter;
+  readonly #parents: Store['parents'];
   /** The numbers of new states that may decide a property. */
   undecided: number[] = [];
   /** The states being expanded or checked: no function threw an exception in an earlier one. Their rows stand at the address. */
@@ -93,15 +93,20 @@ export class Search implements Stoppable {
     this.goal = goal;
     this.found = [...found];
     this.#form = form;
-    this.#memory = new LoopMemory(compiled.slots, form.slotSize);
+    this.#memory = new KernelMemory(compiled.slots, form.slotSize);
     this.steps = compiled.stepsIn(this.#memory);
     this.#memory.model = this.steps;
     this.expander = new Expander(compiled, this.#memory, this.steps);
-    this.#judge = new Judge(compiled.propertyChecker, this.#memory, this.steps, compiled.slots);
+    this.#judge = new PropertyFilter(
+      compiled.propertyChecker,
+      this.#memory,
+      this.steps,
+      compiled.slots,
+    );
     const store = form.storeIn?.(this.#memory);
-    this.#keys = store?.keys ?? new KeySet();
+    this.#keys = store?.keys ?? new VisitedSet();
     this.rows = store?.rows ?? new Rows(this.#memory);
-    this.#origins = store?.origins ?? new Origins(form.isOrdered);
+    this.#parents = store?.parents ?? new ParentPointers(form.isOrdered);
   }
 
   /** Ends the search early. */
@@ -122,7 +127,7 @@ export class Search implements Stoppable {
    * Whether the search must end at once: the time or memory limit was reached, or the user stopped it. A limit of states
    * or depth only ends it after the current round, so that the result does not depend on time.
    */
-  get isGivenUp(): boolean {
+  get isAborted(): boolean {
     return this.stopped !== undefined && this.stopped !== 'states' && this.stopped !== 'depth';
   }
 
@@ -142,7 +147,7 @@ export class Search implements Stoppable {
 
   /** The memory of all states found, in bytes. */
   get bytes(): number {
-    return this.#keys.bytes + this.rows.bytes + this.#origins.bytes;
+    return this.#keys.bytes + this.rows.bytes + this.#parents.bytes;
   }
 
   /** Notes that a state has been found at this distance from the initial ones. */
@@ -163,12 +168,14 @@ export class Search implements Stoppable {
       const state = compiled.orbits?.representativeOf(initial) ?? initial;
       if (!this.#add(state)) continue;
       this.rows.add(expander.rows, 1);
-      this.#origins.begin(number);
+      this.#parents.begin(number);
       expander.unreduced += compiled.symmetry?.orbit ?? 0;
     }
     for (let number = 0; number < this.size; number++) {
       const state = this.moveTo(number, this.size);
-      this.#decide(compiled.propertyChecker.decidedByInitial(state), () => this.wayTo(number));
+      this.#decide(compiled.propertyChecker.decidedByInitial(state), () =>
+        this.indexPathTo(number),
+      );
     }
     if (this.size > this.goal.mostStates) this.stop('states');
   }
@@ -177,8 +184,8 @@ export class Search implements Stoppable {
   keyOf(state: Int32Array): Int32Array {
     const { rows } = this.expander;
     this.steps.write(rows, state);
-    this.#memory.loops.sumUp(rows);
-    return this.#memory.ints.subarray(rows / WORD, (rows + KEY) / WORD);
+    this.#memory.kernel.sumUp(rows);
+    return this.#memory.ints.subarray(rows / WORD, (rows + FINGERPRINT) / WORD);
   }
 
   /** Adds a state, whose row then stands at `expander.rows`; false if it was there already. */
@@ -225,7 +232,7 @@ export class Search implements Stoppable {
         if (decided.length > 0)
           this.#decide(
             decided,
-            () => this.wayTo(from + index),
+            () => this.indexPathTo(from + index),
             expander.infos[INFO * successor + NUMBER]!,
           );
       }
@@ -248,8 +255,8 @@ export class Search implements Stoppable {
     let next = 0;
     for (let index = at; index < end; index++) {
       const before = next;
-      for (; infos[next + ORIGIN] === index; next += INFO) this.#origins.add(infos[next + NUMBER]!);
-      this.#origins.expanded(from + index, (next - before) / INFO);
+      for (; infos[next + ORIGIN] === index; next += INFO) this.#parents.add(infos[next + NUMBER]!);
+      this.#parents.expanded(from + index, (next - before) / INFO);
     }
     const { rowSize } = this.#memory;
     for (const index of this.#judge.undecided(expander.rows, count))
@@ -266,7 +273,7 @@ export class Search implements Stoppable {
   #checkDeadlocks(from: number, at: number, end: number): void {
     for (let index = at; index < end; index++)
       if (!this.expander.isAliveAt(index))
-        this.#checkDeadlock(this.#blockAt(index), () => this.wayTo(from + index));
+        this.#checkDeadlock(this.#blockAt(index), () => this.indexPathTo(from + index));
   }
 
   #blockAt(index: number): Int32Array {
@@ -280,12 +287,13 @@ export class Search implements Stoppable {
     for (let at = 0; at < infos.length; at += INFO) {
       const decided = this.compiled.propertyChecker.decidedByLabel(expander.labelOf(at / INFO));
       const number = from + infos[at + ORIGIN]!;
-      if (decided.length > 0) this.#decide(decided, () => this.wayTo(number), infos[at + NUMBER]!);
+      if (decided.length > 0)
+        this.#decide(decided, () => this.indexPathTo(number), infos[at + NUMBER]!);
     }
   }
 
-  /** Checks the properties of one step. @param way leads to the state before it */
-  #checkStep(state: Int32Array, step: Step, way: () => Way): void {
+  /** Checks the properties of one step. @param indexPath leads to the state before it */
+  #checkStep(state: Int32Array, step: Step, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
     const decided = [
       ...(propertyChecker.checksLabels ? propertyChecker.decidedByLabel(step.label) : []),
@@ -293,7 +301,7 @@ export class Search implements Stoppable {
         ? propertyChecker.decidedByTransition(state, step.state)
         : []),
     ];
-    this.#decide(decided, way, step.number);
+    this.#decide(decided, indexPath, step.number);
   }
 
   /**
@@ -305,30 +313,30 @@ export class Search implements Stoppable {
     const { rows } = this.expander;
     for (const [at, number] of undecided.entries()) {
       if (at % SLICE === 0) yield;
-      if (this.isGivenUp || number >= this.goal.mostStates) break;
+      if (this.isAborted || number >= this.goal.mostStates) break;
       this.rows.copy(number, 1, rows);
       this.#at = { first: number, count: 1, address: rows };
-      this.#decide(this.#judge.decidedBy(rows, number), () => this.wayTo(number));
+      this.#decide(this.#judge.decidedBy(rows, number), () => this.indexPathTo(number));
     }
   }
 
-  #checkDeadlock(state: Int32Array, way: () => Way): void {
+  #checkDeadlock(state: Int32Array, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
     if (propertyChecker.checksDeadlocks)
-      this.#decide(propertyChecker.decidedByDeadlock(state), way);
+      this.#decide(propertyChecker.decidedByDeadlock(state), indexPath);
   }
 
-  #decide(properties: readonly number[], way: () => Way, step?: number): void {
+  #decide(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
     for (const property of properties) {
       if (this.found.some((one) => one.property === property)) continue;
       this.compiled.propertyChecker.drop(property);
-      this.found.push({ property, way, step });
+      this.found.push({ property, indexPath, step });
       this.hasEnough ||= this.goal.isEnough(this.found.map((one) => one.property));
     }
   }
 
-  wayTo(state: number): Way {
-    return this.#origins.wayTo(state);
+  indexPathTo(state: number): IndexPath {
+    return this.#parents.indexPathTo(state);
   }
 
   /** The state with a number, from 0 in the order in which they were found. Its row must have been kept. */
@@ -360,7 +368,7 @@ export class Search implements Stoppable {
   successorsOf(state: Int32Array): readonly Step[] {
     const steps = this.expander.stepsFrom(state, true);
     this.#refuseFailure();
-    if (!this.expander.isAliveAt(0)) this.#checkDeadlock(state, this.#wayOfWalk());
+    if (!this.expander.isAliveAt(0)) this.#checkDeadlock(state, this.#indexPathOfWalk());
     return steps;
   }
 
@@ -368,15 +376,15 @@ export class Search implements Stoppable {
   walk(state: Int32Array, step: Step): void {
     const walked = this.#walked!;
     walked[step.label] = (walked[step.label] ?? 0) + 1;
-    this.#checkStep(state, step, this.#wayOfWalk());
+    this.#checkStep(state, step, this.#indexPathOfWalk());
     this.#walk!.push(step.number);
     const decided = this.compiled.propertyChecker.decidedByState(step.state);
     if (this.#add(step.state) && this.size > this.goal.mostStates) this.stop('states');
-    else this.#decide(decided, this.#wayOfWalk());
+    else this.#decide(decided, this.#indexPathOfWalk());
   }
 
   /** The way of the random walk up to now. */
-  #wayOfWalk(): () => Way {
+  #indexPathOfWalk(): () => IndexPath {
     const walk = this.#walk!;
     const { length } = walk;
     return () => walk.slice(0, length);
@@ -391,7 +399,7 @@ export class Search implements Stoppable {
   }
 
   /** The way to the first state in which the model or a property throws an exception; undefined if none does now. */
-  wayToFailure(): Way | undefined {
+  indexPathToFailure(): IndexPath | undefined {
     if (this.#walk !== undefined) return this.#walk;
     const { first, count, address } = this.#at;
     const { rowSize } = this.#memory;
@@ -399,7 +407,7 @@ export class Search implements Stoppable {
       this.steps.read(address + at * rowSize),
     );
     const failing = states.findIndex((state) => this.#isFailing(state));
-    return failing < 0 ? undefined : this.wayTo(first + failing);
+    return failing < 0 ? undefined : this.indexPathTo(first + failing);
   }
 
   #isFailing(state: Int32Array): boolean {

@@ -1,5 +1,5 @@
 import type { CompiledModel } from '../compiled-model.ts';
-import { type LoopMemory, WORD } from '../kernel/kernel-memory.ts';
+import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { Steps } from '../steps/steps.ts';
 
 /** What is remembered of a bound on whole states. */
@@ -11,14 +11,14 @@ interface Remembered {
 }
 
 /** Evaluates bounds on whole states, and on how far rising numbers go. The answer of each of the first is remembered for all states with the same values in the slots that it reads. */
-export class Beyond {
+export class StateConstraints {
   readonly #compiled: CompiledModel;
-  readonly #memory: LoopMemory;
+  readonly #memory: KernelMemory;
   readonly #steps: Steps;
   readonly #bounds: readonly Remembered[];
   readonly #state: Int32Array;
 
-  constructor(compiled: CompiledModel, memory: LoopMemory, steps: Steps) {
+  constructor(compiled: CompiledModel, memory: KernelMemory, steps: Steps) {
     this.#compiled = compiled;
     this.#memory = memory;
     this.#steps = steps;
@@ -48,7 +48,7 @@ export class Beyond {
   #own(index: number, row: number): number {
     const memory = this.#memory;
     const own = this.#bounds[index]!;
-    const known = memory.loops.recall(own.reader, row) >>> 0;
+    const known = memory.kernel.recall(own.reader, row) >>> 0;
     if (known !== 0) return memory.ints[known / WORD]!;
     const { stateBounds, slots } = this.#compiled;
     const bound = stateBounds.boundOn(index, this.#steps.read(row, this.#state));

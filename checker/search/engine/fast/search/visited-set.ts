@@ -1,6 +1,6 @@
-import { type Loops, loopsIn, newMemory } from '../kernel/kernel.ts';
+import { type Kernel, kernelIn, newMemory } from '../kernel/kernel.ts';
 
-/** The regions that all parts together have, and the bytes of a line, see `loops/source/key-set.ts`. */
+/** The regions that all parts together have, and the bytes of a line, see `kernel/source/key-set.ts`. */
 const REGIONS = 2 ** 11;
 const LINE = 64;
 const KEYS_TO_LINE = 6;
@@ -21,10 +21,10 @@ const FEWEST_REGIONS = REGIONS / 4;
 const MOST_UNDIVIDED = 2 ** 30;
 
 /** So many bits of a key tell it from others. */
-export const HASH_BITS = 91;
+export const FINGERPRINT_BITS = 91;
 
 /** The keys of the states found so far, with about 13 bytes for each. */
-export class KeySet {
+export class VisitedSet {
   readonly #parts: Part[] = [new Part(0, REGIONS, FIRST_LINES)];
   readonly #mostUndivided: number;
 
@@ -74,7 +74,7 @@ export class KeySet {
 /** Some neighbouring regions of the set, in a memory of their own. */
 class Part {
   readonly #memory = newMemory();
-  readonly #loops: Loops = loopsIn(this.#memory, {
+  readonly #kernel: Kernel = kernelIn(this.#memory, {
     learn: () => 0,
     enable: () => 0,
   });
@@ -83,14 +83,14 @@ class Part {
   size = 0;
 
   constructor(first: number, regions: number, lines: number) {
-    this.#loops.firstRegion.value = first;
-    this.#loops.regions.value = regions;
-    this.#loops.lines.value = lines;
+    this.#kernel.firstRegion.value = first;
+    this.#kernel.regions.value = regions;
+    this.#kernel.lines.value = lines;
   }
 
   /** Adds those keys that belong here. @param first the number of the first key */
   add(keys: Int32Array, first: number, fresh: Int32Array, to: number): number {
-    const { input, fresh: result, insert } = this.#loops;
+    const { input, fresh: result, insert } = this.#kernel;
     this.#ints.set(keys, input.value / 4);
     const count = insert(keys.length / 4, first);
     fresh.set(this.#ints.subarray(result.value / 4, result.value / 4 + count), to);
@@ -99,28 +99,28 @@ class Part {
   }
 
   fits(more: number): boolean {
-    const { regions, lines } = this.#loops;
+    const { regions, lines } = this.#kernel;
     const places = KEYS_TO_LINE * lines.value;
     const most = MOST_LOAD * places - DEVIATION * Math.sqrt(places);
     return this.size + more < regions.value * most;
   }
 
   get regions(): number {
-    return this.#loops.regions.value;
+    return this.#kernel.regions.value;
   }
 
   get bytes(): number {
-    return LINE * this.regions * this.#loops.lines.value;
+    return LINE * this.regions * this.#kernel.lines.value;
   }
 
   clear(): void {
-    const first = this.#loops.table.value / 4;
+    const first = this.#kernel.table.value / 4;
     this.#ints.fill(0, first, first + this.bytes / 4);
     this.size = 0;
   }
 
   grow(): void {
-    const { table, regions, lines, grow } = this.#loops;
+    const { table, regions, lines, grow } = this.#kernel;
     const factor = this.bytes < SMALL ? 1.5 : 1.25;
     const more = Math.ceil(factor * lines.value);
     // One region more, where the others are put aside as they move.
@@ -131,7 +131,7 @@ class Part {
 
   /** Gives the second half of the regions to a new part. */
   divide(): Part {
-    const { table, firstRegion, regions, lines } = this.#loops;
+    const { table, firstRegion, regions, lines } = this.#kernel;
     const half = regions.value / 2;
     const other = new Part(firstRegion.value + half, half, lines.value);
     regions.value = half;

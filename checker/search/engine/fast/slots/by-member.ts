@@ -1,5 +1,5 @@
 import type { SystemAction } from '../../../../language/model/instance.ts';
-import { presentCopier } from '../memo/call-context.ts';
+import { currentCopier } from '../memo/call-context.ts';
 import { SET } from './key-slots.ts';
 import type { Field, Slots } from './slots.ts';
 
@@ -14,7 +14,7 @@ export function partsOf({ act, each }: SystemAction, slots: Slots): readonly Act
     const members: ReadonlySet<unknown> = Reflect.get(state, field.name);
     const member = keys[index];
     if (index >= keys.length || !members.has(member)) return false;
-    return each.act(state, presentCopier()?.copyOf(member) ?? member);
+    return each.act(state, currentCopier()?.copyOf(member) ?? member);
   });
 }
 

@@ -4,7 +4,7 @@ import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { flawOfArray, flawOfCollection } from '../../../../language/values/flaws.ts';
 import { stateValue } from '../../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
-import { noteText } from '../memo/intern-counter.ts';
+import { noteInterned } from '../memo/intern-counter.ts';
 
 export type Entry = readonly [key: unknown, item: unknown];
 
@@ -75,7 +75,7 @@ export class KeySlots {
         ? known
         : UNSUITABLE;
     if (this.keys.length === this.capacity) return FULL;
-    noteText(canonicalKey(key));
+    noteInterned(canonicalKey(key));
     if (isComparedByIdentity(key)) return UNSUITABLE;
     const kept = stateValue(key);
     const index = this.keys.push(kept) - 1;

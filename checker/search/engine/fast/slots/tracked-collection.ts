@@ -2,7 +2,7 @@ import { is, List, Map, Set } from 'immutable';
 import { withoutRuleCalls } from '../../../../language/model/rules.ts';
 import { REAL } from '../../../../language/values/state-value.ts';
 import { syntaxOf } from '../../function-syntax.ts';
-import { canSpeculate, presentCopier } from '../memo/call-context.ts';
+import { canSpeculate, currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Interner } from '../memo/interner.ts';
 import { ABSENT, ARRAY, type Entry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
@@ -185,7 +185,7 @@ export class TrackedCollection implements ProxyHandler<object> {
       const isOneEnough = name === 'some' || name === 'every';
       const found = this.#relevant(callback, IS_RELEVANT[name]!, isOneEnough);
       // A purity test thus permutes the few relevant members, however large the set is.
-      const results = new globalThis.Map(presentCopier()?.reordered(found) ?? found);
+      const results = new globalThis.Map(currentCopier()?.reordered(found) ?? found);
       const some = collect([...results.keys()]);
       return Reflect.get(some, name).call(some, (one: unknown) => results.get(one));
     };
@@ -194,7 +194,7 @@ export class TrackedCollection implements ProxyHandler<object> {
   /** The relevant members with the callback's results. @param isOneEnough whether the first one decides */
   #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
     const found: Entry[] = [];
-    const copier = presentCopier();
+    const copier = currentCopier();
     for (const [key, index] of this.#candidates()) {
       const isPresent = () => this.#itemAt(key, index) !== ABSENT;
       // A purity test does not speculate, and so also tests that speculation makes no difference.
@@ -245,7 +245,7 @@ export class TrackedCollection implements ProxyHandler<object> {
       const item = this.#itemAt(key, index);
       if (item !== ABSENT) entries.push([key, item]);
     }
-    const copier = presentCopier();
+    const copier = currentCopier();
     const { kind } = this.split;
     if (copier === undefined || kind === LIST || kind === ARRAY) return entries;
     return copier.reordered(entries).map(([key, item]) => [copier.copyOf(key), item]);

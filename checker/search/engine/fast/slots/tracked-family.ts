@@ -1,7 +1,7 @@
 import { is, Map } from 'immutable';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { REAL } from '../../../../language/values/state-value.ts';
-import { presentCopier } from '../memo/call-context.ts';
+import { currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Field } from './slots.ts';
 
@@ -133,7 +133,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     if (index < changes.length && changes[index] !== UNCHANGED) return changes[index];
     const { field, reader, copies } = this.#source;
     const id = reader.whole(field.slot + index);
-    if (presentCopier() === undefined) return field.values.valueOf(id);
+    if (currentCopier() === undefined) return field.values.valueOf(id);
     copies[index] ??= field.values.inputOf(id);
     return copies[index];
   }

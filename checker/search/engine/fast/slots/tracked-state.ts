@@ -1,5 +1,5 @@
 import { REAL } from '../../../../language/values/state-value.ts';
-import { presentCopier } from '../memo/call-context.ts';
+import { currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { Slots } from './slots.ts';
@@ -39,7 +39,7 @@ class TrackedState extends TrackedObject {
     const field = this.#slots.fieldNamed(name)!;
     const { keys, slot, values, split } = field;
     if (split) return this.once(name, () => trackedCollection({ slot, split, values }, reader));
-    const copier = presentCopier();
+    const copier = currentCopier();
     if (keys === undefined) {
       const id = reader.whole(slot);
       return copier ? this.once(name, () => values.inputOf(id)) : values.valueOf(id);

@@ -1,4 +1,4 @@
-import { news } from '../memo/intern-counter.ts';
+import { internCounter } from '../memo/intern-counter.ts';
 
 /** The part of `FaultStates` that is needed here. */
 interface Faults {
@@ -50,7 +50,7 @@ export class StepConditions {
     const known = this.#numbers.get(name);
     if (known !== undefined) return known;
     this.#numbers.set(name, this.#all.length);
-    news.count++;
+    internCounter.count++;
     return this.#all.push({ change, inFlight }) - 1;
   }
 

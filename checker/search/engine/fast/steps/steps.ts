@@ -1,5 +1,5 @@
-import type { AskedModel } from '../kernel/kernel.ts';
-import type { StepAnswers } from './step-answers.ts';
+import type { KernelHost } from '../kernel/kernel.ts';
+import type { StepTable } from './step-answers.ts';
 
 /** A step from a given state: its label, and the state that it leads to, as a vector. */
 export interface Successor {
@@ -8,8 +8,8 @@ export interface Successor {
 }
 
 /** The steps of a model, as the loops of a search need them, and the form that its states have there. */
-export interface Steps extends AskedModel {
-  readonly answers: StepAnswers;
+export interface Steps extends KernelHost {
+  readonly answers: StepTable;
   /** The state in a row, as a vector. */
   read(row: number, into?: Int32Array): Int32Array;
   /** Writes a state into a row, without its key. @throws TooNarrow if the number of a value does not fit */

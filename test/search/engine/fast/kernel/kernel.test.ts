@@ -23,7 +23,7 @@ test('the compiled loops are up to date with their source', () => {
 
 test('the types of the loops name all that they export', () => {
   const types = readFileSync(new URL('kernel.ts', FOLDER), 'utf8');
-  const [, declared = ''] = /export interface Loops \{(.*?)\n\}/s.exec(types) ?? [];
+  const [, declared = ''] = /export interface Kernel \{(.*?)\n\}/s.exec(types) ?? [];
   const names = [...declared.matchAll(/^ {2}(?:readonly )?(\w+)[:(]/gm)].map(([, name]) => name);
   const module = new WebAssembly.Module(readFileSync(new URL('kernel.wasm', FOLDER)));
   const { exports } = new WebAssembly.Instance(module, {

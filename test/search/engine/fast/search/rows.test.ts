@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { LoopMemory } from '../../../../../checker/search/engine/fast/kernel/kernel-memory.ts';
+import { KernelMemory } from '../../../../../checker/search/engine/fast/kernel/kernel-memory.ts';
 import { Rows } from '../../../../../checker/search/engine/fast/search/rows.ts';
 
 test('rows keep their content, however they are added and copied, until they are forgotten', () => {
-  const memory = new LoopMemory(5, 4);
+  const memory = new KernelMemory(5, 4);
   const { ints, rowSize } = memory;
   const size = rowSize / 4;
   const given = memory.reserve(rowSize * 7000);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { KeySet } from '../../../../../checker/search/engine/fast/search/visited-set.ts';
+import { VisitedSet } from '../../../../../checker/search/engine/fast/search/visited-set.ts';
 
 /** Bits without a pattern. */
 function scattered(number: number): number {
@@ -12,7 +12,7 @@ const keysOf = (numbers: readonly number[]): Int32Array =>
   Int32Array.from(numbers.flatMap((one) => [0, 1, 2, 3].map((lane) => scattered(4 * one + lane))));
 
 /** Adds the keys of some numbers. Returns those that were new. */
-function addedTo(set: KeySet, numbers: readonly number[]): readonly number[] {
+function addedTo(set: VisitedSet, numbers: readonly number[]): readonly number[] {
   const fresh = new Int32Array(numbers.length);
   const count = set.add(keysOf(numbers), fresh);
   return [...fresh.subarray(0, count)].map((at) => numbers[at]!);
@@ -21,7 +21,7 @@ function addedTo(set: KeySet, numbers: readonly number[]): readonly number[] {
 const from = (first: number, count: number) => Array.from({ length: count }, (_, at) => first + at);
 
 test('each key is new once, also in one call, and while the set grows and is divided', () => {
-  const set = new KeySet(2 ** 22);
+  const set = new VisitedSet(2 ** 22);
   const known = new Set<number>();
   for (let first = 0; first < 1_500_000; first += 20_000) {
     const numbers = [...from(first, 20_000), ...from(Math.floor(first / 2), 5000), first + 7];
@@ -33,7 +33,7 @@ test('each key is new once, also in one call, and while the set grows and is div
 });
 
 test('keys that differ in one of 91 bits are different', () => {
-  const set = new KeySet();
+  const set = new VisitedSet();
   const key = (low: bigint, high: bigint) => new Int32Array(BigUint64Array.of(low, high).buffer);
   const [low, high] = [0x0123456789abcdefn, 0xfedcba9876543210n];
   const isNew = (one: Int32Array) => set.add(one, new Int32Array(1)) === 1;

@@ -23,8 +23,8 @@ const walker = role<number>({
   actions: {
     walk: (at) =>
       at <= 20 &&
-      Array.from({ length: at === 0 ? 20 : WIDTH }, (_, way) =>
-        step(at === 0 ? way + 1 : nextOf(at) + way),
+      Array.from({ length: at === 0 ? 20 : WIDTH }, (_, indexPath) =>
+        step(at === 0 ? indexPath + 1 : nextOf(at) + indexPath),
       ),
   },
 });

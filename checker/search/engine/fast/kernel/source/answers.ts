@@ -1,4 +1,4 @@
-import { KEY, rowSize, WORD } from './rows';
+import { FINGERPRINT, rowSize, WORD } from './rows';
 
 // A reader reads some bytes of a row, and has an answer for each value of them. An entry is an answer: first the number of its reader, then the bytes
 // read, then the answer itself.
@@ -40,7 +40,7 @@ function firstPlace(reader: i32, row: usize): i32 {
   const from = row + load<u32>(mask);
   const size = <usize>load<u32>(mask + WORD);
   let hash = hashStart(reader);
-  for (let vector: usize = 0; vector < size; vector += KEY)
+  for (let vector: usize = 0; vector < size; vector += FINGERPRINT)
     hash = hashWith(hash, v128.and(v128.load(from + vector), v128.load(mask + 8 + vector)));
   return placeOf(hash);
 }
@@ -62,7 +62,7 @@ export function recall(reader: i32, row: usize): usize {
         v128.load(<usize>entry + WORD + vector),
       )
     )
-      vector += KEY;
+      vector += FINGERPRINT;
     if (vector === size) return <usize>entry + WORD + size;
   }
   return 0;
@@ -78,27 +78,27 @@ export function recallAll(reader: i32, rows: usize, count: i32, to: usize): void
   const mask = <usize>wordAt(readers, reader);
   const size = <usize>load<u32>(mask + WORD);
   const end = to + WORD * <usize>count;
-  if (size === 0 || size > 2 * KEY) {
+  if (size === 0 || size > 2 * FINGERPRINT) {
     for (let answer = to, row = rows; answer < end; answer += WORD, row += rowSize)
       store<u32>(answer, <u32>recall(reader, row));
     return;
   }
   // Most readers read one or two vectors, and find their entry at once. No look-up waits for another.
-  const isOne = size === KEY;
+  const isOne = size === FINGERPRINT;
   const first = v128.load(mask + 8);
-  const second = isOne ? i64x2.splat(0) : v128.load(mask + 8 + KEY);
+  const second = isOne ? i64x2.splat(0) : v128.load(mask + 8 + FINGERPRINT);
   const start = hashStart(reader);
   let row = rows + load<u32>(mask);
   for (let answer = to; answer < end; answer += WORD, row += rowSize) {
     const one = v128.and(v128.load(row), first);
-    const other = v128.and(v128.load(row + KEY), second);
+    const other = v128.and(v128.load(row + FINGERPRINT), second);
     let hash = hashWith(start, one);
     if (!isOne) hash = hashWith(hash, other);
     const entry = <usize>wordAt(memo, placeOf(hash));
     const isHit =
       load<i32>(entry) === reader &&
       areSame(v128.load(entry + WORD), one) &&
-      (isOne || areSame(v128.load(entry + WORD + KEY), other));
+      (isOne || areSame(v128.load(entry + WORD + FINGERPRINT), other));
     store<u32>(answer, isHit ? <u32>(entry + WORD + size) : 0);
   }
 }
@@ -108,7 +108,7 @@ export function remember(entry: usize, row: usize): usize {
   const mask = <usize>wordAt(readers, load<i32>(entry));
   const from = row + load<u32>(mask);
   const size = <usize>load<u32>(mask + WORD);
-  for (let vector: usize = 0; vector < size; vector += KEY)
+  for (let vector: usize = 0; vector < size; vector += FINGERPRINT)
     v128.store(
       entry + WORD + vector,
       v128.and(v128.load(from + vector), v128.load(mask + 8 + vector)),

@@ -1,5 +1,5 @@
 import { answerTo, recallAll, wordAt } from './answers';
-import { changeBy, get, KEY, partOf, rowSize, set, sumUp, WORD } from './rows';
+import { changeBy, FINGERPRINT, get, partOf, rowSize, set, sumUp, WORD } from './rows';
 
 // The answers of some readers are the steps of a state. Such an answer has:
 // - a header: how many messages wait, the number of runs, and that of steps;
@@ -82,7 +82,7 @@ function expandOne(row: usize, index: i32, count: i32): bool {
   }
   const more = others === 0 ? 0 : load<i32>(others + ((<usize>index) << 2));
   if (found + steps + more > mostFound) return false;
-  const faults = get(row + KEY);
+  const faults = get(row + FINGERPRINT);
   const room = mostInFlight - waiting;
   let holding = <usize>wordAt(conditions, faults * (mostRoom + 1) + min(room, mostRoom));
   if (holding === 0) holding = enable(faults, room);
@@ -135,11 +135,14 @@ function take(
 ): void {
   let base = v128.load(row);
   if (faultsAfter !== faults)
-    base = i64x2.add(base, i64x2.sub(partOf(KEY, faultsAfter), partOf(KEY, faults)));
+    base = i64x2.add(
+      base,
+      i64x2.sub(partOf(FINGERPRINT, faultsAfter), partOf(FINGERPRINT, faults)),
+    );
   let step = first;
   let to = <usize>found;
   for (let number = firstNumber; number < firstNumber + count; number++, step += STEP) {
-    const rest = <usize>load<u32>(step + KEY);
+    const rest = <usize>load<u32>(step + FINGERPRINT);
     let key = i64x2.add(base, v128.load(step));
     if ((rest & 1) !== 0) key = i64x2.add(key, changeByReaders(row, rest - 1));
     const seen = recent + ((<usize>(<i32>i64x2.extract_lane(key, 1) & RECENT)) << 3);
@@ -147,7 +150,7 @@ function take(
     const isSeen = <i32>(load<i64>(seen) === low) & filters;
     // Who asks for all successors need not add them to the set.
     if (filters !== 0) store<i64>(seen, low);
-    v128.store(keys + to * KEY, key);
+    v128.store(keys + to * FINGERPRINT, key);
     const info = infos + to * INFO;
     store<i32>(info, index);
     store<u32>(info + 4, <u32>rest);
@@ -173,7 +176,7 @@ export function keep(numbers: usize, count: i32, rows: usize): void {
   for (let at = 0; at < count; at++) {
     const from = <usize>wordAt(numbers, at);
     const to = <usize>at;
-    v128.store(keys + to * KEY, v128.load(keys + from * KEY));
+    v128.store(keys + to * FINGERPRINT, v128.load(keys + from * FINGERPRINT));
     v128.store(infos + to * INFO, v128.load(infos + from * INFO));
     if (rows !== 0 && from !== to) memory.copy(rows + to * rowSize, rows + from * rowSize, rowSize);
   }
@@ -189,15 +192,16 @@ export function make(block: usize, rows: usize): void {
     const rest = <usize>load<u32>(info + 4) & ~1;
     if (rest === 0) continue;
     const before = block + <usize>load<i32>(info) * size;
-    for (let at = KEY; at < size; at += KEY) v128.store(row + at, v128.load(before + at));
-    v128.store(row, v128.load(keys + one * KEY));
-    set(row + KEY, load<i32>(info + 8));
+    for (let at = FINGERPRINT; at < size; at += FINGERPRINT)
+      v128.store(row + at, v128.load(before + at));
+    v128.store(row, v128.load(keys + one * FINGERPRINT));
+    set(row + FINGERPRINT, load<i32>(info + 8));
     const writes = load<i32>(rest + 4);
     write(row, rest + REST, writes);
     let reader = rest + REST + 8 * <usize>writes;
     for (let left = load<i32>(rest + 8); left > 0; left--, reader += WORD) {
       const answer = answerTo(load<i32>(reader), before);
-      write(row, answer + KEY + WORD, load<i32>(answer + KEY));
+      write(row, answer + FINGERPRINT + WORD, load<i32>(answer + FINGERPRINT));
     }
   }
 }
@@ -207,7 +211,7 @@ export function weighRows(rows: usize): void {
   let row = rows;
   for (let one: usize = 0; one < <usize>found; one++, row += rowSize) {
     sumUp(row);
-    v128.store(keys + one * KEY, v128.load(row));
+    v128.store(keys + one * FINGERPRINT, v128.load(row));
   }
 }
 
@@ -221,12 +225,12 @@ export function weighSteps(answer: usize, row: usize): void {
   const runs = load<i32>(answer + WORD);
   let step = answer + HEADER + RUN * <usize>runs;
   for (let left = load<i32>(answer + 8); left > 0; left--, step += STEP) {
-    const rest = <usize>load<u32>(step + KEY) & ~1;
+    const rest = <usize>load<u32>(step + FINGERPRINT) & ~1;
     v128.store(step, changeBy(rest + REST, load<i32>(rest + 4), row));
   }
 }
 
 /** The same for the answer to a reader of a step. */
 export function weighWrites(answer: usize, row: usize): void {
-  v128.store(answer, changeBy(answer + KEY + WORD, load<i32>(answer + KEY), row));
+  v128.store(answer, changeBy(answer + FINGERPRINT + WORD, load<i32>(answer + FINGERPRINT), row));
 }

@@ -2,7 +2,7 @@
  * A row is a state: its key of 128 bits, then the numbers of the values in its slots, each of one, two or four bytes. The first slot has the faults
  * so far. The place of a slot is its distance from the start of the row.
  */
-export const KEY: usize = 16;
+export const FINGERPRINT: usize = 16;
 export const WORD: usize = 4;
 
 /** The bytes of a row, those of a slot, and the place behind the last slot. */
@@ -39,7 +39,7 @@ export function partOf(place: usize, id: i32): v128 {
 /** Sets the key of a row. */
 export function sumUp(row: usize): void {
   let key = i64x2.splat(0);
-  for (let place = KEY; place < slotsEnd; place += slotSize)
+  for (let place = FINGERPRINT; place < slotsEnd; place += slotSize)
     key = i64x2.add(key, partOf(place, get(row + place)));
   v128.store(row, key);
 }

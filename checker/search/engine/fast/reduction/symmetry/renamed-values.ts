@@ -1,6 +1,6 @@
 import type { KeyCounter } from '../../memo/components.ts';
 import { growingInts, widen } from '../../memo/growing-ints.ts';
-import { news } from '../../memo/intern-counter.ts';
+import { internCounter } from '../../memo/intern-counter.ts';
 import * as pairTables from '../../memo/pair-table.ts';
 import type { Permutations } from './permutations.ts';
 
@@ -73,7 +73,7 @@ export class RenamedValues {
 
   #addSignature(id: number, member: number): number {
     const signature = this.#values.signature(id, member);
-    news.count++;
+    internCounter.count++;
     const at = id * this.#members + member;
     widen(this.#signatures, at + 1);
     this.#signatures.data[at] = signature + 1;

@@ -1,5 +1,5 @@
 import { Account, type GuardBudget } from '../../memo/guard-budget.ts';
-import { news } from '../../memo/intern-counter.ts';
+import { internCounter } from '../../memo/intern-counter.ts';
 import type { Counts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
 
@@ -52,6 +52,6 @@ export class RenamingSample {
     this.hasGaps = true;
     this.#symmetry.sampled.add(this.#place);
     // A search on disk that goes on must know it, too.
-    news.count++;
+    internCounter.count++;
   }
 }
