@@ -1,7 +1,7 @@
 /**
  * Sagas without a leader: each service reacts to events of its neighbours in the chain. After its step is done, it tells the
- * next service; after its step is refused or undone, it tells the previous one, which then compensates. Follows the source
- * document's section 3.4, "Choreography"; the services are those of `saga-services.ts`.
+ * next service; after its step is refused or undone, it tells the previous one, which then compensates. This style
+ * is known as choreography. The services are those of `saga-services.ts`.
  *
  * A service writes an event to its outbox in the same transaction as the step, publishes it at any later moment, and removes it
  * when the receiver acknowledges it. Events of one order are published one after the other; orders do not wait for each other.

@@ -19,8 +19,9 @@ import { winsOver } from './version-order.ts';
 const fairness = weak('tick', 'deliver', stepsOf('node'));
 
 export const antiEntropySpec: Spec = spec(antiEntropy, {
-  about: 'anti-entropy: nodes find their differences with Merkle trees, and repair them (Dynamo)',
-  section: '5.5 Repair of data',
+  about: 'nodes find their differences with Merkle trees and repair them (Dynamo)',
+  section: 'Replication and consistency',
+  labels: { 'in the end both nodes have the same data': 'Convergence' },
   normalRun: 'a node has version D of one key, and the other gets it',
   properties: [
     eventuallyAlways(

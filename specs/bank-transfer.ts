@@ -25,8 +25,8 @@ const endsWith = (view: Banks, ...balances: readonly [atA: number, atB: number])
   );
 
 export const bankTransferSpec: Spec = spec(bankTransfer, {
-  about: 'a transfer between two banks, by two-phase commit',
-  section: '3.1 Distributed transactions',
+  about: 'a transfer between two banks using two-phase commit',
+  section: 'Atomic commit and sagas',
   normalRun: 'the money has arrived',
   properties: [
     invariant(

@@ -12,8 +12,8 @@ import {
 import { bully } from '../models/bully.ts';
 
 export const bullySpec: Spec = spec(bully, {
-  about: 'the bully algorithm: the highest node that is up leads (Garcia-Molina)',
-  section: '4.2 Leader election',
+  about: 'the bully algorithm elects the highest live node (Garcia-Molina)',
+  section: 'Leader election',
   normalRun: 'the leader has crashed, and all others follow the next lower node',
   properties: [
     // An old leader may lead until the announcement of the new one arrives.

@@ -12,8 +12,12 @@ import {
 import { byzantineGenerals, type Lieutenant } from '../models/byzantine-generals.ts';
 
 export const byzantineGeneralsSpec: Spec = spec(byzantineGenerals, {
-  about: 'the Byzantine generals: with four, one traitor cannot divide the others',
-  section: '5.1 Kinds of failure',
+  about: 'among four generals, one traitor cannot divide the others',
+  section: 'Failure models and detection',
+  labels: {
+    'all loyal lieutenants do the same (IC1)': 'Agreement',
+    'loyal lieutenants obey a loyal commander (IC2)': 'Validity',
+  },
   normalRun: 'the commander is a traitor, and all lieutenants do the same',
   properties: ({ lieutenants }) => [
     invariant(

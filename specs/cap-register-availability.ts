@@ -16,8 +16,12 @@ import { capRegister } from '../models/cap-register.ts';
  */
 export const capRegisterAvailabilitySpec: Spec = spec(capRegister, {
   name: 'cap-register-availability',
-  about: 'the CAP theorem, availability: every request is answered, also under a partition',
-  section: '1.2 The CAP theorem',
+  about: 'availability in the CAP theorem: every request gets a response, even during a partition',
+  section: 'Replication and consistency',
+  labels: {
+    'every request is answered': 'Availability',
+    'the copies agree in the end, if partitions heal': 'Eventual consistency',
+  },
   normalRun: 'both clients have written at once, and the copies agree',
   properties: [
     leadsTo(

@@ -31,8 +31,8 @@ const observed = calls(capRegister, {
  */
 export const capRegisterSpec: Spec = spec(observed, {
   about:
-    'the CAP theorem, consistency: a replicated register is linearizable, also under a partition',
-  section: '1.2 The CAP theorem',
+    'consistency in the CAP theorem: a replicated register stays linearizable during a partition',
+  section: 'Replication and consistency',
   normalRun: 'one side of the partition is answered, and the other waits',
   properties: [
     linearizable('the register is linearizable', observed),

@@ -11,8 +11,9 @@ import {
 import { checkpointRecovery } from '../models/checkpoint-recovery.ts';
 
 export const checkpointRecoverySpec: Spec = spec(checkpointRecovery, {
-  about: 'checkpoints and a log: after a crash the state is that of the last operation on disk',
-  section: '5.4 Recovery from failures',
+  about: 'checkpoints and a log restore the last durable state after a crash',
+  section: 'Recovery and resilience',
+  labels: { 'an operation that is on disk stays done': 'Durability' },
   normalRun: 'the server starts from its checkpoint, and replays the log since then',
   properties: [
     invariant('each operation is done once, in order', ({ done }) =>

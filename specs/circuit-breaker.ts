@@ -34,8 +34,8 @@ const areFailures = (ends: List<string>): boolean =>
 const fairness = weak('tick', 'deliver', stepsOf('client'), stepsOf('breaker'));
 
 export const circuitBreakerSpec: Spec = spec(observed, {
-  about: 'a circuit breaker: clients stop calling a failing service for a while (Nygard)',
-  section: '5.4 Recovery from failures',
+  about: 'clients stop calling a failing service for a while (Nygard)',
+  section: 'Recovery and resilience',
   normalRun: 'a call succeeds while the breaker is half open, and it closes',
   properties: [
     stepInvariant(

@@ -2,7 +2,12 @@ import { eachStep, reachableStep, type Spec, spec, stepInvariant } from '../chec
 import { commitWait, Time } from '../models/commit-wait.ts';
 
 export const commitWaitSpec: Spec = spec(commitWait, {
-  about: 'commit wait: timestamps of different clocks are in the order of real time (Spanner)',
+  about: 'commit wait keeps timestamps from different clocks in real-time order (Spanner)',
+  section: 'Clocks and ordering',
+  labels: {
+    'a transaction that begins after another has committed gets a later timestamp':
+      'External consistency',
+  },
   normalRun: 'two transactions have committed, one after the other',
   properties: [
     stepInvariant(

@@ -3,8 +3,13 @@ import { consensus } from '../models/consensus.ts';
 
 /** The state space is finite without bounds. */
 export const consensusSpec: Spec = spec(consensus, {
-  about: 'the problem of consensus: at most one value is chosen, and it was proposed',
-  section: '2.1 Consensus',
+  about: 'the consensus problem: a single, proposed value is chosen',
+  section: 'Consensus: Paxos',
+  labels: {
+    'at most one value is chosen': 'Agreement',
+    'only proposed values are chosen': 'Validity',
+    'once a value is proposed, every learner learns one': 'Termination',
+  },
   normalRun: 'every learner has learned a value',
   properties: [
     // Agreement.

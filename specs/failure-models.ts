@@ -20,8 +20,9 @@ const observed = remember(failureModels, {
 });
 
 export const failureModelsSpec: Spec = spec(observed, {
-  about: 'request and reply: what a caller can know if the server, the network or time fails',
-  section: '5.1 Kinds of failure',
+  about: 'what the caller of a request can know when the server, the network or timing fails',
+  section: 'Failure models and detection',
+  labels: { 'no server does the request twice': 'At-most-once execution' },
   normalRun: 'a message is lost, and the second attempt succeeds',
   properties: [
     invariant(

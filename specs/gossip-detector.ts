@@ -20,9 +20,8 @@ const LATEST = 7;
 const beatsOf = ({ counters }: Node, node: ProcessId): number => counters.get(node, 0);
 
 export const gossipDetectorSpec: Spec = spec(gossipDetector, {
-  about:
-    'failure detection by gossip: a node is suspected when its heartbeat counter stops (van Renesse)',
-  section: '5.2 Failure detection',
+  about: 'failure detection by gossip suspects a node whose heartbeat counter stops (van Renesse)',
+  section: 'Failure models and detection',
   normalRun: 'a node has crashed, and all others know',
   properties: [
     stepInvariant(

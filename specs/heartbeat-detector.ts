@@ -16,8 +16,8 @@ import { heartbeatDetector } from '../models/heartbeat-detector.ts';
 const fairness = weak('tick', 'deliver', stepsOf('node'), stepsOf('monitor'));
 
 export const heartbeatDetectorSpec: Spec = spec(heartbeatDetector, {
-  about: 'a failure detector: a node is suspected when its heartbeats stop',
-  section: '5.2 Failure detection',
+  about: 'a failure detector that suspects a node when its heartbeats stop',
+  section: 'Failure models and detection',
   normalRun: 'the node that has crashed is suspected, the other is not',
   properties: [
     eventuallyAlways(

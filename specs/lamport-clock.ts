@@ -11,8 +11,9 @@ import { lamportClock } from '../models/lamport-clock.ts';
 import { eventsOf, pairsOf, textOf } from './happened-before.ts';
 
 export const lamportClockSpec: Spec = spec(lamportClock, {
-  about: 'logical clocks: if one event happened before another, its time is lower (Lamport)',
-  section: '1.4 Time and order',
+  about: 'logical clocks give an earlier event a lower timestamp (Lamport)',
+  section: 'Clocks and ordering',
+  labels: { 'if one event happened before another, its time is lower': 'Clock Condition' },
   normalRun: 'a message has gone round three processes',
   properties: [
     // The clock condition.

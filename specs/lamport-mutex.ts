@@ -15,8 +15,12 @@ import { lamportMutex } from '../models/lamport-mutex.ts';
 
 /** The three conditions of the paper, for two processes that request again and again, and for three that request once. */
 export const lamportMutexSpec: Spec = spec(lamportMutex, {
-  about: 'mutual exclusion by logical clocks: requests are granted in the order of time (Lamport)',
-  section: '1.4 Time and order',
+  about: 'mutual exclusion with logical clocks grants requests in timestamp order (Lamport)',
+  section: 'Locks and fencing',
+  labels: {
+    'at most one process is inside': 'Mutual exclusion',
+    'every request is granted': 'Starvation freedom',
+  },
   normalRun:
     'two processes request at the same time, and the second is next when the first has left',
   properties: [

@@ -12,6 +12,8 @@ import { lockServer } from '../models/lock-server.ts';
 
 export const lockServerSpec: Spec = spec(lockServer, {
   about: 'a server that gives a lock to one client at a time',
+  section: 'Locks and fencing',
+  labels: { 'two clients are never inside': 'Mutual exclusion' },
   properties: [
     invariant(
       'two clients are never inside',

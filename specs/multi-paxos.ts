@@ -54,8 +54,9 @@ const chosen = (accepted: Set<Accepted>, acceptors: number): Map<number, Set<Val
     .toMap();
 
 export const multiPaxosSpec: Spec = spec(observed, {
-  about: 'Multi-Paxos: a sequence of commands under one leader at a time (Lamport)',
-  section: '2.4 Paxos and Raft compared: gaps in the log, changes of members',
+  about: 'agreement on a sequence of commands under one leader at a time (Lamport)',
+  section: 'Consensus: Paxos',
+  labels: { 'at most one value is chosen in an instance': 'Agreement' },
   normalRun: 'a gap is filled with a command that does nothing',
   properties: [
     invariant('at most one value is chosen in an instance', ({ acceptor }, { history }) => {

@@ -17,8 +17,11 @@ import { type Add, observedRemoveSet } from '../models/observed-remove-set.ts';
 const elementsOf = (adds: Set<Add>) => adds.map(({ element }) => element);
 
 export const observedRemoveSetSpec: Spec = spec(observedRemoveSet, {
-  about:
-    'a replicated set: replicas merge their states, and an add beats a remove (Shapiro et al.)',
+  about: 'a state-based CRDT set in which an add wins over a concurrent remove (Shapiro et al.)',
+  section: 'Replication and consistency',
+  labels: {
+    'replicas that have seen the same updates have the same elements': 'Strong convergence',
+  },
   normalRun: 'one replica adds an element while another removes it, and the element stays',
   properties: [
     invariant(

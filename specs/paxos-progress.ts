@@ -15,8 +15,11 @@ import { paxos } from '../models/paxos.ts';
  */
 export const paxosProgressSpec: Spec = spec(paxos, {
   name: 'paxos-progress',
-  about: 'Paxos with one distinguished proposer decides, while a majority of acceptors is up',
-  section: '2.2 Paxos',
+  about: 'Paxos with a distinguished proposer terminates while a majority of acceptors is up',
+  section: 'Consensus: Paxos',
+  labels: {
+    'every learner learns a value, unless all proposers or all acceptors are down': 'Termination',
+  },
   without: ['abandon'],
   properties: [
     eventually(

@@ -22,8 +22,9 @@ import { chosen, proposals } from './paxos-history.ts';
  */
 export const paxosRefinesConsensusSpec: Spec = spec(remember(paxos, proposals), {
   name: 'paxos-refines-consensus',
-  about: 'Paxos does only what the problem of consensus allows',
-  section: '2.2 Paxos',
+  about: 'Paxos refines the abstract specification of consensus',
+  section: 'Consensus: Paxos',
+  labels: { 'it does only what consensus does': 'Refinement' },
   properties: [
     refines('it does only what consensus does', consensus, {
       parameters: ({ proposers, learners }) => ({ values: proposers, learners }),

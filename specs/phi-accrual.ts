@@ -17,9 +17,8 @@ const isSlow = ({ intervals }: Node): boolean =>
   intervals.butLast().every((before) => before < intervals.last(0));
 
 export const phiAccrualSpec: Spec = spec(phiAccrual, {
-  about:
-    'a failure detector with a suspicion level, which adapts to the intervals between heartbeats (Hayashibara)',
-  section: '5.2 Failure detection',
+  about: 'a failure detector whose suspicion level adapts to heartbeat intervals (Hayashibara)',
+  section: 'Failure models and detection',
   normalRun: 'a slow node has crashed, and phi has risen to its highest',
   properties: [
     // So a higher threshold is never passed earlier than a lower one.

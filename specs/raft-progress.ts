@@ -33,8 +33,8 @@ const hasCommitted = ({ term, log, commitIndex }: Server): boolean =>
 
 export const raftProgressSpec: Spec = spec(observed, {
   name: 'raft-progress',
-  about: 'Raft: a leader that fails is followed by another, and commands are committed again',
-  section: '2.3 Raft',
+  about: 'a failed leader is replaced, and commands are committed again',
+  section: 'Consensus: Raft',
   normalRun: 'a leader has crashed, and the next has committed a command',
   properties: [
     eventuallyAlways(

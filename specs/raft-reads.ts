@@ -38,8 +38,9 @@ const observed = calls(raftReads, {
  * the search small. With ReadIndex there are no ticks, and messages take any time.
  */
 export const raftReadsSpec: Spec = spec(observed, {
-  about: 'reads in Raft without an entry in the log, by ReadIndex and by leases, are linearizable',
-  section: '2.3 Raft',
+  about: 'reads that bypass the log, using ReadIndex or leases, are linearizable',
+  section: 'Consensus: Raft',
+  labels: { 'a read returns the last write that was completed before it began': 'Linearizability' },
   normalRun: 'a new leader answers with the write of its predecessor',
   properties: [
     linearizable('a read returns the last write that was completed before it began', observed),

@@ -32,8 +32,8 @@ const numbersOf = (answers: Map<ProcessId, Version>): string =>
     .join(' ');
 
 export const readRepairSpec: Spec = spec(observed, {
-  about: 'read repair: reads bring replicas up to date that have missed a write (Dynamo)',
-  section: '5.5 Repair of data',
+  about: 'reads update the replicas that have missed a write (Dynamo)',
+  section: 'Replication and consistency',
   normalRun: 'one of three replicas has missed a write, and a read repairs it',
   properties: ({ r }) => [
     invariant(

@@ -52,9 +52,9 @@ const fairness = weak('tick', 'deliver', 'timer expiry', 'timer lease');
  */
 export const redisLockExclusionSpec: Spec = spec(observed, {
   name: 'redis-lock-exclusion',
-  about:
-    'a lock in one Redis server: mutual exclusion and progress, while its timing assumptions hold',
-  section: '4.1 Distributed locks',
+  about: 'a lock on one Redis server is exclusive and live while its timing assumptions hold',
+  section: 'Locks and fencing',
+  labels: { 'critical sections exclude each other': 'Mutual exclusion' },
   normalRun: 'a client leaves, and another gets the lock',
   properties: [
     invariant(

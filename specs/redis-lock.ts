@@ -37,8 +37,8 @@ const isAmong = (ended: Set<Over>, { id }: Client): boolean => ended.some((one) 
  * are inside at once, one of them with an expired lock. `redis-lock-exclusion` has the conditions for exclusion.
  */
 export const redisLockSpec: Spec = spec(observed, {
-  about: 'a lock in one Redis server: set if absent, with an expiry; delete if the id is its own',
-  section: '4.1 Distributed locks',
+  about: 'a lock on one Redis server: set-if-absent with an expiry, deleted only by its owner',
+  section: 'Locks and fencing',
   normalRun: 'a client releases the lock',
   properties: [
     invariant(

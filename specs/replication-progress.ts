@@ -4,8 +4,8 @@ import { replication } from '../models/replication.ts';
 /** The price of synchronous replication: a primary that waits for all replicas also waits for a crashed one. The monitor is never wrong. */
 export const replicationProgressSpec: Spec = spec(replication, {
   name: 'replication-progress',
-  about: 'replication goes on while a server is down, unless it is synchronous',
-  section: '5.3 Replication',
+  about: 'replication continues while a server is down, unless it is synchronous',
+  section: 'Replication and consistency',
   properties: [
     eventually(
       'every write is acknowledged',

@@ -2,9 +2,9 @@ import { because, invariant, reachable, type Spec, spec } from '../checker/index
 import { replication } from '../models/replication.ts';
 
 export const replicationSpec: Spec = spec(replication, {
-  about:
-    'replication: no acknowledged write is lost if the primary crashes and a replica takes over',
-  section: '5.3 Replication',
+  about: 'no acknowledged write is lost when the primary crashes and a replica takes over',
+  section: 'Replication and consistency',
+  labels: { 'the primary has every acknowledged write': 'Durability' },
   normalRun: 'both replicas have a write, and its client hears of it',
   properties: [
     invariant('the primary has every acknowledged write', ({ client, primary, replica }) => {

@@ -12,8 +12,12 @@ import {
 import { ringElection } from '../models/ring-election.ts';
 
 export const ringElectionSpec: Spec = spec(ringElection, {
-  about: 'leader election in a ring: a list goes round, and the highest node in it leads',
-  section: '4.2 Leader election',
+  about: 'a list of candidates travels round a ring, and the highest node wins',
+  section: 'Leader election',
+  labels: {
+    'all know the same leader, the highest node': 'Agreement',
+    'the election ends': 'Termination',
+  },
   normalRun: 'one list has gone round four nodes, and all know the leader',
   properties: [
     invariant('all know the same leader, the highest node', ({ node }) => {

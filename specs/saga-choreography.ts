@@ -15,8 +15,9 @@ const fairness = weak(
 );
 
 export const sagaChoreographySpec: Spec = spec(sagaChoreography, {
-  about: 'the same sagas led by events, published from outboxes',
-  section: '3.4 Sagas',
+  about: 'sagas driven by events that are published from outboxes',
+  section: 'Atomic commit and sagas',
+  labels: { 'each effect and each compensation happens at most once': 'Idempotence' },
   normalRun: 'an order is complete',
   properties: [
     // Initially nothing is done, which looks like a complete compensation. So the property is about the state from some time on.

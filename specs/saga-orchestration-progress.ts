@@ -32,8 +32,8 @@ const fairness = [
  */
 export const sagaOrchestrationProgressSpec: Spec = spec(sagaOrchestration, {
   name: 'saga-orchestration-progress',
-  about: 'a saga led by an orchestrator ends, even if messages are lost',
-  section: '3.4 Sagas',
+  about: 'an orchestrated saga terminates even if messages are lost',
+  section: 'Atomic commit and sagas',
   properties: [
     // Initially nothing is done, which looks like a complete compensation. So the property is about the state from some time on.
     eventuallyAlways('the saga ends complete or compensated', (view) => isEnded(view) === true, {

@@ -41,8 +41,8 @@ const committedOf = ({ transactions, committed }: Database): Transactions =>
   OrderedMap(committed.map((id) => [id, transactions.get(id, idle)]));
 
 export const serializableSnapshotIsolationSpec: Spec = spec(serializableSnapshotIsolation, {
-  about:
-    'serializable snapshot isolation: transactions on snapshots are serializable (Cahill, Röhm, Fekete)',
+  about: 'snapshot transactions with conflict detection are serializable (Cahill, Röhm, Fekete)',
+  section: 'Transaction isolation',
   normalRun: 'one transaction reads what the other writes, and both commit',
   properties: [
     invariant('committed transactions are serializable', (database) => {

@@ -18,8 +18,14 @@ const isDecided = (standing: Standing): boolean =>
 
 /** Messages are never repeated, so the state space is finite with a limited number of crashes. */
 export const threePhaseCommitSpec: Spec = spec(threePhaseCommit, {
-  about: 'three-phase commit: participants do not block when the coordinator crashes (Skeen)',
-  section: '3.3 Three-phase commit',
+  about: 'participants do not block when the coordinator crashes (Skeen)',
+  section: 'Atomic commit and sagas',
+  labels: {
+    'all participants reach the same decision': 'Atomicity',
+    'no participant commits before all have voted': 'Validity',
+    'a decision never changes': 'Stability',
+    'every participant that stays up decides': 'Non-blocking termination',
+  },
   normalRun: 'all commit',
   properties: [
     // Includes crashed participants, with their last states.

@@ -23,9 +23,13 @@ const allAre =
 
 /** The complete state space of seven participants: 3^7 states without a commit, 2^7 - 1 with one. */
 export const transactionCommitSpec: Spec = spec(transactionCommit, {
-  about:
-    'transaction commit, the problem: all participants reach the same decision (Gray and Lamport)',
-  section: '3.2 Two-phase commit',
+  about: 'the atomic commit problem: all participants reach the same decision (Gray and Lamport)',
+  section: 'Atomic commit and sagas',
+  labels: {
+    'all participants reach the same decision': 'Atomicity',
+    'a participant commits only when all are prepared': 'Validity',
+    'a decision never changes': 'Stability',
+  },
   normalRun: 'all commit',
   properties: [
     invariant('all participants reach the same decision', ({ participants }) => {

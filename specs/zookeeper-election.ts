@@ -40,8 +40,8 @@ const leads = ({ role }: Member): boolean => role === 'leader';
  * epoch determines which of them the others obey.
  */
 export const zookeeperElectionSpec: Spec = spec(observed, {
-  about: 'leader election with ZooKeeper: the member with the lowest ephemeral node leads',
-  section: '4.2 Leader election',
+  about: 'the member with the lowest ephemeral node is the leader',
+  section: 'Leader election',
   normalRun: 'the session of the leader expires, and the next in line leads',
   properties: [
     invariant('at most one member with a session leads', ({ member, zookeeper }) => {

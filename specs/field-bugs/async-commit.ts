@@ -41,7 +41,9 @@ const observed = calls(asyncCommit, {
 });
 
 export const asyncCommitSpec: Spec = spec(observed, {
-  about: 'regions choose the timestamps of commits: readers see the writes in order',
+  about: 'regions choose commit timestamps, and readers must see writes in order',
+  section: 'Real-world bugs',
+  labels: { 'what a transaction has read does not change': 'Repeatable read' },
   normalRun: 'a transaction sees both writes',
   properties: [
     linearizable('a read that sees a write sees all earlier writes', observed),

@@ -10,7 +10,8 @@ import {
 import { bridgeElection } from '../../models/field-bugs/bridge.ts';
 
 export const bridgeSpec: Spec = spec(bridgeElection, {
-  about: 'a connected majority elects a leader in spite of the old one',
+  about: 'a connected majority must elect a leader despite the old one',
+  section: 'Real-world bugs',
   normalRun: 'the bridge votes for a new leader',
   properties: [
     eventually(

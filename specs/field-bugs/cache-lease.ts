@@ -2,7 +2,8 @@ import { because, invariant, reachable, type Spec, spec } from '../../checker/in
 import { cacheLease } from '../../models/field-bugs/cache-lease.ts';
 
 export const cacheLeaseSpec: Spec = spec(cacheLease, {
-  about: 'a cache beside a database: an old value does not stay in the cache',
+  about: 'a look-aside cache must not keep a stale value',
+  section: 'Real-world bugs',
   normalRun: 'a row is put into the cache after a change',
   properties: [
     invariant(

@@ -3,7 +3,8 @@ import { because, invariant, reachable, type Spec, spec } from '../../checker/in
 import { earlyCheckpoint } from '../../models/field-bugs/early-checkpoint.ts';
 
 export const earlyCheckpointSpec: Spec = spec(earlyCheckpoint, {
-  about: 'a client that works offline: no change is skipped by an interrupted replication',
+  about: 'an interrupted sync of an offline client must not skip changes',
+  section: 'Real-world bugs',
   normalRun: 'a page that was closed early gets the rest later',
   properties: [
     invariant('no change is skipped', ({ handled, documents }) => {

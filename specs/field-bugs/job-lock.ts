@@ -10,7 +10,8 @@ import {
 import { jobLock } from '../../models/field-bugs/job-lock.ts';
 
 export const jobLockSpec: Spec = spec(jobLock, {
-  about: 'a job queue whose locks expire: a job is completed once',
+  about: 'a job queue with expiring locks must complete each job once',
+  section: 'Real-world bugs',
   normalRun: 'a second run completes the job while the first one is still busy',
   properties: [
     invariant(

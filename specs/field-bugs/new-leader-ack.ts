@@ -26,7 +26,8 @@ const observed = remember(newLeaderAck, {
 const leads = ({ at }: Server): boolean => at === 'leading' || at === 'serving';
 
 export const newLeaderAckSpec: Spec = spec(observed, {
-  about: 'a new leader serves only transactions that a majority has on disk',
+  about: 'a new leader must serve only transactions that a majority has on disk',
+  section: 'Real-world bugs',
   normalRun: 'the transaction is served',
   properties: [
     invariant('later leaders have every transaction that was served', ({ server }, { history }) => {

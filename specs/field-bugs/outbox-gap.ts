@@ -12,7 +12,8 @@ import {
 import { outboxGap } from '../../models/field-bugs/outbox-gap.ts';
 
 export const outboxGapSpec: Spec = spec(outboxGap, {
-  about: 'an outbox that is read in the order of ids: no event is skipped',
+  about: 'an outbox that is polled in id order must not skip events',
+  section: 'Real-world bugs',
   normalRun: 'two events commit in the wrong order, and both are published',
   properties: [
     invariant('no event is skipped', ({ committed, published, bookmark }) => {

@@ -10,7 +10,8 @@ import {
 import { preVote } from '../../models/field-bugs/pre-vote.ts';
 
 export const preVoteSpec: Spec = spec(preVote, {
-  about: 'Raft with a pre-vote: two of three servers elect a leader',
+  about: 'Raft with pre-vote must elect a leader while two of three servers are up',
+  section: 'Real-world bugs',
   normalRun: 'the server with the longer log leads',
   properties: [
     eventually(

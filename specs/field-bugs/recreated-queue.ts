@@ -12,7 +12,8 @@ import {
 import { recreatedQueue } from '../../models/field-bugs/recreated-queue.ts';
 
 export const recreatedQueueSpec: Spec = spec(recreatedQueue, {
-  about: 'a queue is deleted and declared again: the old queue does not come back',
+  about: 'a queue that is deleted and declared again must not bring back the old one',
+  section: 'Real-world bugs',
   normalRun: 'the new queue has a leader',
   properties: [
     invariant(

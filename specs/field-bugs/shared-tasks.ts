@@ -1,11 +1,16 @@
-import { invariant, reachable, type Spec, spec } from '../../checker/index.ts';
+import { invariant, onePer, reachable, type Spec, spec } from '../../checker/index.ts';
 import { sharedTasks } from '../../models/field-bugs/shared-tasks.ts';
 
 export const sharedTasksSpec: Spec = spec(sharedTasks, {
-  about: 'agents with a common list of tasks: each task is done once',
+  about: 'agents that share a task list must do each task once',
+  section: 'Real-world bugs',
   properties: [
     invariant('a task is done once', ({ list }) =>
-      list.tasks.every(({ id }) => list.done.filter((one) => one.id === id).length < 2),
+      onePer(
+        list.done,
+        ({ id }) => id,
+        (one, other) => `${one.by} and ${other.by} have both done task ${one.id}`,
+      ),
     ),
     reachable(
       'each agent does one',

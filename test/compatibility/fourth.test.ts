@@ -36,13 +36,13 @@ test('a search on disk goes on, or begins anew and says so: the result is the sa
   );
   expect(code).toBe(0);
   expect(out).toContain('45 distinct states, 68 transitions, depth 6');
-  expect(out).toMatch(/45 states restored from the folder|The search began anew/);
+  expect(out).toMatch(/45 states restored from the folder|Started from scratch/);
 });
 
 test('larger searches go on, or begin anew and say so: they find the same', async () => {
   const { code, out } = await ran(`check shop -- ${NO_FAULTS} --for 2m --keep searches.json`);
   expect(code).toBe(0);
-  expect(out).toMatch(/after 1 in earlier runs|The searches began anew/);
+  expect(out).toMatch(/plus 1 resumed|Started from scratch/);
   expect(out).toMatch(/own settings +2 → 3/);
   const kept = (path: string) =>
     JSON.parse(readFileSync(join(path, 'searches.json'), 'utf8')).searches.map(

@@ -93,7 +93,7 @@ test('the options of then are accepted, and JSON has the fields of then', async 
 
 test.each([
   ['post --show answered --output graph=post.svg --engine reference', 3, 'Reached: answered'],
-  ['post --ablate --shard 1/1', 0, '2 of 2 replacements break a property'],
+  ['post --ablate --shard 1/1', 0, '2 of 2 mutations break a property'],
   ['post --sweep people=2..3', 1, '3  violated      20      3  "one letter of each"'],
   ['post --strategy dfs', 0, 'HOLDS  post'],
   ['shelf --scope deep --max-states 10', 3, 'INCONCLUSIVE  shelf'],

@@ -55,14 +55,14 @@ test.each([
     const { code, out } = await npmRun(projectOf(version), line);
     expect(code).toBe(0);
     expect(out).toContain(states);
-    expect(out).toContain('The search began anew: another version of Holds had written the folder');
+    expect(out).toContain('Started from scratch: the --disk folder was written by another version');
   },
 );
 
 test('larger searches begin anew, and find the same', async () => {
   const { code, out } = await ran('check depot -- --for 2m --keep searches.json');
   expect(code).toBe(0);
-  expect(out).toContain('1 complete, no violation\n  The searches began anew: the file of --keep');
+  expect(out).toContain('1 complete, no violation\n  Started from scratch: the --keep file');
   expect(out).toContain('own settings  2 → 3');
   const kept = (path: string) =>
     JSON.parse(readFileSync(join(path, 'searches.json'), 'utf8')).searches.map(
@@ -79,7 +79,7 @@ test.each([
   ['history logs/register.ts logs/register.edn -- --max-states 1000', 1, 'these 2 responses'],
   ['check crowd -- --engine plain', 0, 'HOLDS  crowd'],
   ['check crowd -- --engine auto', 0, 'HOLDS  crowd'],
-  ['check bench -- --ablate --for 2m', 0, '2 of 2 replacements break a property'],
+  ['check bench -- --ablate --for 2m', 0, '2 of 2 mutations break a property'],
   ['check depot -- --sweep carriers=1..2,3', 0, '3    holds   1,331'],
 ])('%s', async (line, code, said) => {
   expect(await ran(line)).toMatchObject({ code, out: expect.stringContaining(said) });

@@ -1,6 +1,7 @@
 import { DEEP } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { changesModel } from '../../language/spec/variant.ts';
 import { jsonText } from '../../language/values/visible.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import {
@@ -37,7 +38,6 @@ import type { RegressionRequest } from './request.ts';
 import { refuseToLoseResults, resultsFiles } from './results-files.ts';
 import {
   begin,
-  changesModel,
   configuredScopes,
   failsAnyway,
   searchScopes,

@@ -78,12 +78,14 @@ function agree(one: Json, other: Json): boolean {
 
 /** Whether a document names all specs, with their numbers of states and their variants. */
 const isAbout = (document: string, results: readonly SpecResults[]): boolean =>
-  results
-    .flatMap(({ spec, about, scopes, variants }) => [
-      ...[spec, about, ...scopes.map(({ states }) => count(states))],
-      ...variants.map(({ name }) => name),
-    ])
-    .every((text) => document.includes(text));
+  results.every(({ spec, about, scopes, variants }) => {
+    const hasAll = (texts: readonly string[]) => texts.every((text) => document.includes(text));
+    const states = scopes.map((scope) => scope.states);
+    // Early versions listed the states of each scope, later ones their sum.
+    const hasStates =
+      hasAll(states.map(count)) || hasAll([count(states.reduce((sum, one) => sum + one, 0))]);
+    return hasStates && hasAll([spec, about, ...variants.map(({ name }) => name)]);
+  });
 
 /**
  * Refuses to update the results of one spec if this would lose the results of the others.

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { Settings, Variant } from '../../language/spec/variant.ts';
+import { changesModel, type Settings, type Variant } from '../../language/spec/variant.ts';
 import { type Answer, failed, failureToShow } from '../../output/report/outcome.ts';
 import type { check } from '../../search/check.ts';
 import { checkScopes } from '../../search/check-scopes.ts';
@@ -113,10 +113,6 @@ const withSpec = (spec: string, error: unknown): unknown =>
   error instanceof ModelError && !error.message.startsWith(spec)
     ? new ModelError(`${spec}: ${error.message}`)
     : error;
-
-/** Whether a variant changes functions of the model, not only parameters and faults. */
-export const changesModel = ({ replaces, forgets }: Variant): boolean =>
-  Object.keys({ ...replaces, ...forgets }).length > 0;
 
 /**
  * Whether the model without the change of a variant fails the same property in the same scope, so that the variant shows nothing. If the

@@ -9,13 +9,18 @@ import { because, type Verdict } from './because.ts';
 /**
  * Whether no two different facts have the same key, such as two leaders of one term. A key may have several parts: `[term, index]`.
  * `invariant('at most one leader is elected in a term', (_, { history }) => onePer(history.elected, ({ term }) => term))`.
+ * @param explain says in the counterexample what is wrong with two such facts. Default: both are printed
  */
-export function onePer<Fact>(facts: Iterable<Fact>, keyOf: (fact: Fact) => unknown): Verdict {
+export function onePer<Fact>(
+  facts: Iterable<Fact>,
+  keyOf: (fact: Fact) => unknown,
+  explain = (one: Fact, other: Fact): string => `${bothOf(one, other)} have the same key`,
+): Verdict {
   const known = new globalThis.Map<string, Fact>();
   for (const one of facts) {
     const key = canonicalKey(keyOf(one));
     const other = known.get(key);
-    if (other !== undefined) return because(bothOf(other, one));
+    if (other !== undefined) return because(explain(other, one));
     known.set(key, one);
   }
   noteKeys?.(facts, [...known.values()], keyOf);
@@ -55,7 +60,7 @@ export function everyPair<One, Other>(
   for (const one of ones)
     for (const other of others) {
       const verdict = holds(one, other);
-      if (verdict === false) return because(bothOf(one, other));
+      if (verdict === false) return because(`the condition is false for ${bothOf(one, other)}`);
       if (verdict !== true) return verdict;
     }
   return true;
@@ -89,7 +94,7 @@ const NO_TWO = {
 };
 
 const bothOf = (one: unknown, other: unknown): string =>
-  `there are ${readable(canonicalForm(one))} and ${readable(canonicalForm(other))}`;
+  `${readable(canonicalForm(one))} and ${readable(canonicalForm(other))}`;
 
 /** Whether a number or a rising number is as high after a step as before. */
 export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>

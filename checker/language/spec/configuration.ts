@@ -17,7 +17,7 @@ import { scopesOf } from './scopes.ts';
 import { type Selection, selectionOf } from './selection.ts';
 import { type Spec, spreadName } from './spec.ts';
 import type { Storyboard } from './storyboard.ts';
-import type { Change, Settings } from './variant.ts';
+import { type Change, changesModel, type Settings } from './variant.ts';
 
 /** A bound with its chosen limit. */
 export interface Limit {
@@ -147,12 +147,14 @@ function refuseRoles(spec: string, properties: readonly Property<Subject>[]): vo
 }
 
 const replacedBy = (
-  { parameters }: Spec,
+  { parameters, bounds }: Spec,
   change: Change | undefined,
   values: ParameterValues,
 ): ParameterValues =>
   Object.fromEntries(
     Object.keys(change?.set ?? {}).flatMap((name) => {
+      // A variant that changes the model raises a bound only to make room for its counterexample.
+      if (change && changesModel(change) && Object.hasOwn(bounds, name)) return [];
       const own = parameters[name]?.default;
       return own === undefined || own === values[name] ? [] : [[name, own]];
     }),

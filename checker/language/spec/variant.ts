@@ -75,3 +75,7 @@ export const replacementsOf = (given: object): Readonly<Record<string, Rule>> =>
       typeof replacement === 'function' ? (replacement as Rule) : () => replacement,
     ]),
   );
+
+/** Whether a variant changes functions of the model, not only parameters and faults. */
+export const changesModel = ({ replaces, forgets }: Change): boolean =>
+  Object.keys({ ...replaces, ...forgets }).length > 0;

@@ -65,7 +65,7 @@ function follow(
     if (next === undefined)
       return {
         way,
-        problem: `Step ${way.length} of this address is not possible: the model may have changed since.`,
+        problem: `Step ${way.length} of this link is not possible. The model may have changed since the link was made.`,
       };
     way.push(next);
   }

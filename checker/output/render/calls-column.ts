@@ -90,9 +90,9 @@ function headerOf({ client, left, width }: Lane, index: number, { top, header }:
 function textOf(call: CallForm): readonly Paragraph[] {
   const { text, end, instead } = call;
   const title = paragraph(text, TITLE, WIDEST);
-  if (fitsNowhere(call)) return [title, paragraph('fits no order', FITS_NOWHERE, WIDEST)];
+  if (fitsNowhere(call)) return [title, paragraph('cannot be linearized', FITS_NOWHERE, WIDEST)];
   if (end === 'answered') return [title];
-  const ending = end === 'pending' ? 'not answered' : cutOff(call);
+  const ending = end === 'pending' ? 'no response' : cutOff(call);
   return [
     title,
     paragraph(instead === undefined ? ending : `${ending}: ${instead}`, CHANGE, WIDEST),
@@ -101,7 +101,7 @@ function textOf(call: CallForm): readonly Paragraph[] {
 
 /** A call that was cut off may take effect later, so its place may be below its bar. */
 const cutOff = ({ place }: CallForm): string =>
-  place === undefined ? 'interrupted' : `interrupted, number ${place}`;
+  place === undefined ? 'interrupted' : `interrupted, ordered at ${place}`;
 
 /** Whether a call was answered, but has no place in the linearization or another answer there. */
 export const fitsNowhere = ({ end, place, instead }: CallForm): boolean =>

@@ -1,3 +1,4 @@
+import { shapeOf, UNSHOWN } from '../../language/values/shape.ts';
 import { shortened } from '../../language/values/shortened.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
@@ -11,7 +12,7 @@ import { type Paragraph, paragraph } from './text.ts';
 /** The first lane, for transitions of the whole system and for shared fields. Charts without these omit it. */
 function wholeOf(trace: Trace): string {
   if (trace.processes.length > 0) return 'time and network';
-  return lanesOf(trace).length === 0 ? 'state' : 'shared';
+  return lanesOf(trace).length === 0 ? 'state' : 'shared state';
 }
 
 /**
@@ -33,7 +34,7 @@ export function lanesToDraw(
   const hasWhole =
     taking.has(whole) ||
     starts.some((slot) => !all.includes(slot)) ||
-    story.some(({ shared }) => shared.length > 0);
+    story.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
   return [...(hasWhole ? [whole] : []), ...(lanes.length === 0 ? all : lanes)];
 }
 
@@ -59,6 +60,8 @@ function beginning(trace: Trace, lane: string, width: number): readonly Paragrap
       .filter(({ process = whole }) => process === lane)
       .map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
   const { initial, starts } = trace;
+  // A task of async code begins with nothing but Holds's own bookkeeping.
+  if (lane !== whole && Object.hasOwn(initial, UNSHOWN)) return [];
   const members = membersOf(trace);
   const fields =
     lane === whole ? sharedFields(initial, members) : ownFields(initial, lane, members);
@@ -70,8 +73,16 @@ function beginning(trace: Trace, lane: string, width: number): readonly Paragrap
   ];
 }
 
-/** Each field of an initial state, in about three lines. */
+/** Each field of an initial state, in about three lines. The fields of a record are listed one by one: `orders.settled = 0`. */
 const fieldTexts = (fields: StateForm, width: number): readonly Paragraph[] =>
-  Object.entries(fields).map(([name, form]) =>
-    paragraph(`${name} ${shortened(form, Math.max(90, width / 2))}`, CHANGE, width),
-  );
+  Object.entries(fields)
+    .flatMap(([name, form]) => {
+      const shape = shapeOf(form);
+      const parts = shape.is === 'record' ? Object.entries(shape.fields) : [];
+      return parts.length === 0
+        ? [[name, form] as const]
+        : parts.map(([part, value]) => [`${name}.${part}`, value] as const);
+    })
+    .map(([name, form]) =>
+      paragraph(`${name} = ${shortened(form, Math.max(90, width / 2))}`, CHANGE, width),
+    );

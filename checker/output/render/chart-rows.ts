@@ -1,5 +1,5 @@
 import type { Scene } from '../../search/trace/story.ts';
-import { abstractLook, CHANGE, SHARED, stepLook, TITLE } from './chart-style.ts';
+import { abstractLook, CHANGE, READ, SHARED, stepLook, TITLE } from './chart-style.ts';
 import { type Flight, type Side, sideIn, sideOut } from './flight.ts';
 import { type BoxLook, INSET, outerHeight } from './picture.ts';
 import { type ArrowText, arrowText, stepText } from './step-text.ts';
@@ -19,7 +19,7 @@ export interface Row {
   readonly height: number;
 }
 
-/** A box of a step in a lane: what happens there, what a member changes in shared fields, or what the abstract system does. */
+/** A box of a step in a lane: what happens there, what a member reads or changes in shared fields, or what the abstract system does. */
 export interface Cell {
   readonly name: 'step' | 'shared' | 'abstract';
   readonly lane: number;
@@ -81,7 +81,7 @@ export function rowOf(
 }
 
 function cellsOf(scene: Scene, lane: number, last: number, width: number): readonly Cell[] {
-  const { transition, isIdle, shared, abstract } = scene;
+  const { transition, isIdle, shared, reads, abstract } = scene;
   const isMark = transition.kind === 'loss' || transition.kind === 'duplication';
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
   const cells: Cell[] = [];
@@ -89,6 +89,8 @@ function cellsOf(scene: Scene, lane: number, last: number, width: number): reado
     cells.push({ name: 'step', lane, text: stepText(scene, width), look: stepLook(transition) });
   if (shared.length > 0)
     cells.push({ name: 'shared', lane: 0, text: changes(shared), look: SHARED });
+  else if (reads !== undefined)
+    cells.push({ name: 'shared', lane: 0, text: changes([`read ${reads}`]), look: READ });
   if (abstract !== undefined && abstract.kind !== 'stutters') {
     const text = [paragraph(abstract.title, TITLE, width), ...changes(abstract.changes)];
     cells.push({ name: 'abstract', lane: last, text, look: abstractLook(abstract.kind) });

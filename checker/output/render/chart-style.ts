@@ -35,6 +35,8 @@ const CALM: BoxLook = { fill: '#F5F5F5', border: '#8A8A8A' };
 
 /** What a member of a plain system changes in shared fields. */
 export const SHARED: BoxLook = { fill: '#FFF4D6', border: '#8A5A00' };
+/** A shared field that a member only reads. */
+export const READ: BoxLook = { ...SHARED, fill: '#FFFFFF', dashed: true };
 export const LANE_HEADER: BoxLook = { fill: '#EDEDED', border: '#8A8A8A' };
 
 /** The style of a segment of a lifeline. */

@@ -1,40 +1,49 @@
-import { UNLIMITED } from '../../language/model/parameters.ts';
+import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { settingsToShow, settingText } from '../../language/spec/settings-to-show.ts';
+import { settingsToShow } from '../../language/spec/settings-to-show.ts';
 import { allOf } from '../../language/values/readable.ts';
 import type { Scene } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { lengthText } from '../../search/trace/wording.ts';
+import { faultBudgets } from '../report/fault-budgets.ts';
 
 /** The spec, its variant and the length of the trace: `raft, variant votes-twice: 9 steps`. */
 export const headline = ({ spec, variant, steps, loop }: Trace): string =>
   `${spec}${variant === null ? '' : `, variant ${variant}`}: ${lengthText(steps.length, loop)}`;
 
-/** The verdict on the property: `Violated: two clients are never inside at once`. */
-export const verdictLine = ({ property }: Trace): string =>
-  `${property.shows === 'witness' ? 'Reached' : 'Violated'}: ${property.name}`;
+/** What a diagram shows: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
+export function finding({ property: { shows, name, label } }: Trace): string {
+  const what = label === undefined ? `“${name}”` : `${label} (“${name}”)`;
+  return `${shows === 'witness' ? 'Witness' : 'Violation'} of ${what}`;
+}
 
-/** The parameters worth showing, as texts. A plain system has no network. */
-export const settings = ({ parameters, processes }: Trace): readonly string[] =>
-  settingsToShow(parameters)
+/** The verdict on the property: `Violated: two clients are never inside (Mutual exclusion)`. */
+export const verdictLine = ({ property: { shows, name, label } }: Trace): string =>
+  `${shows === 'witness' ? 'Reached' : 'Violated'}: ${name}${label === undefined ? '' : ` (${label})`}`;
+
+/** The parameters worth showing, then the fault budgets. A plain system has no network. */
+export const settings = ({ parameters, processes }: Trace): readonly string[] => [
+  ...settingsToShow(parameters)
     .filter(([name]) => name !== 'network' || processes.length > 0)
-    .map(([name, value]) =>
-      FAULTS.some((fault) => fault === name) && value !== UNLIMITED
-        ? `at most ${value} ${name}`
-        : settingText([name, value]),
-    );
+    .filter(([name, value]) => !isBudget(name, value))
+    .map(([name, value]) => `${name} = ${value}`),
+  ...faultBudgets((name) => [parameters[name] ?? 0].filter((value) => isBudget(name, value))),
+];
 
-/** The differences of a variant from its spec: `This variant has r 1 instead of 2.`, and the comments of the rules that it replaces. */
+const isBudget = (name: string, value: ParameterValue): boolean =>
+  FAULTS.some((fault) => fault === name) && (typeof value === 'number' || value === UNLIMITED);
+
+/** The differences of a variant from its spec: `This variant sets r to 1 instead of 2.`, and the comments of the rules that it replaces. */
 export function variantTexts({
   parameters,
   instead: replaced = {},
   rules = [],
 }: Trace): readonly string[] {
   const texts = Object.entries(replaced).map(
-    ([name, own]) => `${name} ${parameters[name]} instead of ${own}`,
+    ([name, own]) => `${name} to ${parameters[name]} instead of ${own}`,
   );
   return [
-    ...(texts.length === 0 ? [] : [`This variant has ${allOf(texts)}.`]),
+    ...(texts.length === 0 ? [] : [`This variant sets ${allOf(texts)}.`]),
     ...rules.map((rule) => `This variant replaces ${rule}`),
   ];
 }
@@ -44,6 +53,6 @@ export function omittedText(story: readonly Scene[]): string | undefined {
   const idle = story.filter(({ isIdle }) => isIdle).map(({ number }) => String(number));
   if (idle.length === 0) return undefined;
   return idle.length === 1
-    ? `Step ${idle[0]} has no effect and is left out.`
-    : `Steps ${allOf(idle)} have no effect and are left out.`;
+    ? `Step ${idle[0]} has no effect and is omitted.`
+    : `Steps ${allOf(idle)} have no effect and are omitted.`;
 }

@@ -43,7 +43,7 @@ export function loopOf(
     ]);
     return { boxes: [below], lines: [{ ...closing, arrow: false, thickness: 2.5 }], height: BELOW };
   }
-  const again = `again and again: ${loop + 1 === steps.length ? `step ${loop + 1}` : `steps ${loop + 1} to ${steps.length}`}`;
+  const again = `repeats forever: ${loop + 1 === steps.length ? `step ${loop + 1}` : `steps ${loop + 1} to ${steps.length}`}`;
   const place = { left: -8, top: start, width: right + 16, height: bottom - start };
   const back = line('loop_back', [
     { x: -8, y: bottom },

@@ -5,15 +5,7 @@ import { arrowsOf } from './chart-arrows.ts';
 import { headersOf, lanesToDraw } from './chart-lanes.ts';
 import { type Layout, layoutOf } from './chart-layout.ts';
 import { type Row, rowOf, type Widths } from './chart-rows.ts';
-import {
-  LANE_HEADER,
-  LIFE,
-  lastLook,
-  lifeAfter,
-  messageColours,
-  SHARED,
-  stepLook,
-} from './chart-style.ts';
+import { LANE_HEADER, LIFE, lastLook, lifeAfter, messageColours, stepLook } from './chart-style.ts';
 import { type Flight, flightsOf } from './flight.ts';
 import { LOOP_GAP, loopOf } from './loop.ts';
 import { type Box, boxAt, type Line, outerHeight, type Picture } from './picture.ts';
@@ -66,7 +58,7 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
     lines: [
       ...lifelines(rows, layout, top + header),
       ...rows.flatMap((row, index) => acrossAll(row, index, layout)),
-      ...rows.flatMap((row, index) => writes(row, index, layout)),
+      ...rows.flatMap((row, index) => accesses(row, index, layout)),
       ...arrows.lines,
       ...calls.lines,
       ...loop.lines,
@@ -143,17 +135,22 @@ const stepBoxes = (trace: Trace, row: Row, index: number, layout: Layout): reado
     return boxAt(`${name}_${row.scene.number}`, place, text, isLast ? lastLook(trace, look) : look);
   });
 
-/** The arrow from a step of a member to the shared fields that it changes. */
-const writes = ({ scene, lane, cells }: Row, index: number, layout: Layout): readonly Line[] =>
+/** The arrow from a step of a member to the shared fields that it changes; dashed if it only reads them. */
+const accesses = ({ scene, lane, cells }: Row, index: number, layout: Layout): readonly Line[] =>
   cells
     .filter(({ name }) => name === 'shared')
-    .map(({ text }) => {
+    .map(({ text, look }) => {
       const y = layout.tops[index]! + outerHeight(text) / 2;
       const ends = [layout.lanes[lane]!.left, layout.lanes[0]!.right];
       return {
-        name: `writes_${scene.number}`,
+        name: `access_${scene.number}`,
         points: ends.map((x) => ({ x, y })),
-        ...{ colour: SHARED.border, style: 'solid', thickness: 1.2, arrow: true },
+        ...{
+          colour: look.border,
+          style: look.dashed ? 'dashed' : 'solid',
+          thickness: 1.2,
+          arrow: true,
+        },
       };
     });
 

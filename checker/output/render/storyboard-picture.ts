@@ -153,7 +153,7 @@ function lookOf(part: Part): Look {
       cells: part.cells.map((text, at) => ({ text, look: at < part.framed ? FRAMED_CELL : CELL })),
     };
   return part.left === 0
-    ? { words: `${part.name} is over`, cells: [] }
+    ? { words: `${part.name} has expired`, cells: [] }
     : {
         words: part.name,
         cells: Array.from({ length: part.left }, () => ({ text: '', look: TICK })),

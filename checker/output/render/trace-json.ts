@@ -67,13 +67,13 @@ const depthBeyond = (json: Json, depth: number): boolean => {
 };
 
 const malformed = (what: string): UsageError =>
-  new UsageError(`This is no trace file: ${what.replace(/\.$/, '')}.`);
+  new UsageError(`This is not a trace file: ${what.replace(/\.$/, '')}.`);
 
 const aWholeNumber = a('a whole number', Number.isInteger);
 const isPresent = a('a value', (value) => value !== undefined);
 const anObject = named(() => undefined);
 const texts = listOf(aText);
-const settings = named(either('a number, a text, true or false', aNumber, aText, aBoolean));
+const settings = named(either('a number, a string or a boolean', aNumber, aText, aBoolean));
 const oneOf = (...words: readonly unknown[]): Expected =>
   a(words.join(' or '), (value) => words.includes(value));
 
@@ -128,6 +128,7 @@ const STEP: Readonly<Record<keyof TraceStep, Expected>> = {
   changed: anObject,
   sent: listOf(having({ to: aText, message: aMessage })),
   rewritten: optional(texts),
+  reads: optional(aText),
   abstract: optional(
     either(
       '"stutters" or a change of an abstract system',
@@ -168,6 +169,7 @@ const TRACE: Readonly<Record<keyof Trace, Expected>> = {
   rules: optional(texts),
   property: having({
     name: aText,
+    label: optional(aText),
     kind: aText,
     shows: oneOf('violation', 'witness'),
     reason: aText,

@@ -12,7 +12,7 @@ import {
   verdictColour,
   verdictLook,
 } from './chart-style.ts';
-import { headline, omittedText, settings, variantTexts, verdictLine } from './heading.ts';
+import { finding, headline, omittedText, settings, variantTexts, verdictLine } from './heading.ts';
 import { boxAt, INSET, PADDING, type Picture } from './picture.ts';
 import { spaceTimeChart } from './space-time.ts';
 import { storyboard } from './storyboard-picture.ts';
@@ -59,11 +59,10 @@ const USUAL = 900;
 const MOST_SCALE = 1.7;
 
 function titleOf(trace: Trace, width: number, scale: number): readonly Paragraph[] {
-  const shown = trace.property.shows === 'witness' ? 'a witness of' : 'a violation of';
   const omitted = omittedText(storyOf(trace));
   return [
-    paragraph(headline(trace), magnified(HEADING, scale), width),
-    paragraph(`${shown} “${trace.property.name}”`, magnified(SUBHEADING, scale), width),
+    paragraph(finding(trace), magnified(HEADING, scale), width),
+    paragraph(headline(trace), magnified(SUBHEADING, scale), width),
     ...variantTexts(trace).map((text) => paragraph(text, magnified(FRAME_DECISION, scale), width)),
     paragraph(settings(trace).join(',  '), magnified(SMALL, scale), width),
     ...(omitted === undefined ? [] : [paragraph(omitted, magnified(SMALL, scale), width)]),
@@ -87,5 +86,4 @@ function verdictOf(trace: Trace, width: number, scale: number): readonly Paragra
   ];
 }
 
-const ABOUT_PLACES =
-  'The numbers beside the calls are an order that explains as many calls as possible.';
+const ABOUT_PLACES = 'The numbers beside the calls give the longest valid linearization.';

@@ -88,7 +88,7 @@ function together(what: string, parts: readonly string[], indent: string): reado
 }
 
 /** The line before the first step of a cycle. */
-const FOR_EVER = '   ⟳  again and again:';
+const FOR_EVER = '   ⟳  repeats forever:';
 
 /** The abstract initial state. A trace without steps shows that it is a wrong one. */
 const abstractStart = (
@@ -110,7 +110,7 @@ function transitionText({ number, transition, isByzantine, received }: Scene): s
   if (!('message' in transition)) return event;
   const text = `${event} from ${transition.from}`;
   if (received === undefined || received.start === number - 1) return text;
-  if (received.start === 0) return `${text} (sent at the beginning)`;
+  if (received.start === 0) return `${text} (in flight from the start)`;
   return `${text} (${received.isCopy ? 'copy, ' : ''}step ${received.start})`;
 }
 

@@ -51,7 +51,7 @@ export const ablationHeading = (
   ablations: readonly Ablation[],
   paint: Paint,
 ): string =>
-  `\n${paint.bold(visible(spec))}  ${counted(ablations.length, 'replacement')} of rules and durable fields\n`;
+  `\n${paint.bold(visible(spec))}  ${counted(ablations.length, 'mutation')} of rules and durable fields\n`;
 
 const subjectOf = ({ subject, within }: Ablation): string =>
   within === undefined ? subject : `  only in ${within}`;
@@ -84,13 +84,13 @@ function effectText(effect: Effect): string {
         ? `"${effect.property.name}" is unreachable`
         : `${brokenText(effect.property)}${effect.scope === undefined ? '' : `, ${effect.scope}`}`;
     case 'too large':
-      return `nothing breaks in ${count(effect.states)} states, and there are more`;
+      return `nothing breaks in ${count(effect.states)} states (search incomplete)`;
     case 'cut short':
       return `undecided within --max-seconds: nothing breaks in ${count(effect.states)} states`;
     case 'refused':
-      return `not tested, since the checker refuses it: ${effect.reason.split('\n', 1)[0]}`;
+      return `not tested, because Holds rejects the mutant: ${effect.reason.split('\n', 1)[0]}`;
     case 'same answers':
-      return 'not tested: it never returned another value';
+      return 'not tested: the rule always returns this value anyway';
     case 'nothing breaks':
     case 'not run':
       return effect.kind;
@@ -104,13 +104,13 @@ function unbrokenText({ searched }: Widened['situation']): string {
   const searches = searched.filter(({ end }) => end !== 'refused');
   const complete = searches.filter(({ end }) => end === 'complete').length;
   return searches.length === 0
-    ? 'not searched: there was no time left, or nothing to raise'
+    ? 'not searched: no time was left, or no setting can be raised'
     : `nothing breaks in ${counted(searches.length, 'larger search', 'larger searches')}, ${count(complete)} complete`;
 }
 
 /** The heading above the lines of `largerLine`. */
 export const largerHeading = (paint: Paint): string =>
-  `\n${paint.bold('Beyond the scopes')}  larger settings for the unexplained rows\n`;
+  `\n${paint.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
 
 /** What larger settings show of an ablation that breaks nothing in the scopes. */
 export function largerLine(
@@ -123,9 +123,7 @@ export function largerLine(
   const isFound = property !== undefined && !failsAnyway;
   const place = within === undefined ? '' : `, only in ${within}`;
   const text = property === undefined ? unbrokenText(situation) : brokenText(property);
-  const advice = failsAnyway
-    ? 'the unchanged model is violated, too, in the scope'
-    : 'add the scope';
+  const advice = failsAnyway ? 'the original model also fails in the scope' : 'add the scope';
   const start = `${spec.name}  ${subject}${place}  ${by}  `;
   const [first = '', ...others] = hanging(`  ${start}`, text);
   return [
@@ -141,12 +139,14 @@ export function ablationSummary(rows: readonly AblationRow[], paint: Paint): str
   const [unexplained, undecided] = [isUnexplained, isCutShort].map((is) => rows.filter(is).length);
   const breaking = rows.filter(({ effect }) => effect.kind === 'breaks').length;
   const line = [
-    `${count(breaking)} of ${counted(rows.length, 'replacement')} break a property`,
-    ...(unexplained ? [`${counted(unexplained, 'row is', 'rows are')} unexplained`] : []),
-    ...(undecided ? [`${counted(undecided, 'row is', 'rows are')} undecided`] : []),
+    `${count(breaking)} of ${counted(rows.length, 'mutation')} break a property`,
+    ...(unexplained
+      ? [`${counted(unexplained, 'survives', 'survive')} without an explanation`]
+      : []),
+    ...(undecided ? [`${counted(undecided, 'is', 'are')} undecided`] : []),
   ].join('; ');
   const colour = unexplained ? paint.red : undecided ? paint.yellow : paint.green;
   const advice =
-    'Where nothing breaks, the model does not need the rule, or no scope and property tests it: leave it out, widen them, or give the reason in the spec, as in spare: { rule: … }.';
+    'If a mutation breaks nothing, either the model does not need the rule or the spec does not test it. Remove the rule, add a scope or property that depends on it, or give the reason under spare in the spec.';
   return `\n${paint.bold(colour(line))}\n${unexplained ? `${hanging('', advice).join('\n')}\n` : ''}`;
 }

@@ -21,11 +21,11 @@ export function beyondReport(
 ): string {
   const { searched, raisable } = situation;
   if (raisable.length === 0)
-    return '  Nothing beyond the scopes: the spec has no bound, and no parameter sets a number of processes.\n\n';
+    return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const of = (end: Searched['end']) => searched.filter((one) => one.end === end).length;
   const own = counted(searched.length - of('refused') - before, 'larger search', 'larger searches');
-  const title = `Beyond the scopes: ${own} in ${duration(seconds)}${before === 0 ? '' : ` after ${count(before)} in earlier runs`}, ${count(of('complete'))} complete, ${violated === undefined ? 'no violation' : 'and then a violation'}`;
-  const heading = [paint.bold(title), ...(isOutdated ? [ANEW] : [])];
+  const title = `Beyond the scopes: ${own} in ${duration(seconds)}${before === 0 ? '' : ` (plus ${count(before)} resumed from --keep)`}, ${count(of('complete'))} complete, ${violated === undefined ? 'no violation' : 'one violation'}`;
+  const heading = [paint.bold(title), ...(isOutdated ? [FROM_SCRATCH] : [])];
   if (violated !== undefined) return `${heading.join('\n')}\n`;
   return [
     ...heading,
@@ -38,8 +38,9 @@ export function beyondReport(
       ]),
     ]).map((line) => `  ${line}`.trimEnd()),
     '',
-    '  → searched completely up to this value, with the other settings of the scope',
-    '  … the next value was begun; * the bound cuts nothing, so larger values change nothing',
+    '  → fully explored up to this value, with the other settings of the scope unchanged',
+    '  … the next value was only partly explored',
+    '  * the bound prunes nothing, so raising it has no effect',
     ...next(spec, situation),
     ...faults.flatMap((fault) => [
       '',
@@ -50,8 +51,8 @@ export function beyondReport(
   ].join('\n');
 }
 
-const ANEW =
-  '  The searches began anew: the file of --keep is of another version of the model or of Holds.';
+const FROM_SCRATCH =
+  '  Started from scratch: the --keep file is from another version of the model or of Holds.';
 
 const cell = ({ own, to, with: others, isBegun, isAll }: Reach): string =>
   [
@@ -67,7 +68,7 @@ function next(spec: Spec, situation: Situation): readonly string[] {
   if (search === undefined) return [];
   return [
     '',
-    `  next, after ${counted(search.states, 'state')} so far:`,
+    `  The smallest unfinished search stopped after ${counted(search.states, 'state')}. To run it on its own:`,
     `    ${checkCommand(spec, fromScope(situation.scopes, search.parameters))}`,
   ];
 }
@@ -84,10 +85,10 @@ function fromScope(scopes: readonly Searched[], parameters: ParameterValues): Pa
   return all.toSorted((one, other) => sizeOf(one) - sizeOf(other))[0] ?? { set: parameters };
 }
 
-/** The violated settings as a scope to paste into the spec, which keeps the mistake from coming back. */
+/** The violated settings as a scope to paste into the spec, which catches the bug in future. */
 export const scopeToPaste = (spec: Spec, parameters: ParameterValues): string =>
   [
-    '  To keep this mistake from coming back, add the smallest settings that show it to the scopes:',
+    '  To catch this bug in future, add these settings, the smallest that show it, as a scope:',
     '',
     `    ${scopeLine(spec, parameters)}`,
     '',

@@ -1,9 +1,10 @@
-import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
+import type { ParameterValue } from '../../language/model/parameters.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
-import { FAULTS, type Fault } from '../../language/spec/faults.ts';
+import { FAULTS } from '../../language/spec/faults.ts';
 import { allOf } from '../../language/values/readable.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
+import { faultBudgets } from './fault-budgets.ts';
 import { count, counted, duration } from './figures.ts';
 import { WIDTH, wrapped } from './layout.ts';
 import type { Answer } from './outcome.ts';
@@ -41,8 +42,8 @@ export function circumstances(answer: Answer): readonly string[] {
     ...(result.scope === undefined ? [] : listed('scope', [result.scope])),
     ...(searches.length > 1 ? listed('scopes', [`${searches.length}, ${COMBINATIONS}`]) : []),
     ...(parameters.length > 0 ? listed('parameters', parameters, '; ') : []),
-    ...listed('bounds', bounds.length > 0 ? bounds : ['none'], '; '),
-    ...(hasFaults ? listed('faults', faults(valuesOf)) : []),
+    ...listed('bounds', bounds, '; '),
+    ...(hasFaults ? listed('faults', faultBudgets(valuesOf)) : []),
     ...(kind === 'protocol'
       ? listed('network', [alternatives(valuesOf('network')), ...(choices ? chosen(choices) : [])])
       : []),
@@ -58,32 +59,6 @@ function alternatives(values: readonly ParameterValue[]): string {
   const sorted = values.map(String).sort(new Intl.Collator('en', { numeric: true }).compare);
   const isRange = sorted.length > 2 && sorted.every((one, at) => +one === Number(sorted[0]) + at);
   return isRange ? `${sorted[0]}–${sorted.at(-1)}` : allOf(sorted, 'disjunction', Infinity);
-}
-
-const FAULT_NOUNS: Readonly<Record<Fault, readonly [one: string, many: string]>> = {
-  loss: ['lost message', 'lost messages'],
-  duplication: ['duplicate delivery', 'duplicate deliveries'],
-  crash: ['crash', 'crashes'],
-  restart: ['restart', 'restarts'],
-  partition: ['partition', 'partitions'],
-  pause: ['pause', 'pauses'],
-  jump: ['clock jump', 'clock jumps'],
-  late: ['tick of message delay', 'ticks of message delay'],
-  byzantine: ['Byzantine process', 'Byzantine processes'],
-};
-
-/** The largest budget of each fault: `up to 2 lost messages`, `1 crash`. @param valuesOf the values of a setting in all scopes */
-function faults(valuesOf: (name: string) => readonly ParameterValue[]): readonly string[] {
-  const unlimited = FAULTS.filter((fault) => valuesOf(fault).includes(UNLIMITED));
-  const limited = FAULTS.flatMap((fault) => {
-    const most = Math.max(0, ...valuesOf(fault).map(Number));
-    return most === 0 || unlimited.includes(fault) ? [] : counted(most, ...FAULT_NOUNS[fault]);
-  });
-  const all = [
-    ...limited.map((text, at) => (at === 0 ? `up to ${text}` : text)),
-    ...unlimited.map((fault) => `any number of ${FAULT_NOUNS[fault][1]}`),
-  ];
-  return all.length > 0 ? all : ['none'];
 }
 
 /** What a spec says of its environment, where it differs from what is usual. */
@@ -123,7 +98,7 @@ function found(result: CheckResult): readonly string[] {
 /** A heading and a list, with line breaks only between items. */
 function listed(heading: string, items: readonly string[], separator = ', '): readonly string[] {
   const start = `  ${heading.padEnd(12)}`;
-  return wrapped(items, WIDTH - start.length, separator).map(
+  return wrapped(items.length > 0 ? items : ['none'], WIDTH - start.length, separator).map(
     (line, index) => `${index === 0 ? start : ' '.repeat(start.length)}${line}`,
   );
 }

@@ -5,7 +5,7 @@ import { clip, table, WIDTH } from './layout.ts';
 /** The list of specs, one line each: name, number of variants, and what it is about. */
 export function listing(specs: readonly Spec[]): string {
   if (specs.length === 0)
-    return 'There are no specs in specs/. To write a first one: npx holds init\n';
+    return 'There are no specs in specs/. To add an example: npx holds init\n';
   const rows = specs.map(({ name, variants, about }) => [
     name,
     counted(Object.keys(variants).length, 'variant'),

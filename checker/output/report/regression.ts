@@ -70,16 +70,14 @@ export function regressionLines(row: Row, width: number, paint: Paint): string {
     hanging('    ', problem.replaceAll('\n', ' ')),
   );
   // Not folded, so that it can be copied.
-  const command = isAsDeclared(row.answer) ? [] : [`    To see it: ${row.command}`];
+  const command = isAsDeclared(row.answer) ? [] : [`    To reproduce: ${row.command}`];
   return [cells.join('  '), ...problems, ...command, ''].join('\n');
 }
 
 const warningsOf = ({ asymmetry }: CheckResult): readonly string[] =>
   asymmetry === undefined
     ? []
-    : [
-        `Warning: ${asymmetry.split('\n', 1)[0]} All states were searched without the declared symmetry.`,
-      ];
+    : [`Warning: ${asymmetry.split('\n', 1)[0]} The search ran without symmetry reduction.`];
 
 /** The length of the counterexample, and whether its files were written. */
 function shown({ answer, files }: Regression): readonly string[] {
@@ -93,17 +91,17 @@ function shown({ answer, files }: Regression): readonly string[] {
 export function problemsOf(regression: Regression): readonly string[] {
   const { answer, files } = regression;
   if (stateOf(regression) === 'passed') return [];
-  return isAsDeclared(answer) ? wrongFiles(files, 'what this check gives') : meaningOf(answer);
+  return isAsDeclared(answer) ? wrongFiles(files) : meaningOf(answer);
 }
 
 /** What is wrong with files, in a sentence each. */
-export const wrongFiles = (files: readonly ComparedFile[], right: string): readonly string[] =>
+export const wrongFiles = (files: readonly ComparedFile[]): readonly string[] =>
   files
     .filter((file) => !isCurrent(file))
     .map(({ path, state, failure }) =>
       state === 'failed'
         ? `${path} cannot be written or compared: ${failure}`
-        : `${path} is ${state === 'missing' ? 'missing' : `not ${right}`}.`,
+        : `${path} is ${state === 'missing' ? 'missing' : 'out of date'}.`,
     );
 
 /**
@@ -117,7 +115,7 @@ export function regressionSummary(
   shared: readonly ComparedFile[],
   paint: Paint,
 ): string {
-  const wrong = wrongFiles(shared, 'what these checks give');
+  const wrong = wrongFiles(shared);
   const passed = rows.filter((one) => stateOf(one) === 'passed').length;
   const files = [...shared, ...rows.flatMap((one) => (isFault(one) ? [] : one.files))];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
@@ -128,11 +126,11 @@ export function regressionSummary(
     ...wrong.map((problem) => paint.red(problem)),
     ...(files.every(isCurrent)
       ? []
-      : ['If the files are meant to change: npm run check -- --all --update']),
+      : ['If the change is intended, update the files: npm run check -- --all --update']),
     ...(equivalent === 0
       ? []
       : [
-          `Another version of Holds has written ${counted(equivalent, 'file')}, with the same meaning. To write them anew: npm run check -- --all --update`,
+          `${counted(equivalent, 'file')} from another version of Holds ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: npm run check -- --all --update`,
         ]),
     '',
   ].join('\n');
@@ -145,8 +143,8 @@ export const obsoleteText = (paths: readonly string[], isRemoved: boolean): stri
     : [
         '',
         isRemoved
-          ? 'Removed, since no check gives them any more:'
-          : 'No check gives these files any more. To remove them: npm run check -- --all --update',
+          ? 'Removed obsolete files:'
+          : 'These files are obsolete. To remove them: npm run check -- --all --update',
         ...paths.map((path) => `  ${path}`),
         '',
       ].join('\n');

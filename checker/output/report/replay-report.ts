@@ -8,9 +8,7 @@ export const replayReport = (trace: string, replayed: ReplayResult, paint: Paint
 
 function verdict(replayed: ReplayResult, paint: Paint): readonly string[] {
   if (replayed.verdict === 'confirmed')
-    return [
-      `${paint.bold(paint.green('confirmed'))}  The model functions alone give the same trace.`,
-    ];
+    return [`${paint.bold(paint.green('confirmed'))}  The current model produces the same trace.`];
   const { at, differences } = replayed;
   const place = typeof at === 'number' ? `in step ${at}` : `in the ${at}`;
   return [

@@ -35,11 +35,11 @@ function specTable(results: readonly SpecResults[]): string {
         [String(variants.length)],
       ]),
   );
-  const columns = ['spec', 'about', 'states', 'broken forms'];
-  return markdownTable(sections.length > 1 ? ['section', ...columns] : columns, rows);
+  const columns = ['spec', 'about', 'states', 'buggy variants'];
+  return markdownTable(sections.length > 1 ? ['subject', ...columns] : columns, rows);
 }
 
-/** By number; specs without a section come last. */
+/** By name, with numbers in numeric order; specs without a section come last. */
 const bySection = (one: string, other: string): number =>
   Number(one === '') - Number(other === '') || one.localeCompare(other, 'en', { numeric: true });
 
@@ -67,7 +67,7 @@ function detailsOf(results: SpecResults, pictureOf: PictureOf): string {
   });
   return [
     `### ${spec}`,
-    `${picture === null ? '' : `[A normal run](../${picture}). `}Holds in: ${searched.join('; ')}.`,
+    `${picture === null ? '' : `[A normal execution](../${picture}). `}Scopes: ${searched.join('; ')}.`,
     broken.join('\n'),
   ]
     .filter((part) => part !== '')

@@ -32,7 +32,7 @@ export const successorsOf = (
   state: SystemState,
 ): readonly Successor<SystemState>[] =>
   actions.flatMap((action) =>
-    alternativesOf(name, action, state).map(({ changes, choice, words, overruled }) => ({
+    alternativesOf(name, action, state).map(({ changes, choice, words, reads, overruled }) => ({
       transition: {
         ...transitionOf(action),
         ...(choice !== undefined && { choice }),
@@ -40,6 +40,7 @@ export const successorsOf = (
       },
       target: stateValue({ ...state, ...changes }),
       written: changes,
+      ...(reads !== undefined && { reads }),
       ...(overruled.length > 0 && { overruled }),
     })),
   );
@@ -53,6 +54,7 @@ interface Alternative {
   readonly changes: object;
   readonly choice: Json | undefined;
   readonly words: string | undefined;
+  readonly reads: string | undefined;
   readonly overruled: readonly Overruled[];
 }
 
@@ -71,11 +73,12 @@ function alternativesOf(
           action.choices?.(own) ?? [{ member: undefined, changes: action.act(own) }],
       ),
   );
-  return choices.flatMap(({ member, changes, words }) =>
+  return choices.flatMap(({ member, changes, words, reads }) =>
     alternativesIn(`${system}: action "${action.name}"`, changes).map((one) => ({
       changes: one,
       choice: member === undefined ? undefined : canonicalForm(member),
       words,
+      reads,
       overruled,
     })),
   );

@@ -36,6 +36,8 @@ export interface Successor<State = ModelState> {
   readonly taken?: Envelope;
   /** The fields that an action of a plain system returned, with their values. */
   readonly written?: object;
+  /** As in `Choice`. */
+  readonly reads?: string;
   /** What the model says that it chose among several steps. */
   readonly choice?: unknown;
   /** The rules that a variant replaces, if the original would have given another answer. */

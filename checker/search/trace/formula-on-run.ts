@@ -76,10 +76,10 @@ class Reading {
         const wrong = this.#from(at).find(
           (one) => this.#run.changes[one] && !this.#isStep(part, one),
         );
-        return `${this.#nameOf(part.predicate)} is ${!part.wanted} of step ${(wrong ?? at) + 1}`;
+        return `${this.#nameOf(part.predicate)} is ${!part.wanted} for step ${(wrong ?? at) + 1}`;
       }
       case 'some step':
-        return `${since(at)} on ${this.#nameOf(part.predicate)} is ${part.wanted} of no step`;
+        return `${since(at)}, there is no step for which ${this.#nameOf(part.predicate)} is ${part.wanted}`;
       case 'always':
         return this.failure(
           part.of,
@@ -87,7 +87,7 @@ class Reading {
         );
       case 'eventually': {
         const again = Math.max(at, this.#run.loop);
-        const never = `${since(at)} on it is never so that ${this.#textOf(part.of)}`;
+        const never = `${since(at)}, it is never true that ${this.#textOf(part.of)}`;
         return part.of.is === 'now'
           ? `${never}${this.#detail(part.of, again)}`
           : `${never}: ${this.failure(part.of, again)}`;
@@ -96,10 +96,10 @@ class Reading {
         return this.failure(part.of.find((one) => !this.isTrue(one, at)) ?? part, at);
       case 'or': {
         const last = part.of.at(-1);
-        if (last === undefined) return 'there is nothing of which one must be true';
+        if (last === undefined) return 'an empty disjunction is always false';
         // Of an implication the premise is true, and the conclusion fails.
         const others = part.of.slice(0, -1).map((one) => this.#textOf(negated(one)));
-        const though = others.length === 0 ? '' : `though ${others.join(' and ')}, `;
+        const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
         return `${though}${this.failure(last, at)}`;
       }
     }

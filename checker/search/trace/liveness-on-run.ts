@@ -56,17 +56,17 @@ function brokenHow(
       return neverFrom(0) ? 'the condition is never true' : undefined;
     case 'always-eventually':
       return neverFrom(loop)
-        ? `${since(lastTrue(met) + 1)} on the condition is never true again`
+        ? `${since(lastTrue(met) + 1)}, the condition is never true again`
         : undefined;
     case 'eventually-always':
       if (!met.slice(loop).includes(false)) return undefined;
       return loop === met.length - 1
         ? 'the condition is false at the end'
-        : 'the condition is false again and again';
+        : 'the condition is false infinitely often';
     case 'leads-to': {
       const open = raised.findIndex((isRaised, at) => isRaised && !met.slice(at).includes(true));
       return open >= 0 && neverFrom(loop)
-        ? `${since(open)} on the condition is never true`
+        ? `${since(open)}, the condition is never true`
         : undefined;
     }
     default:
@@ -77,7 +77,7 @@ function brokenHow(
 const lastTrue = (values: readonly boolean[]): number => values.lastIndexOf(true);
 
 export const since = (state: number): string =>
-  state === 0 ? 'from the start' : `from step ${state}`;
+  state === 0 ? 'from the start' : `from step ${state} onwards`;
 
 /** When a run is in the state with this index. */
 export const whenAt = (state: number): string =>

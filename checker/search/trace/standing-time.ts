@@ -23,9 +23,8 @@ export function standingTime(configuration: Configuration, run: Run, loop: numbe
   const isTimed = states.every((state) => hasTick(impatient, state));
   if (!isTimed || waiting.length === 0 || cycle.some(({ transition }) => isTick(transition)))
     return '';
-  const are =
-    waiting.length === states.length ? 'always on their way' : 'on their way again and again';
-  return `no tick passes here, since messages are ${are} (${REMEDY})`;
+  const are = waiting.length === states.length ? 'always in flight' : 'in flight infinitely often';
+  return `time never advances here, because messages are ${are} (${REMEDY})`;
 }
 
 const REMEDY =

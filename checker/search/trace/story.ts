@@ -26,6 +26,8 @@ export interface Scene {
   readonly changes: readonly string[];
   /** Where a member of a plain system acts: the changes of shared fields. */
   readonly shared: readonly string[];
+  /** As in `TraceStep`. */
+  readonly reads: string | undefined;
   /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which have their own column. */
   readonly noted: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
@@ -89,6 +91,7 @@ export function storyOf(trace: Trace): readonly Scene[] {
     return {
       number,
       ...what,
+      reads: step.reads,
       isByzantine:
         'process' in transition && processOf(before[transition.process]).condition === 'byzantine',
       noted:
@@ -151,7 +154,7 @@ export function neverArriving({ sends }: Scene): readonly string[] {
 }
 
 function fateOf(all: readonly Journey[]): string {
-  if (all.every(({ isForNextRound }) => isForNextRound)) return 'arrives in the next round';
+  if (all.every(({ isForNextRound }) => isForNextRound)) return 'arrives in the next iteration';
   const lostAt = new Set(all.map((one) => one.lostAt));
   const [step] = lostAt;
   return lostAt.size === 1 && step !== undefined ? `lost in step ${step}` : 'still in flight';

@@ -105,7 +105,8 @@ const isSameForm = (one: StateForm, other: StateForm | undefined): boolean =>
 /** The trace of a run. */
 export function traceOfRun(configuration: Configuration, run: Run, finding: Finding): Trace {
   const { name, kind, reason, loop, rises, fairness } = finding;
-  const { model } = configuration;
+  const { model, labels = {} } = configuration;
+  const label = Object.hasOwn(labels, name) ? labels[name] : undefined;
   const { system, start, steps } = run;
   const refinement = refinementOf(configuration, name);
   const calls = isWitness(kind) ? undefined : callsOf(configuration, name, run);
@@ -117,7 +118,13 @@ export function traceOfRun(configuration: Configuration, run: Run, finding: Find
     variant: configuration.variant ?? null,
     parameters: configuration.parameters,
     ...(Object.keys(configuration.replaced).length > 0 && { instead: configuration.replaced }),
-    property: { name, kind, shows: isWitness(kind) ? 'witness' : 'violation', reason },
+    property: {
+      name,
+      ...(label && { label }),
+      kind,
+      shows: isWitness(kind) ? 'witness' : 'violation',
+      reason,
+    },
     ...(calls && { calls }),
     processes: model.processes.map(({ id }) => String(id)),
     initial: system.form(start),
@@ -158,7 +165,7 @@ export function refinementOf(configuration: Configuration, name: string): Refine
 /** The step of a trace for the step of a run with that index, from 0. */
 export function traceStep(run: Run, index: number, refinement: Refinement | undefined): TraceStep {
   const { system, start, steps } = run;
-  const { transition, target, sent = [], taken, choice, written, overruled } = steps[index]!;
+  const { transition, target, sent = [], taken, choice, written, reads, overruled } = steps[index]!;
   const before = steps[index - 1]?.target ?? start;
   const isEnd = transition.kind === 'crash' || transition.kind === 'restart';
   const rewritten = written === undefined ? [] : writtenAgain(written, system.form(before));
@@ -169,6 +176,7 @@ export function traceStep(run: Run, index: number, refinement: Refinement | unde
     ...(choice !== undefined && { choice: canonicalForm(choice) }),
     changed,
     ...(rewritten.length > 0 && { rewritten }),
+    ...(reads !== undefined && { reads }),
     sent: sent.map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
     ...(taken && { sentAt: firstWith(taken, run, index) }),
     ...(lost.length > 0 && {

@@ -40,6 +40,8 @@ export interface TraceStep {
   readonly meanwhile?: StateForm;
   /** The numbers, words and ids of a plain system that the action writes once more, such as a counter in a lost update. */
   readonly rewritten?: readonly string[];
+  /** The field of a plain system that the action reads without changing it, if it says so: the fake that async code queries. */
+  readonly reads?: string;
   readonly sent: readonly Sent[];
   /** Of a step that takes a message from the network: the number of the step that sent it; 0 if none did. */
   readonly sentAt?: number;
@@ -75,6 +77,8 @@ export interface Trace {
   readonly rules?: readonly string[];
   readonly property: {
     readonly name: string;
+    /** Its standard name, if the spec gives one. */
+    readonly label?: string;
     readonly kind: string;
     readonly shows: 'violation' | 'witness';
     readonly reason: string;

@@ -13,12 +13,12 @@ export const inShort = (reason: string): string => reason.split('\n\n', 1)[0] ??
 export const wordsOfReason = ({ property }: Trace): ReadonlySet<string> =>
   new Set(inShort(property.reason).split(/[^\w-]+/));
 
-/** The length of a run: `5 steps`; of an infinite run `5 steps, then 4 steps for ever` or `5 steps, then stops`. */
+/** The length of a run: `5 steps`; of an infinite run `5 steps, then 4 steps forever` or `5 steps, then stops`. */
 export function lengthText(steps: number, loop: number | undefined): string {
   if (loop === undefined) return inSteps(steps);
   return loop === steps
     ? `${inSteps(steps)}, then stops`
-    : `${loop === 0 ? '' : `${inSteps(loop)}, then `}${inSteps(steps - loop)} for ever`;
+    : `${loop === 0 ? '' : `${inSteps(loop)}, then `}${inSteps(steps - loop)} forever`;
 }
 
 const inSteps = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
@@ -30,9 +30,9 @@ export function endText({
   rises,
 }: Pick<Trace, 'steps' | 'loop' | 'rises'>) {
   if (loop === undefined) return undefined;
-  if (loop === length) return 'may stop here for ever';
+  if (loop === length) return 'may stay in this state forever';
   const back = `back to ${loop === 0 ? 'the initial state' : `the state after step ${loop}`}`;
-  return `${back}${risesText(rises)}, for ever`;
+  return `${back}${risesText(rises)}, forever`;
 }
 
 /** The numbers that are higher after each cycle: `, with every term 1 higher`. */
@@ -51,7 +51,7 @@ export function fairnessText(trace: Trace): string | undefined {
     down.length === 0 ? '' : `${allOf(down)} ${down.length === 1 ? 'stays' : 'stay'} down. `;
   return fairness.length === 0
     ? `${stays}Fairness requires no further step.`
-    : `${stays}The run is fair: ${fairness.join('; ')}.`;
+    : `${stays}The execution is fair: ${fairness.join('; ')}.`;
 }
 
 /** Both answers to a decision: `mayCommit returns true instead of false`, or what a crash took: `votedFor server-1 is lost, but should be durable`. */
@@ -61,9 +61,9 @@ export function overruledText(
 ): string {
   const [old, now] = [answer, replacement].map(readable);
   const isLong = Math.max(old!.length, now!.length) > LONGEST_ANSWER;
-  if (kind === 'crash') return `${rule}${isLong ? '' : ` ${old}`} is lost, but should be durable`;
+  if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
   return isLong
-    ? `${rule} returns another value: ${differences(answer, replacement).join(', ')}`
+    ? `${rule} returns a different value: ${differences(answer, replacement).join(', ')}`
     : `${rule} returns ${now} instead of ${old}`;
 }
 

@@ -20,17 +20,17 @@ const STEPS: Readonly<Record<Fault, Steps>> = {
     const down = actor.down(state);
     return [
       { words: () => 'crashes', changes: down },
-      ...present.ready.flatMap(({ effect, words }) =>
+      ...present.ready.flatMap(({ effect, words, reads }) =>
         effect === undefined
           ? []
-          : [{ words: () => `${words()}; it crashes`, changes: { ...effect, ...down } }],
+          : [{ words: () => `${words()}, then crashes`, reads, changes: { ...effect, ...down } }],
       ),
     ];
   },
   /** It starts again from its beginning. */
   restart: (actor, state) =>
     actor.in(state).at === 'down'
-      ? [{ words: () => 'starts again', changes: actor.started(state) }]
+      ? [{ words: () => 'restarts', changes: actor.started(state) }]
       : [],
   /** A request throws, and nobody knows whether it has had its effect. */
   loss(actor, state) {
@@ -43,8 +43,8 @@ const STEPS: Readonly<Record<Fault, Steps>> = {
       // Calls and timers are no requests.
       if (!outcome) return [];
       const lost = { ...one, event: [number, NO_ANSWER] as const };
-      const answer = { ...lost, words: () => `${words()}, but the answer is lost` };
-      const request = { ...lost, effect: {}, words: () => `${words()} is lost` };
+      const answer = { ...lost, words: () => `${words()}, but the response is lost` };
+      const request = { ...lost, effect: {}, reads: undefined, words: () => `${words()} is lost` };
       // An answer that is on its way can be lost, but its request has had its effect.
       const steps = effect === undefined ? [answer] : [request, answer];
       return steps.map((each) => actor.learn(present, each, interruptions));
@@ -57,7 +57,7 @@ const STEPS: Readonly<Record<Fault, Steps>> = {
   pause(actor, state) {
     if (!actor.present(state)?.ready.length) return [];
     const time = state[UNSHOWN].time + PAUSE;
-    return [{ words: () => 'is slow: an hour passes', changes: { [UNSHOWN]: { time } } }];
+    return [{ words: () => 'is paused for an hour', changes: { [UNSHOWN]: { time } } }];
   },
 };
 
@@ -73,8 +73,8 @@ export function faultSteps(
   const common = state[UNSHOWN];
   const { [fault]: count = 0 } = common;
   if (count >= budget) return [];
-  return steps.map(({ words, changes }) => {
+  return steps.map(({ changes, ...step }) => {
     const spent = { ...common, ...(changes[UNSHOWN] as Partial<Common>), [fault]: count + 1 };
-    return { words, changes: { ...changes, [UNSHOWN]: spent } };
+    return { ...step, changes: { ...changes, [UNSHOWN]: spent } };
   });
 }

@@ -241,6 +241,6 @@ function actionOf(
     ...{ name, member, checksItself: true },
     act: (state): Changes<unknown> => steps(state).map(({ changes }) => changes),
     choices: (state) =>
-      steps(state).map(({ words, changes }) => ({ member: undefined, words: words(), changes })),
+      steps(state).map((step) => ({ ...step, member: undefined, words: step.words() })),
   };
 }

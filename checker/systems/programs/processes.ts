@@ -16,6 +16,7 @@ export interface Ready extends Next {
   readonly words: () => string;
   /** Of a request: the data of the stand-in that it changes. */
   readonly effect?: Fields;
+  readonly reads?: Step['reads'];
 }
 
 /** A process that can go on, in a state. */
@@ -88,9 +89,10 @@ export class Process {
     const later = time === undefined ? undefined : this.present(state, () => time);
     if (later === undefined || later.ready.length === 0) return [];
     const passed = { [UNSHOWN]: { ...state[UNSHOWN], time } };
-    return this.#stepsIn(later).map(({ words, changes }) => {
-      return { words, changes: { ...passed, ...changes } };
-    });
+    return this.#stepsIn(later).map((step) => ({
+      ...step,
+      changes: { ...passed, ...step.changes },
+    }));
   }
 
   #stepsIn(present: Present): readonly Step[] {
@@ -138,11 +140,11 @@ export class Process {
         if (effect === undefined) return [];
         const { isRead, outcome } = effect;
         const words = () => inCall(call, requestText(request) + answerText(outcome, isRead));
-        const changes = isRead ? {} : { [of]: effect.data };
-        return [{ call, age: number, event: [number, outcome], words, effect: changes }];
+        const access = isRead ? { effect: {}, reads: of } : { effect: { [of]: effect.data } };
+        return [{ call, age: number, event: [number, outcome], words, ...access }];
       }),
       ...[...timers].flatMap(([number, { wait, due, call }]): readonly Ready[] => {
-        const words = () => inCall(call, `its timer of ${wait} ms fires`);
+        const words = () => inCall(call, `a ${wait} ms timer fires`);
         return due > firstDue ? [] : [{ call, age: number, event: [number], words }];
       }),
     ];
@@ -150,7 +152,7 @@ export class Process {
       // If nothing has happened since, the answer would have come at once.
       if (since === memory.events.length && others.length > 0) return [];
       const request = requests.get(Number(event[0]))!;
-      const words = () => inCall(request.call, `gets the answer of ${requestText(request)}`);
+      const words = () => inCall(request.call, `receives the response to ${requestText(request)}`);
       return [{ call: request.call, age, event, words }];
     });
     return [...others, ...answers];
@@ -177,6 +179,7 @@ export class Process {
     this.ends.note(this.name, run);
     return {
       words: () => [one.words(), ...newsText(now, situation)].join(', '),
+      reads: one.reads,
       changes: { ...one.effect, [this.name]: run },
     };
   }
@@ -191,7 +194,8 @@ export class Process {
       late: [...late, { event: one.event, since: events.length, age }],
     };
     return {
-      words: () => `${one.words()}, which is on its way`,
+      words: () => `${one.words()}, response delayed`,
+      reads: one.reads,
       changes: { ...one.effect, [this.name]: { ...this.in(state), [UNSHOWN]: next } },
     };
   }

@@ -26,6 +26,8 @@ export type State = Fields & { readonly [UNSHOWN]: Common };
 export interface Step {
   readonly words: () => string;
   readonly changes: Fields;
+  /** The fake that a request reads without changing it. */
+  readonly reads?: string | undefined;
 }
 
 /** A step that a bound cuts: the search counts it, and does not go on there. */

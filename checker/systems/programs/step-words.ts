@@ -40,6 +40,6 @@ export function newsText(
       const [from, to] = [written(old[name]), written(value)];
       return from === to ? [] : [`${name} ${from} → ${to}`];
     }),
-    ...(died === undefined ? [] : [`dies of ${written(died)}, which nothing catches`]),
+    ...(died === undefined ? [] : [`fails with an uncaught ${written(died)}`]),
   ];
 }

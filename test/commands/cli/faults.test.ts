@@ -54,12 +54,12 @@ describe('--all reports what cannot be checked, and goes on: 2', () => {
           "nobody has left" is violated after 4 steps (a shortest counterexample): the condition is false
           with inside 0, waiting 0.
           The search stopped at this violation. To check the other properties too, add --keep-going.
-          To see it: npm run check mild
+          To reproduce: npm run check mild
       ✓ room             holds                   5 states    0.00 s
 
       1 of 5 checks as expected
       counterexamples/results.json is missing.
-      If the files are meant to change: npm run check -- --all --update
+      If the change is intended, update the files: npm run check -- --all --update
       "
     `);
   });

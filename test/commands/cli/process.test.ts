@@ -47,7 +47,7 @@ test('too little memory for the process: 3, with a report', { timeout: 120_000 }
 test('no trace file: 2', async () => {
   const { code, err } = await started(['package.json'], 'replay');
   expect(code).toBe(2);
-  expect(err).toMatch(/^This is no trace file: .*\n$/);
+  expect(err).toMatch(/^This is not a trace file: .*\n$/);
 });
 
 test('a module with a syntax error: 2, with the place and the error, and no stack trace', async () => {

@@ -18,7 +18,7 @@ test('a counterexample replays: 0', async () => {
   expect(code).toBe(0);
   expect(out).toMatchInlineSnapshot(`
     "room, variant unlocked: 2 steps
-      This variant has locked false instead of true.
+      This variant sets locked to false instead of true.
 
        1  enter: inside 0 → 1, waiting 2 → 1
        2  enter: inside 1 → 2, waiting 1 → 0
@@ -26,7 +26,7 @@ test('a counterexample replays: 0', async () => {
     Violated: at most one guest is inside
       the condition is false with inside 2
 
-    confirmed  The model functions alone give the same trace.
+    confirmed  The current model produces the same trace.
     "
   `);
 });
@@ -46,8 +46,8 @@ test.each([
 });
 
 test.each([
-  ['no JSON', '{', '', 'This is no trace file: '],
-  ['another format', 'holds-trace/1', 'holds-trace/9', 'This is no trace file: trace.format'],
+  ['no JSON', '{', '', 'This is not a trace file: '],
+  ['another format', 'holds-trace/1', 'holds-trace/9', 'This is not a trace file: trace.format'],
   [
     'no such spec',
     '"spec": "room"',

@@ -100,9 +100,9 @@ test('--ablate finds a rule without effect, and a missing scope', async () => {
   expect(code).toBe(1);
   expect(out).toMatch(/✓ isFree +true +"one buyer has the ticket", 6 steps, two buyers/);
   expect(out).toMatch(/✓ isFree +false +"somebody has it" is unreachable/);
-  expect(out).toMatch(/✗ isPolite +true +not tested: it never returned another value/);
+  expect(out).toMatch(/✗ isPolite +true +not tested: the rule always returns this value anyway/);
   expect(out).toMatch(/✗ office.sold +forgotten by a crash +nothing breaks/);
-  expect(out).toContain('3 of 5 replacements break a property; 2 rows are unexplained');
+  expect(out).toContain('3 of 5 mutations break a property; 2 survive without an explanation');
 });
 
 test('--ablate accepts reasons from the spec, and --shard', async () => {
@@ -114,9 +114,7 @@ test('--ablate accepts reasons from the spec, and --shard', async () => {
   expect(code).toBe(0);
   expect(out).toContain('nothing breaks: one buyer asks once');
   const parts = [1, 2].map((part) => checked(`tickets --ablate --shard ${part}/2`, explained));
-  const counted = (await Promise.all(parts)).map(
-    (one) => /of (\d) replacements/.exec(one.out)?.[1],
-  );
+  const counted = (await Promise.all(parts)).map((one) => /of (\d) mutations/.exec(one.out)?.[1]);
   expect(counted).toEqual(['3', '2']);
 });
 
@@ -138,19 +136,21 @@ test('--ablate reports searches that reach the time limit as undecided', async (
   expect(out).toMatch(
     /\? isFree +true +undecided within --max-seconds: nothing breaks in \d+ states/,
   );
-  expect(out).toContain('0 of 5 replacements break a property; 1 row is unexplained; 4 rows');
+  expect(out).toContain(
+    '0 of 5 mutations break a property; 1 survives without an explanation; 4 are',
+  );
 });
 
 test('--ablate --for finds the scope that is missing', async () => {
   const { code, out } = await checked('tickets --ablate --for 10m');
   expect(code).toBe(1);
-  expect(out.slice(out.indexOf('Beyond'), out.indexOf('Where'))).toMatchInlineSnapshot(`
-    "Beyond the scopes  larger settings for the unexplained rows
+  expect(out.slice(out.indexOf('Beyond'), out.indexOf('If a mutation'))).toMatchInlineSnapshot(`
+    "Beyond the scopes  larger settings for the surviving mutants
     ✗ tickets  isPolite  true  nothing breaks in 7 larger searches, 7 complete
     ✓ tickets  office.sold  forgotten by a crash  "one buyer has the ticket", 8 steps
         add the scope  'buyers 2, crash 1, restart 1': { buyers: 2, crash: 1, restart: 1 },
 
-    3 of 5 replacements break a property; 2 rows are unexplained
+    3 of 5 mutations break a property; 2 survive without an explanation
     "
   `);
 });
@@ -163,7 +163,7 @@ test('--ablate --for names settings in which the unchanged model is violated, to
   };
   const spec = { ...ticketSpec, properties: [...ticketSpec.properties, own] };
   const { out } = await checked('tickets --ablate --for 10m', spec);
-  expect(out).toContain("is violated, too, in the scope  'buyers 3': { buyers: 3 },");
+  expect(out).toContain("also fails in the scope  'buyers 3': { buyers: 3 },");
 });
 
 test('a violation ends the search, and with --keep-going every scope is searched, and each property decided', async () => {

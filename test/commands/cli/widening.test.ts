@@ -50,8 +50,9 @@ test('--for goes on after the scopes with larger bounds, and says how far', asyn
                     step
       own settings  2 → 5 *
 
-      → searched completely up to this value, with the other settings of the scope
-      … the next value was begun; * the bound cuts nothing, so larger values change nothing
+      → fully explored up to this value, with the other settings of the scope unchanged
+      … the next value was only partly explored
+      * the bound prunes nothing, so raising it has no effect
 
     "
   `);
@@ -111,7 +112,7 @@ function nights() {
     const { code, out } = await widened(one, '--keep night.json', {
       ...{ files, program, check: counted },
     });
-    return { code, steps, isAnew: out.includes('The searches began anew') };
+    return { code, steps, isAnew: out.includes('Started from scratch') };
   };
 }
 

@@ -76,6 +76,23 @@ test.each([
   await expect(check(configure(misspelt), searching('bfs'))).rejects.toThrow(message);
 });
 
+test('`onePer` prints the two facts, or says what its author makes of them', () => {
+  const facts = [
+    { term: 1, leader: 'a' },
+    { term: 1, leader: 'b' },
+  ];
+  expect(onePer(facts, ({ term }) => term)).toMatchObject({
+    reason: '{term 1, leader a} and {term 1, leader b} have the same key',
+  });
+  expect(
+    onePer(
+      facts,
+      ({ term }) => term,
+      (one, other) => `${one.leader} and ${other.leader} lead`,
+    ),
+  ).toMatchObject({ reason: 'a and b lead' });
+});
+
 test('`onePer` compares keys by value', async () => {
   const leaders = remember(nodes, {
     facts: { led: Set<{ by: ProcessId; term: number; index: number }>() },

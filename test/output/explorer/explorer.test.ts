@@ -19,23 +19,23 @@ const goTo = (page: Page, property: string) =>
 
 /** Uses a page with a counterexample of Raft like a user. */
 async function walkThrough(page: Page): Promise<void> {
-  await isAt(page, 'step 9 of 9');
+  await isAt(page, 'step 8 of 8');
   await page.getByText('Violated: at most one leader is elected in a term').waitFor();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
-  await isAt(page, 'step 7 of 9');
+  await isAt(page, 'step 6 of 8');
   // Leaves the path of the counterexample.
   await page
     .getByRole('button', { name: /clientRequest/ })
     .first()
     .click();
-  await isAt(page, 'step 8 of 8');
+  await isAt(page, 'step 7 of 7');
   const state = await page.locator('.states').textContent();
   await page.reload();
-  await isAt(page, 'step 8 of 8');
+  await isAt(page, 'step 7 of 7');
   expect(await page.locator('.states').textContent()).toBe(state);
   await page.goBack();
-  await isAt(page, 'step 7 of 9');
+  await isAt(page, 'step 6 of 8');
 }
 
 describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }, () => {
@@ -51,7 +51,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
       const { page, faults } = await watched(browser, address);
       await isAt(page, 'step 0 of 0');
       await goTo(page, 'at most one leader is elected in a term');
-      await isAt(page, 'step 9 of 9');
+      await isAt(page, 'step 8 of 8');
       await walkThrough(page);
       await goTo(page, 'a vote is split');
       await page.getByText('Reached: a vote is split').waitFor({ timeout: 60_000 });
@@ -120,7 +120,7 @@ async function crashLater(page: Page): Promise<void> {
   await page.keyboard.press('ArrowLeft');
   await isAt(page, 'step 4 of 5');
   await page
-    .getByRole('button', { name: /charge\(30\); it crashes/ })
+    .getByRole('button', { name: /charge\(30\), then crashes/ })
     .first()
     .click();
   await isAt(page, 'step 5 of 5');

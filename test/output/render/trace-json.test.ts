@@ -89,7 +89,7 @@ test.each([
   ],
   [
     broken((trace) => ({ ...trace, parameters: { n: null } })),
-    'trace.parameters.n is null; it must be a number, a text, true or false.',
+    'trace.parameters.n is null; it must be a number, a string or a boolean.',
   ],
   [
     broken((trace) => ({ ...trace, property: {} })),
@@ -136,6 +136,6 @@ test.each([
 ])('a file that is no trace is refused in one line: %#: %s', (text, reason) => {
   const read = () => traceFromJson(text);
   expect(read).toThrow(UsageError);
-  expect(read).toThrow(`This is no trace file: ${reason}`);
+  expect(read).toThrow(`This is not a trace file: ${reason}`);
   expect(read).toThrow(/^[^\n]*$/);
 });

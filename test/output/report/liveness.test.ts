@@ -29,14 +29,14 @@ const violations: readonly PropertyResult[] = [
     kind: 'leads-to',
     status: 'violated',
     path: run(9, 5),
-    reason: 'from step 2 on the condition is never true for client-1',
+    reason: 'from step 2 onwards, the condition is never true for client-1',
   },
   {
     name: 'the lock is free again',
     kind: 'always-eventually',
     status: 'violated',
     path: run(3, 3),
-    reason: 'from step 1 on the condition is never true again',
+    reason: 'from step 1 onwards, the condition is never true again',
   },
 ];
 
@@ -56,8 +56,8 @@ test('a violation is a stem and a cycle, or stops', () => {
   `);
   expect(meaningOf(violated)).toMatchInlineSnapshot(`
     [
-      ""everyone is answered" is violated by an infinite fair execution (5 steps, then 4 steps for ever): from step 2 on the condition is never true for client-1.",
-      ""the lock is free again" is violated by an infinite fair execution (3 steps, then stops): from step 1 on the condition is never true again. Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.",
+      ""everyone is answered" is violated by an infinite fair execution (5 steps, then 4 steps forever): from step 2 onwards, the condition is never true for client-1.",
+      ""the lock is free again" is violated by an infinite fair execution (3 steps, then stops): from step 1 onwards, the condition is never true again. Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.",
       ""a leader is elected" is undecided within the bounds: what follows there is not known.",
     ]
   `);

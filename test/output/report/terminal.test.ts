@@ -246,9 +246,9 @@ test('the report says what a search has taken over from its folder', () => {
       terminalReport({ ...holding, result: { ...holding.result, ...more } }, plain).slice(-300),
     );
   expect(reportOf({ restored: { states: 2_000, seconds: 7 } })).toContain(
-    '2,000 states restored from the folder in 7.00 s, which a time limit does not include',
+    '2,000 states restored from the folder in 7.00 s (not counted towards the time limit)',
   );
   expect(reportOf({ isOutdated: true })).toContain(
-    'The search began anew: another version of Holds had written the folder of --disk.',
+    'Started from scratch: the --disk folder was written by another version of Holds.',
   );
 });

@@ -241,7 +241,7 @@ test('with rising numbers a formula reads states, and refuses steps', async () =
     'holds',
   ]);
   const [never] = await decided(about(({ always, eventually }) => eventually(always(isEven))));
-  expect(never).toContain('violated: from the start on it is never so that always isEven');
+  expect(never).toContain('violated: from the start, it is never true that always isEven');
   await expect(
     decided(about(({ someStep }) => someStep(() => true))),
   ).rejects.toThrowErrorMatchingInlineSnapshot(

@@ -116,35 +116,35 @@ test('a leader of Raft within bounded terms is not decided', async () => {
 describe('a written lasso', () => {
   test('is printed step by step, with its cycle and its fairness', async () => {
     expect(traceToText(await lassoOf(patient, 'everyone is answered'))).toMatchInlineSnapshot(`
-      "callers: 6 steps for ever
+      "callers: 6 steps forever
 
-         ⟳  again and again:
+         ⟳  repeats forever:
          1  caller-1  call: idle → waiting
          2  caller-2  call: idle → waiting
          3  desk      receives call from caller-1 (step 1)
          4  desk      receives call from caller-2 (step 2)
          5  caller-1  receives busy from desk (step 3): waiting → idle
          6  caller-2  receives busy from desk (step 4): waiting → idle
-         ⟲  back to the initial state, for ever
+         ⟲  back to the initial state, forever
 
       Violated: everyone is answered
         the condition is never true for caller-1 (at the start: caller-1 idle)
-        The run is fair: caller-1 and caller-2 repeat call; every message is delivered.
+        The execution is fair: caller-1 and caller-2 repeat call; every message is delivered.
       "
     `);
     expect(
       traceToText(await lassoOf(impatient, 'who waits is told something')),
     ).toMatchInlineSnapshot(`
       "callers, variant impatient: 3 steps, then stops
-        This variant has patient false instead of true.
+        This variant sets patient to false instead of true.
 
          1  caller-1  call: idle → waiting
          2  desk      receives call from caller-1
          3  caller-1  receives busy from desk: no effect
-         ⟲  may stop here for ever
+         ⟲  may stay in this state forever
 
       Violated: who waits is told something
-        from step 1 on the condition is never true for caller-1 (at the end: caller-1 waiting)
+        from step 1 onwards, the condition is never true for caller-1 (at the end: caller-1 waiting)
         Fairness requires no further step.
       "
     `);
@@ -164,13 +164,13 @@ describe('a written lasso', () => {
 
   test('has its cycle drawn', async () => {
     const cycle = traceToDot(await lassoOf(patient, 'everyone is answered'));
-    expect(cycle).toContain('again and again: steps 1 to 6');
+    expect(cycle).toContain('repeats forever: steps 1 to 6');
     expect(cycle).toContain(
       'loop_back_2 -> loop_back_3 [color="#5B3A8C", style=solid, penwidth=2];',
     );
     expect(cycle).toContain('every message is delivered');
     const stop = traceToDot(await lassoOf(impatient, 'who waits is told something'));
-    expect(stop).toContain('may stop here for ever');
+    expect(stop).toContain('may stay in this state forever');
     expect(stop).not.toContain('loop_back');
   });
 
@@ -234,8 +234,8 @@ test('a cycle of a plain system is drawn around the states that it repeats', asy
   const drawn = traceToDot(
     await lassoOf(configure(spec(lights, { about: 'lights', properties: [off] })), off.name),
   );
-  expect(drawn).toContain('lights: 1 step, then 2 steps for ever');
-  expect(drawn).toContain('back to the state after step 1, for ever');
+  expect(drawn).toContain('lights: 1 step, then 2 steps forever');
+  expect(drawn).toContain('back to the state after step 1, forever');
   expect(drawn).toContain('loop_back_3');
 });
 

@@ -207,7 +207,7 @@ test('the map may read messages, also where it tells which abstract action a ste
       [
         "it is given away without a message: fairness",
         "violated",
-        "though eventually always give member-2 is possible, from the start on give member-2 is true of no step",
+        "although eventually always give member-2 is possible, from the start, there is no step for which give member-2 is true",
       ],
     ]
   `);

@@ -62,5 +62,5 @@ test('a step has the decisions in which the variant differs from the model', () 
 
 test('a crash has the fields that should have survived it', () => {
   const trace = findTrace(configure(seatsSpec, { variant: 'does not write down' }), name);
-  expect(traceToText(trace)).toContain('taken 1 is lost, but should be durable');
+  expect(traceToText(trace)).toContain('taken (1) is lost, but should be durable');
 });

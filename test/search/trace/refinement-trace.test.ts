@@ -18,7 +18,7 @@ const lateTrace = findTrace(late, 'it is an hour clock');
 test('each step has the step of the abstract system', () => {
   expect(traceToText(trace)).toMatchInlineSnapshot(`
     "token-passing, variant duplication: 4 steps
-      This variant has duplication 1 instead of 0.
+      This variant sets duplication to 1 instead of 0.
 
           = possession: owners {member-1}
 
@@ -38,7 +38,7 @@ test('each step has the step of the abstract system', () => {
 test('a wrong initial state gives a trace without steps', () => {
   expect(traceToText(lateTrace)).toMatchInlineSnapshot(`
     "clock, variant starts late: 0 steps
-      This variant has startsLate true instead of false.
+      This variant sets startsLate to true instead of false.
 
           ≠ hour-clock: hour 1
 
@@ -61,7 +61,7 @@ test('pictures have a lane for the abstract system', () => {
   expect(lastLane(trace)).toMatchInlineSnapshot(`
     [
       "possession",
-      "owners {member-1}",
+      "owners = {member-1}",
       "give member-1",
       "owners − member-1",
       "owners + member-2",
@@ -72,7 +72,7 @@ test('pictures have a lane for the abstract system', () => {
   expect(lastLane(lateTrace)).toMatchInlineSnapshot(`
     [
       "hour-clock",
-      "hour 1",
+      "hour = 1",
     ]
   `);
 });
@@ -120,5 +120,7 @@ test.each([
     { ...trace, steps: [{ ...trace.steps[0], abstract: { transition: {}, changed: {} } }] },
   ],
 ])('a malformed abstract part %s is refused', (_, json) => {
-  expect(() => traceFromJson(JSON.stringify(json))).toThrow(/This is no trace file: .*\.abstract/);
+  expect(() => traceFromJson(JSON.stringify(json))).toThrow(
+    /This is not a trace file: .*\.abstract/,
+  );
 });

@@ -56,7 +56,7 @@ test('a poll loop without a timer keeps time from passing, and the counterexampl
   expect(code).toBe(1);
   const text = out.replace(/\s+/g, ' ');
   expect(text).toContain(
-    'The run is fair: every message is delivered; no tick passes here, since messages are always on their way',
+    'The execution is fair: every message is delivered; time never advances here, because messages are always in flight',
   );
   expect(text).toContain('start a timer of one tick, and send the next message when it is due');
 });
@@ -69,5 +69,5 @@ test('the remedy helps', async () => {
 
 test('where time could pass, another reason is left alone', async () => {
   const { out } = await run(['check', 'polling', '--set', 'synchronous=false'], [pollingSpec]);
-  expect(out).not.toContain('no tick passes here');
+  expect(out).not.toContain('time never advances here');
 });

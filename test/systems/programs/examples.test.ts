@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import '../../../checker/commands/library/vitest.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import type { Spec } from '../../../checker/index.ts';
+import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { bookingSpec } from './examples/booking.ts';
 import { paymentsSpec } from './examples/payments.ts';
@@ -23,6 +24,16 @@ test('two guests book the same slot', async () => {
       the condition is false with store {rows [{slot 10:00, by ann}, {slot 10:00, by bob}]}
     "
   `);
+});
+
+test('a diagram has an arrow to the store for each read and each write, and no bookkeeping', async () => {
+  const { counterexample } = await check(bookingSpec);
+  const picture = traceToPicture(counterexample!.trace);
+  const arrows = picture.lines.filter(({ arrow }) => arrow).map(({ style }) => style);
+  expect(arrows).toEqual(['dashed', 'dashed', 'solid', 'solid']);
+  const lines = picture.boxes.flatMap(({ text }) => text.flatMap(({ lines }) => lines));
+  expect(lines[0]).toBe('Violation of “one booking”');
+  expect(lines.join('\n')).not.toContain('running');
 });
 
 test('a mutex guards one server, but not two', async () => {
@@ -48,8 +59,8 @@ test('a worker crashes between a charge and its record', async () => {
     "worker: 5 steps
 
        1  worker  jobs.next() → { id: 1, amount: 30 }
-       2  worker  bank.charge(30); it crashes: bank.charged 0 → 30
-       3  worker  starts again
+       2  worker  bank.charge(30), then crashes: bank.charged 0 → 30
+       3  worker  restarts
        4  worker  jobs.next() → { id: 1, amount: 30 }
        5  worker  bank.charge(30): bank.charged 30 → 60
 

@@ -118,7 +118,7 @@ test('a state of an older model is read, or refused with what is missing', () =>
     `[ModelError: state of server.votedFor is a number, but in the model it is a process id.]`,
   );
   expect(() => saga.read({})).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: saga-orchestration: the stored state is missing sagas. Either an older model wrote it, or it was only partly saved. Add the missing fields.]`,
+    `[ModelError: saga-orchestration: the stored state lacks these fields: sagas. Either an older model wrote it, or it was only partly saved. Add them before reading it.]`,
   );
 });
 

@@ -39,16 +39,16 @@ export function Choices({
     ));
   const cuts = typeof choices === 'string' ? [] : choices.flatMap(({ cut }) => cut ?? []);
   return (
-    <nav class="choices" aria-label="What can happen next">
-      <h2>What can happen next</h2>
+    <nav class="choices" aria-label="Possible next steps">
+      <h2>Possible next steps</h2>
       {typeof choices === 'string' && <p class="message violated">{choices}</p>}
-      {possible.length === 0 && <p>Nothing.</p>}
+      {possible.length === 0 && <p>None.</p>}
       {list(possible.filter((one) => !faults.includes(one)))}
       {faults.length > 0 && <h2>Faults</h2>}
       {list(faults)}
       {cuts.length > 0 && (
         <p class="aside">
-          {cuts.length} more lead beyond a bound: {[...new Set(cuts)].join(', ')}
+          {cuts.length} more would exceed a bound: {[...new Set(cuts)].join(', ')}
         </p>
       )}
       <p class="aside">

@@ -166,8 +166,8 @@ const Invitation = ({
 }): JSX.Element => (
   <section class="invitation" aria-label="Invitation">
     <p>
-      Nothing has happened yet. Choose what happens next
-      {properties.length > 0 && ', or see the shortest run to one of these'}:
+      This is the initial state. Choose the next step
+      {properties.length > 0 && ', or jump to the shortest trace for one of these'}:
     </p>
     {properties.map((name) => (
       <button key={name} type="button" onClick={() => onFind(name)}>
@@ -183,6 +183,6 @@ async function ask(walk: Walk): Promise<Found> {
     const response = await fetch(`find?${walkToText(walk)}`);
     return await response.json();
   } catch {
-    return { none: 'The explorer has ended. Start it again, and reload this page.' };
+    return { none: 'The explorer is no longer running. Restart it and reload this page.' };
   }
 }

@@ -37,7 +37,7 @@ export function Judgements({
                 <button type="button" onClick={() => onFind(name)}>
                   {name}
                   {name === configuration.violates && answer !== 'violated' && (
-                    <small>go to where this variant violates it</small>
+                    <small>show this variant's counterexample</small>
                   )}
                 </button>
               ) : (
@@ -54,9 +54,9 @@ export function Judgements({
   const others = judgements.filter((one) => !ofWitness.includes(one) && !ofRuns.includes(one));
   return (
     <section class="judgements" aria-label="Properties">
-      {list('Must hold here', others)}
-      {list('Go to a state where …', ofWitness)}
-      {list('Must come in every run', ofRuns)}
+      {list('Safety properties', others)}
+      {list('Witnesses', ofWitness)}
+      {list('Liveness properties', ofRuns)}
     </section>
   );
 }

@@ -34,14 +34,14 @@ export function ModelChoice({
       <Choice
         label="variant"
         value={variant}
-        none="the correct form"
+        none="original model"
         words={Object.keys(spec?.variants ?? {})}
         onChoice={(chosen) => begin({ variant: chosen })}
       />
       <Choice
         label="scope"
         value={scope}
-        none="the settings of the spec"
+        none="default settings"
         words={Object.keys(spec?.scopes ?? {})}
         onChoice={(chosen) => begin({ scope: chosen })}
       />

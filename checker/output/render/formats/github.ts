@@ -32,7 +32,7 @@ const withRest = (level: 'error' | 'warning', all: readonly string[]): readonly 
     : all.toSpliced(
         MOST_SHOWN - 1,
         0,
-        `::${level} title=Holds::${all.length - MOST_SHOWN + 1} more are in the log of this step.\n`,
+        `::${level} title=Holds::${all.length - MOST_SHOWN + 1} more annotations are in this step's log.\n`,
       );
 
 function annotation(level: 'error' | 'warning', check: string, one: Case): string {
@@ -72,7 +72,7 @@ export function toSummary(suites: readonly Suite[], most = MOST_BYTES): string {
   return [...sections, ...others, ...(isWhole ? [] : [LEFT_OUT])].join('\n');
 }
 
-const LEFT_OUT = 'More did not fit into this summary.\n';
+const LEFT_OUT = 'The remaining results did not fit into this summary.\n';
 
 const bytesOf = (text: string): number => new TextEncoder().encode(`${text}\n`).length;
 
@@ -110,7 +110,7 @@ const MOST_TEXT = 50_000;
 const endOf = (text: string): string =>
   text.length <= MOST_TEXT
     ? text
-    : `… earlier steps are left out\n${text.slice(text.indexOf('\n', text.length - MOST_TEXT) + 1)}`;
+    : `… earlier steps are omitted\n${text.slice(text.indexOf('\n', text.length - MOST_TEXT) + 1)}`;
 
 /** A block of code. Its fence is longer than any in the text. */
 function fenced(language: string, text: string): string {

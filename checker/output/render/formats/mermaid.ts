@@ -31,9 +31,9 @@ export function traceToMermaid(trace: Trace): string {
     ...beginningsOf(trace).map(({ process, text }) =>
       note(placeOf(process), [`begins with ${text}`]),
     ),
-    ...(start > 0 ? [note(everywhere, [`steps 1 to ${start} are left out`])] : []),
+    ...(start > 0 ? [note(everywhere, [`steps 1 to ${start} are omitted`])] : []),
     ...drawn.slice(start, loop),
-    ...(again.length > 0 ? ['  loop again and again', ...again, '  end'] : []),
+    ...(again.length > 0 ? ['  loop forever', ...again, '  end'] : []),
     ...(end === undefined ? [] : [note(everywhere, [end])]),
     note(everywhere, [verdictLine(trace), ...inShort(trace.property.reason).split('\n')]),
     '',

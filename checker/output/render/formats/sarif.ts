@@ -39,7 +39,7 @@ function ruleOf(suite: Suite, one: Case): object {
     id: text,
     shortDescription: { text },
     fullDescription: { text: `${text}.` },
-    help: { text: `To see it: npm run check ${suite.name.replace(' ', ' -- --variant ')}` },
+    help: { text: `To reproduce: npm run check ${suite.name.replace(' ', ' -- --variant ')}` },
   };
 }
 

@@ -114,7 +114,7 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   cases: files.map((file) => ({
     name: file.path,
     state: isCurrent(file) ? 'passed' : 'failed',
-    message: wrongFiles([file], 'what these checks give').join(),
+    message: wrongFiles([file]).join(),
     place: { file: file.path },
   })),
 });
@@ -133,16 +133,16 @@ function judged(
   const { name, status, reason } = property;
   const { result, violates } = answer;
   if (status === 'unreachable' && !answer.hasDeclaredSettings)
-    return ['undecided', 'It is not reached with these settings.'];
+    return ['undecided', 'This witness is not reached with these settings.'];
   if (failed(property)) return ['failed', failureText(property, answer)];
   const [why] = result.outcome === 'inconclusive' ? meaningOf(answer) : [ENDED];
   if (status === 'undecided') return ['undecided', reason ?? why];
   return name === violates && result.outcome !== 'inconclusive'
     ? [
         'failed',
-        `The variant ${result.variant} must violate it, but within these bounds it does not.`,
+        `The variant ${result.variant} must violate this property, but within these bounds it does not.`,
       ]
     : ['passed'];
 }
 
-const ENDED = 'The search ended at a violation of another property.';
+const ENDED = 'The search stopped at a violation of another property.';

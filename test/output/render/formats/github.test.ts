@@ -36,7 +36,7 @@ test('the last annotation that GitHub shows tells of the others', () => {
   const lines = (failures: number) =>
     toAnnotations(Array.from({ length: failures }, () => suite)).split('\n');
   expect(lines(10).join()).not.toContain('more are');
-  expect(lines(12)[9]).toBe('::error title=Holds::3 more are in the log of this step.');
+  expect(lines(12)[9]).toBe("::error title=Holds::3 more annotations are in this step's log.");
   expect(lines(12).filter((line) => line !== '')).toHaveLength(13);
 });
 
@@ -73,7 +73,7 @@ test('the summary of a job', () => {
 
     \`\`\`text
     lock-server, variant grants at once: 6 steps
-      This variant has grantsAtOnce true instead of false.
+      This variant sets grantsAtOnce to true instead of false.
 
        1  client-1  ask: at idle → waiting
        2  server    receives acquire from client-1: queue [] → [client-1], token 0 → 1
@@ -106,5 +106,5 @@ test('a summary that is too long for GitHub is shortened, counterexamples first'
   expect(new TextEncoder().encode(summary).length).toBeLessThanOrEqual(10 * whole.length);
   expect(summary.match(/^### VIOLATED/gm)?.length).toBeGreaterThan(10);
   expect(summary.match(/^```mermaid/gm)?.length).toBeGreaterThan(5);
-  expect(summary).toContain('More did not fit into this summary.');
+  expect(summary).toContain('The remaining results did not fit into this summary.');
 });

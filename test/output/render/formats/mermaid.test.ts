@@ -68,6 +68,6 @@ test('the end of a long trace is shown, with its cycle', async () => {
   const steps = Array.from({ length: 600 }, () => exclusion.steps).flat();
   const text = traceToMermaid({ ...exclusion, steps, loop: 5 });
   expect(text.length).toBeLessThan(50_000);
-  expect(text).toMatch(/steps 1 to \d+ are left out\n {2}loop again and again\n/);
+  expect(text).toMatch(/steps 1 to \d+ are omitted\n {2}loop forever\n/);
   expect(await typeOf(text)).toBe('sequence');
 });

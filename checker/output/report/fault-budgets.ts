@@ -1,0 +1,30 @@
+import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
+import { FAULTS, type Fault } from '../../language/spec/faults.ts';
+import { counted } from './figures.ts';
+
+const FAULT_NOUNS: Readonly<Record<Fault, readonly [one: string, many: string]>> = {
+  loss: ['lost message', 'lost messages'],
+  duplication: ['duplicate delivery', 'duplicate deliveries'],
+  crash: ['crash', 'crashes'],
+  restart: ['restart', 'restarts'],
+  partition: ['partition', 'partitions'],
+  pause: ['pause', 'pauses'],
+  jump: ['clock jump', 'clock jumps'],
+  late: ['tick of message delay', 'ticks of message delay'],
+  byzantine: ['Byzantine process', 'Byzantine processes'],
+};
+
+/** The largest budget of each fault: `up to 2 lost messages`, `1 crash`. @param valuesOf the values of a setting in all scopes */
+export function faultBudgets(
+  valuesOf: (name: string) => readonly ParameterValue[],
+): readonly string[] {
+  const unlimited = FAULTS.filter((fault) => valuesOf(fault).includes(UNLIMITED));
+  const limited = FAULTS.flatMap((fault) => {
+    const most = Math.max(0, ...valuesOf(fault).map(Number));
+    return most === 0 || unlimited.includes(fault) ? [] : counted(most, ...FAULT_NOUNS[fault]);
+  });
+  return [
+    ...limited.map((text, at) => (at === 0 ? `up to ${text}` : text)),
+    ...unlimited.map((fault) => `any number of ${FAULT_NOUNS[fault][1]}`),
+  ];
+}
