@@ -9,7 +9,16 @@ import { specsIn } from '../checker/language/spec/specs-in.ts';
 import { withSpecTable } from '../checker/output/report/spec-table.ts';
 import { allSpecs } from './all-specs.ts';
 import { run } from './commands/cli/fake-io.ts';
-import { EXAMPLES, type Files, follow, importsFrom, pages, words, write } from './pages.ts';
+import {
+  anchorsIn,
+  EXAMPLES,
+  type Files,
+  follow,
+  importsFrom,
+  pages,
+  words,
+  write,
+} from './pages.ts';
 
 const folder = mkdtempSync(join('test', '.docs-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -76,7 +85,7 @@ const wordsOf = (line: string): readonly string[] =>
     .map(([word]) => word.replaceAll("'", ''))
     .filter((word) => word !== '--');
 
-describe.each(followed)('$page', ({ page, files, commands }) => {
+describe.each(followed)('$page', ({ files, commands }) => {
   test.each(commands.filter(({ verdict, output }) => verdict ?? output))(
     '$line',
     async ({ line, files, verdict, output = '' }) => {
@@ -119,13 +128,20 @@ describe.each(followed)('$page', ({ page, files, commands }) => {
       expect(out).toContain(`  HOLDS  ${name}\n`);
     }
   });
-
-  test('has links to files that exist', () => {
-    const links = [...(pages.get(page) ?? '').matchAll(/\]\((?!https:)([^)#]+)[^)]*\)/g)];
-    const paths = links.map(([, path = '']) => join(dirname(page), path));
-    expect(paths.filter((path) => !existsSync(path))).toEqual([]);
-  });
 });
+
+test.each([...pages.keys(), 'ARCHITECTURE.md'])(
+  '%s links to files and headings that exist',
+  (page) => {
+    const links = readFileSync(page, 'utf8').matchAll(/\]\((?!https:)([^)#]*)(?:#([^)]*))?\)/g);
+    const broken = [...links].filter(([, path, anchor]) => {
+      const target = path ? join(dirname(page), path) : page;
+      if (!existsSync(target)) return true;
+      return anchor !== undefined && !anchorsIn(readFileSync(target, 'utf8')).includes(anchor);
+    });
+    expect(broken.map(([link]) => link)).toEqual([]);
+  },
+);
 
 test('the examples are well typed', { timeout: 120_000 }, () => {
   const options = { noUnusedLocals: false, tsBuildInfoFile: null, incremental: false };

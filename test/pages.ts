@@ -9,6 +9,15 @@ export const pages: ReadonlyMap<string, string> = new Map(
   ]),
 );
 
+/** The anchors that GitHub generates for the headings of a page. */
+export const anchorsIn = (page: string): readonly string[] =>
+  [...page.replaceAll(/^```.*?^```$/gms, '').matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
 /** The exported words, and whether each is a type. */
 export const words = [
   ...readFileSync('checker/index.ts', 'utf8').matchAll(/^export (type )?\{(.*?)\}/gms),
