@@ -1,15 +1,15 @@
 /**
- * A state split into components, each with an id. Functions over a whole state read components. In a plain system a component is a slot;
- * in a protocol it is a local state, an inbox, the fault state or a slot of the history.
+ * Divides a state into the components that memoised functions read. In a state-machine model, a component is a slot. In a protocol, it is a
+ * local state, an inbox, the fault state or a slot of the history.
  */
 export interface Components {
   /** Undefined if no collection can be split. */
   readonly keyCounter?: KeyCounter | undefined;
-  /** The id of a component in the state that starts at `at`: not at 0 if it is the second of two, before and after a step. */
+  /** The id of a component in the state vector at offset `at`, which is nonzero for the second state of a step. */
   idOf(vectors: Int32Array, at: number, component: number): number;
-  /** The id of a field's value in a component with this id; -1 if it is not stored yet. */
+  /** The id of a field's value in the component value `id`, or -1 until `storeField` has been called. */
   fieldOf(id: number, field: number): number;
-  /** Stores the id of a field's value in a component with this id. */
+  /** Interns the value of a field, so that `fieldOf` finds it. */
   storeField(id: number, field: number): void;
 }
 
@@ -26,17 +26,17 @@ export const slotComponents = (keyCounter: KeyCounter): Components => ({
   storeField: () => {},
 });
 
-/** Reads components, and records what was read. */
+/** Reads the components of a state and records the read set. */
 export interface Reader {
-  /** The id of a component, recorded as read. */
+  /** Returns the id of a component and records the read. */
   whole(component: number): number;
-  /** Records that only this field of a component was read; field 0 is the whole. */
+  /** Records a read of a single field. Field 0 stands for the whole component. */
   field(component: number, field: number): void;
-  /** The id of a component without recording it, for callers that record how the value is used. */
+  /** Returns the id of a component without recording the read. The caller must record how the value is used. */
   peek(component: number): number;
 }
 
-/** A reader for components that are numbered differently. A class, since new closures for each run cost more. */
+/** Translates component indices for another reader. This is a class because creating closures for every call is slower. */
 export class Renumbered implements Reader {
   readonly #reader: Reader;
   readonly #times: number;

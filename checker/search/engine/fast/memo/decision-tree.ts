@@ -3,10 +3,10 @@ import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import { internCounter } from './intern-counter.ts';
 import * as pairTables from './pair-table.ts';
 
-// Module constants: an imported binding would be read anew each time.
+// Local constants are faster than imported bindings, which are resolved on every use.
 const { findPair, pairTable, setPair } = pairTables;
 
-/** Reading a field beyond this many counts as reading the whole value. */
+/** A read of any further field counts as a read of the whole value. */
 export const MOST_FIELDS = 62;
 
 /** A read is a component and a field packed into one integer; field 0 is the whole component. */
@@ -17,25 +17,25 @@ export const readOf = (component: number, field: number): number => component * 
 export const componentIn = (read: number): number => (read / FIELDS) | 0;
 export const fieldIn = (read: number): number => read % FIELDS;
 
-/** The answer where the tree has none yet. */
+/** The result of a lookup that misses. */
 export const UNDECIDED = -1;
 
-/** No read finds it. */
+/** An id that no read returns. */
 const NO_ID = -2;
 
 /**
- * A memoised pure function of a state, as a decision tree over what it reads. The first read is always the same, the second depends only on
- * the id found by the first, and so on.
+ * The memo table of a pure function, stored as a decision tree over its read set. The first read is always the same, the second depends
+ * only on the id that the first returned, and so on.
  */
 export interface DecisionTree {
   /**
-   * The number of nodes; then two integers for each node: its read, or -1 - answer for a leaf, and the id that leads to the node right after it.
-   * A run adds its nodes one after the other, so most nodes need no other way on. The first node is the root.
+   * The node count, followed by two integers per node: its read (or -1 - result for a leaf), and the id that leads to the next node in the
+   * array. A call appends its nodes consecutively, so most nodes need no other edge. Node 0 is the root.
    */
   readonly nodes: GrowingInts;
-  /** From (node, id that it reads) to the next node, for the other ids. */
+  /** The remaining edges, from (node, id) to a child. */
   readonly next: pairTables.PairTable;
-  /** The number of components that any node reads; then which. */
+  /** The number of components that any node reads, followed by those components. */
   readonly reads: GrowingInts;
   wasCleared: boolean;
 }
@@ -47,7 +47,7 @@ export const decisionTree = (): DecisionTree => ({
   wasCleared: false,
 });
 
-/** Forgets all answers, but not which components were read. */
+/** Drops all entries, but keeps the list of components that were read. */
 export function clearTree(tree: DecisionTree): void {
   const { nodes, next } = tree;
   tree.wasCleared = true;
@@ -56,7 +56,7 @@ export function clearTree(tree: DecisionTree): void {
   next.rows.data = pairTable().rows.data;
 }
 
-/** The answer for a state, or UNDECIDED. */
+/** Returns the memoised result for a state, or a negative number on a miss. */
 export function decide(tree: DecisionTree, components: Components, state: Int32Array): number {
   const nodes = tree.nodes.data;
   if (nodes[0] === 0) return UNDECIDED;
@@ -71,14 +71,13 @@ export function decide(tree: DecisionTree, components: Components, state: Int32A
   }
 }
 
-/** The node after another by an id; -1 if there is none. */
+/** Follows the edge for an id. Returns -1 if there is none. */
 const childOf = ({ nodes, next }: DecisionTree, node: number, id: number): number =>
   nodes.data[2 + 2 * node] === id ? node + 1 : findPair(next, node, id);
 
-/** The number of nodes. */
 export const sizeOf = ({ nodes }: DecisionTree): number => nodes.data[0]!;
 
-/** As `decide`, and visits the reads that the answer depends on, in order. */
+/** Like `decide`, but also visits the read set of the result, in order. */
 export function decideVisiting(
   tree: DecisionTree,
   components: Components,
@@ -96,7 +95,7 @@ export function decideVisiting(
   return UNDECIDED;
 }
 
-/** The id found by a read; negative if it is not stored yet. */
+/** The id that a read returns, or a negative number if the field has not been interned yet. */
 export function idOfRead(components: Components, state: Int32Array, read: number): number {
   const field = read % FIELDS;
   const id = components.idOf(state, 0, (read / FIELDS) | 0);
@@ -108,7 +107,6 @@ export const hasOneResult = ({ nodes: { data }, wasCleared }: DecisionTree): boo
   !wasCleared &&
   data.subarray(1, 1 + 2 * data[0]!).filter((read, at) => at % 2 === 0 && read < 0).length === 1;
 
-/** The components that a tree reads. */
 export const componentsReadBy = ({ reads: { data } }: DecisionTree): readonly number[] => [
   ...data.subarray(1, 1 + data[0]!),
 ];
@@ -122,10 +120,9 @@ export function readsOnly({ reads: { data } }: DecisionTree, components: Readonl
 export const countOfComponentsReadBy = ({ reads: { data } }: DecisionTree): number => data[0]!;
 
 /**
- * Adds one run of the function: its reads in order, and its answer. First come the reads that the tree already has for the
- * same state: a pure function makes the same next read after the same reads, except one that caches a constant of the model. It
- * reads less in later runs, and an extra dependency is harmless.
- * @param idOf the id that any read finds
+ * Adds an entry with the reads and the result of one call. The reads that the tree already has for this state come first. A pure function
+ * repeats them, unless it caches a constant of the model and so reads less in later calls; the extra dependency is harmless.
+ * @param idOf returns the id for any read
  */
 export function growTree(
   tree: DecisionTree,
@@ -153,7 +150,7 @@ export function growTree(
   addChild(tree, node, id, -1 - answer);
 }
 
-/** Adds the components that a run has read, without its answer. */
+/** Records the components that a call has read, without adding an entry. */
 export function noteReads(tree: DecisionTree, reads: readonly number[]): void {
   for (const read of reads) addRead(tree.reads, componentIn(read));
 }
@@ -166,7 +163,7 @@ function addRead(reads: GrowingInts, component: number): void {
   reads.data[0] = count + 1;
 }
 
-/** Adds the node after `node` by `id`, or the root if `node` is negative. */
+/** Adds the child of `node` for `id`, or the root if `node` is negative. */
 function addChild(tree: DecisionTree, node: number, id: number, read: number): number {
   const added = addNode(tree.nodes, read);
   internCounter.count++;

@@ -7,9 +7,9 @@ import { MOST_FIELDS } from './decision-tree.ts';
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import { Interner } from './interner.ts';
 
-/** Numbers the fields of local states from 1 up, and interns the value of each field. */
+/** Numbers the fields of local states from 1, and interns their values. */
 export class FieldIds {
-  /** For each field, by the id of a local state: the id of the field's value plus one, or 0 if it is not stored yet. */
+  /** Indexed by field and local state: the id of the field's value plus 1, or 0 if it has not been interned yet. */
   readonly #tables: GrowingInts[] = [];
   readonly #names: string[] = [];
   readonly #values: Interner[] = [];
@@ -19,7 +19,7 @@ export class FieldIds {
     this.#locals = locals;
   }
 
-  /** The number of a field; undefined if there are too many fields. */
+  /** Returns undefined if there are too many fields. */
   numberOf(name: string): number | undefined {
     const index = this.#names.indexOf(name);
     if (index >= 0) return index + 1;
@@ -29,12 +29,12 @@ export class FieldIds {
     return this.#names.push(name);
   }
 
-  /** The id of a field's value in the local state with this id; -1 if it is not stored yet. */
+  /** The id of a field's value in a local state, or -1 until `fill` has been called. */
   valueIn(local: number, field: number): number {
     return (this.#tables[field - 1]!.data[local] ?? 0) - 1;
   }
 
-  /** Stores that id. */
+  /** Interns the value of a field in a local state. */
   fill(local: number, field: number): void {
     if (this.valueIn(local, field) >= 0) return;
     const state = this.#locals.valueOf(local);
@@ -50,7 +50,7 @@ export class FieldIds {
 const fieldOf = (state: unknown, name: string, values: Interner): number =>
   hasField(state, name) ? values.idOf(Reflect.get(state, name)) : NO_FIELD;
 
-/** A field that every value has: its `shapeOf`. */
+/** A pseudo-field that every value has. It holds the result of `shapeOf`. */
 const SHAPE = '#shape';
 
 const shapeOf = (value: unknown): string =>
@@ -60,7 +60,7 @@ const shapeOf = (value: unknown): string =>
       ? 'array'
       : 'fields';
 
-/** The id of a field in a value without this field; fields are numbered when another value has them. */
+/** The id of a field that this value lacks but another value has. */
 const NO_FIELD = 2 ** 30;
 
 const hasField = (value: unknown, name: string): value is object =>
@@ -68,13 +68,12 @@ const hasField = (value: unknown, name: string): value is object =>
   value !== null &&
   (Record.isRecord(value) ? value.has(name) : Object.hasOwn(value, name));
 
-/** Whether a value may be compared by identity: equal ones are the same object. */
+/** Whether equal values are always the same object. Models compare these with `===`, so they must not be proxied. */
 const isOne = (value: object): boolean => value instanceof ProcessId || isRising(value);
 
 /**
- * A value that calls `note` with the name of each field read. Anything but reading a field, such as a method call
- * or a comparison, counts as reading the whole value: then `note` is called without a name. The shape of the value is
- * noted at once, since no proxy can observe `value === null`.
+ * Wraps a value in a proxy that calls `note` with the name of each field that is read. Any other use, such as a method call, reads the
+ * whole value and calls `note` without a name. The shape is recorded up front, because no proxy can observe `value === null`.
  */
 export function trackFields(value: unknown, note: (field?: string) => void): unknown {
   if (currentCopier() !== undefined) return value;
@@ -92,7 +91,7 @@ export function trackFields(value: unknown, note: (field?: string) => void): unk
       note();
       if (name === REAL) return target;
       const member: unknown = Reflect.get(target, name);
-      // A class has static members, which a bound function does not have.
+      // Binding a class would hide its static members.
       const isMethod = typeof member === 'function' && name !== 'constructor';
       return isMethod ? member.bind(target) : member;
     },

@@ -1,12 +1,11 @@
-/** An array of integers that grows by being replaced. */
+/** A growable integer array. Growing it replaces `data`. */
 export interface GrowingInts {
   data: Int32Array;
 }
 
-/** So many zeros. */
 export const growingInts = (length: number): GrowingInts => ({ data: new Int32Array(length) });
 
-/** Grows an array to at least `length` integers; new ones are zero. */
+/** Grows an array to at least `length` integers, padding it with zeros. */
 export function widen(ints: GrowingInts, length: number): void {
   if (length <= ints.data.length) return;
   const { data } = ints;
@@ -14,7 +13,7 @@ export function widen(ints: GrowingInts, length: number): void {
   ints.data.set(data);
 }
 
-/** The same integers in an array twice as long, the rest zero. */
+/** Returns a copy of twice the length, padded with zeros. */
 export function enlarged(array: Int32Array): Int32Array {
   const larger = new Int32Array(2 * array.length);
   larger.set(array);

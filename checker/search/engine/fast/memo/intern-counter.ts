@@ -1,12 +1,9 @@
 import { crc32 } from 'node:zlib';
 
-/**
- * Counts what gets a number, in all searches of this thread, and sums up the texts of values that do. A search on disk records the calls in which the
- * count rises.
- */
+/** Counts everything that this thread interns, and keeps a checksum of the canonical keys. A disk search logs the calls that raise the count. */
 export const internCounter = { count: 0, sum: 0 };
 
-/** Notes that a value with this text has got a number. */
+/** Records that a value with this key has been interned. */
 export function noteInterned(text: string): void {
   internCounter.count++;
   internCounter.sum = crc32(text, internCounter.sum);

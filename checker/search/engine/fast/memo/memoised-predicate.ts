@@ -3,12 +3,11 @@ import type { DecisionTree } from './decision-tree.ts';
 import { Memo, type Note } from './memo.ts';
 
 /**
- * The components of a state relative to some processes: first the local states of these processes, then their numbers, then all
- * components of the state. So an answer for one process or pair holds for all with equal components, unless the
- * predicate reads which processes they are.
+ * The components of a state relative to some processes: their local states, then their indices, then all components of the state. One entry
+ * therefore serves all processes with equal local states, unless the predicate reads their identities.
  */
 export class ComponentsFrom implements Components {
-  /** The components that are the local states of the processes. Set before each use. */
+  /** The components that hold the local states of the processes. Set this before each use. */
   places: readonly number[];
   readonly keyCounter: Components['keyCounter'];
   readonly #components: Components;
@@ -29,7 +28,7 @@ export class ComponentsFrom implements Components {
     return this.#components.idOf(vectors, at, this.places[component]!);
   }
 
-  /** The component of the state that a relative component stands for; undefined for the number of a process. */
+  /** Translates a relative component to a component of the state. Returns undefined for the index of a process. */
   wholeFact(component: number): number | undefined {
     const processes = this.#processes;
     if (component >= 2 * processes) return component - 2 * processes;
@@ -45,9 +44,9 @@ export class ComponentsFrom implements Components {
   }
 }
 
-/** The readers of a predicate over some processes: for their local states, their numbers, and the whole state. */
+/** The readers with which a predicate accesses its processes and the whole state. */
 export class Reading {
-  /** Reads local states, by the index of the process among those of the predicate. */
+  /** Reads local states by the position of the process among the predicate's arguments. */
   readonly local: Reader;
   /** Reads the components of the whole state. */
   readonly whole: Reader;
@@ -59,18 +58,18 @@ export class Reading {
     this.#processes = processes;
   }
 
-  /** The component that is the local state of the process at an index, noted as read. */
+  /** Returns the index of the process at an argument position, and records the read. */
   who(index: number): number {
     return this.local.whole(this.#processes + index);
   }
 }
 
-/** A predicate over some processes, memoised for all choices of processes together. */
+/** A predicate over one or two processes, with a single memo table for all choices of processes. */
 export class MemoisedPredicate {
   readonly #components: ComponentsFrom;
   readonly #memo: Memo;
 
-  /** @param places local states to start with; all later calls give as many */
+  /** @param places any choice of processes; later calls must pass the same number of them */
   constructor(
     components: Components,
     places: readonly number[],
@@ -80,21 +79,17 @@ export class MemoisedPredicate {
     this.#memo = new Memo(this.#components, (reader) => run(new Reading(reader, places.length)));
   }
 
-  /**
-   * The answer for the processes whose local states are the components `places` of a state.
-   * @param isStored see `Memo.ask`
-   */
+  /** Like `Memo.ask`, for the processes whose local states are the components `places`. */
   ask(state: Int32Array, places: readonly number[], isStored = true): number {
     this.#components.places = places;
     return this.#memo.ask(state, isStored);
   }
 
-  /** The answers stored so far. */
   get tree(): DecisionTree {
     return this.#memo.tree;
   }
 
-  /** As `ask`, and calls `note` for every component of the state that the answer depends on. */
+  /** Like `ask`, but also reports the read set to `note`, as components of the state. */
   askNoting(state: Int32Array, places: readonly number[], note: Note): number {
     const components = this.#components;
     components.places = places;

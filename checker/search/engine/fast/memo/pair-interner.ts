@@ -1,14 +1,14 @@
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import * as pairTables from './pair-table.ts';
 
-// Called once for each transition: local constants are faster to read than imports.
+// These are called for every transition, and local constants are faster than imported bindings.
 const { findPair, pairTable, setPair } = pairTables;
 
-/** Interns pairs of ids as ids from 0 up, and back. */
+/** Assigns consecutive ids to pairs of ids. */
 export interface PairInterner {
-  /** The id of each pair. */
+  /** Maps each pair to its id. */
   readonly numbers: pairTables.PairTable;
-  /** The two ids of each pair, by the pair's id. */
+  /** The two halves of each pair, indexed by its id. */
   readonly pairs: GrowingInts;
 }
 
@@ -33,7 +33,6 @@ export function internPair(
   return id;
 }
 
-/** The first of the two ids that were interned as `id`. */
 export const firstOf = ({ pairs }: PairInterner, id: number): number => pairs.data[2 * id]!;
 
 export const secondOf = ({ pairs }: PairInterner, id: number): number => pairs.data[2 * id + 1]!;

@@ -4,8 +4,8 @@ import { internCounter } from './intern-counter.ts';
 const FIRST_CAPACITY = 1 << 5;
 
 /**
- * A map from pairs of ids to an id, all from 0 up. Open addressing over rows of (first, second, result, unused): four
- * integers, so that no row crosses a cache line.
+ * A hash map from pairs of non-negative ids to ids, with open addressing. A row is (first, second, result, unused): the padding keeps it
+ * within one cache line.
  */
 export interface PairTable {
   size: number;
@@ -14,7 +14,7 @@ export interface PairTable {
 
 export const pairTable = (): PairTable => ({ size: 0, rows: { data: emptyRows(FIRST_CAPACITY) } });
 
-/** The result of a pair; -1 if none was set. */
+/** Returns -1 if the pair is absent. */
 export function findPair(
   { rows: { data: rows } }: PairTable,
   first: number,
@@ -29,9 +29,9 @@ export function findPair(
   }
 }
 
-/** Sets the result of a pair that has none yet. */
+/** The pair must not be in the table yet. */
 export function setPair(table: PairTable, first: number, second: number, result: number): void {
-  // At most half full.
+  // Keep the load factor at or below one half.
   if (8 * table.size >= table.rows.data.length) grow(table.rows);
   put(table.rows.data, first, second, result);
   table.size++;
@@ -58,8 +58,8 @@ function grow(rows: GrowingInts): void {
 const emptyRows = (capacity: number): Int32Array => new Int32Array(4 * capacity).fill(-1);
 
 /**
- * Hashes all but the last bits of the second id, so that a few rows for neighbouring ids are adjacent: looking them up then costs one
- * cache miss, not one each. More adjacent rows would make long runs, through which each other look-up has to go.
+ * Leaves the low bits of the second id unhashed, so that neighbouring ids land in adjacent rows and share a cache miss. More such bits
+ * would create long probe sequences.
  */
 function mix(first: number, second: number): number {
   const hash = Math.imul(first + 1, 0x9e3779b1) + Math.imul(second >>> 4, 0x85ebca6b);

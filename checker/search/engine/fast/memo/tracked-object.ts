@@ -1,18 +1,18 @@
 import { REAL } from '../../../../language/values/state-value.ts';
 
 /**
- * A proxy handler for a read-only object whose fields are computed, and recorded as read, on access. One handler
- * serves a whole run of a model's function: creating getters or closures for each run would cost more than the run.
+ * A proxy handler for a read-only object whose fields are computed, and recorded as read, on access. A single handler serves a whole call
+ * of a model function, because creating getters or closures would cost more than the call.
  */
 export abstract class TrackedObject implements ProxyHandler<object> {
   readonly #values = new Map<string, unknown>();
 
   protected abstract get names(): readonly string[];
   protected abstract hasField(name: string): boolean;
-  /** The value of a field for which `hasField` holds. */
+  /** Called only for names that satisfy `hasField`. */
   protected abstract valueOf(name: string): unknown;
 
-  /** The value of a field that is made when it is read: reading it again gives the same object. */
+  /** Caches a computed field, so that reading it twice gives the same object. */
   protected once(name: string, make: () => unknown): unknown {
     const known = this.#values.get(name);
     if (known !== undefined) return known;

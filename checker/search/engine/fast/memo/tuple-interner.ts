@@ -1,12 +1,9 @@
 import { findPair, pairTable, setPair } from './pair-table.ts';
 
-/**
- * Numbers short lists of ids from 0 up, by content. The empty list is number 0. A list is found by the pair of
- * its prefix and its last id, so all prefixes of a list are numbered too.
- */
+/** Interns short lists of ids in a trie, so every prefix of a list gets an id too. The empty list has id 0. */
 export class TupleInterner {
   readonly #tuples: (readonly number[])[] = [[]];
-  /** From (prefix, last id) to the longer list. */
+  /** Maps (prefix, last id) to the longer list. */
   readonly #longer = pairTable();
 
   idOf(tuple: readonly number[]): number {

@@ -1,25 +1,24 @@
 import type { Rising } from '../../../../language/values/rising.ts';
 import type { Timers } from '../../../semantics/protocol-state.ts';
 
-/** The state of a process besides its local state. */
+/** The part of a process's state that the environment manages. */
 export interface Condition {
   readonly is: 'up' | 'paused' | 'down' | 'byzantine';
-  /** The running timers, with the ticks that are left. */
+  /** The running timers, with their remaining ticks. */
   readonly timers: Timers;
   /** The deviation of the clock from true time, in ticks. */
   readonly ahead: number;
-  /** What the clock shows, if the process can read it. */
+  /** The reading of the clock, if the process has one. */
   readonly clock?: Rising | undefined;
 }
 
-/** The condition of a process at the start, but for its initial timers. */
+/** The initial condition of a process, apart from its initial timers. */
 export const UP: Condition = { is: 'up', timers: Object.freeze({}), ahead: 0 };
 
-/** Interns conditions. */
 export class Conditions {
   readonly #conditions: Condition[] = [];
   readonly #ids = new Map<string, number>();
-  /** Ids by identity: most steps keep the condition, and need no text. */
+  /** A cache by identity, because most steps keep the condition. */
   readonly #idsByIdentity = new Map<Condition, number>();
 
   idOf(condition: Condition): number {

@@ -16,11 +16,11 @@ interface Parts {
   readonly labels: StepLabels;
 }
 
-/** Steps in which the environment changes all processes at once: time passes, or a partition comes or goes. */
+/** Generates the global steps of the environment: ticks, and the start or end of a partition. */
 export class EnvironmentSteps {
-  /** Whether there may be such steps. */
+  /** Whether the environment has any such steps. */
   readonly areThere: boolean;
-  /** Whether the last state had one that is no fault. */
+  /** Whether the last state passed to `from` had a step that is not a fault. */
   isAlive = false;
   readonly #parts: Parts;
   readonly #environment: Environment;
@@ -28,12 +28,12 @@ export class EnvironmentSteps {
   readonly #processes: number;
   readonly #tick: number;
   readonly #late: number;
-  /** By process, if each clock ticks on its own. */
+  /** The label of each process's clock tick; empty unless clocks tick independently. */
   readonly #clocks: readonly number[];
-  /** By fault state, the partitions that may begin or end in it. */
+  /** The partition steps that are enabled in each fault state. */
   readonly #partitions: readonly (readonly { readonly to: number; readonly label: number }[])[];
   readonly #heal: number;
-  /** The labels of the steps that are no faults. */
+  /** The labels of the steps that are not faults. */
   readonly #harmless: ReadonlySet<number>;
 
   /** @throws ModelError if the network is synchronous and there are too many processes */
@@ -81,7 +81,7 @@ export class EnvironmentSteps {
     );
   }
 
-  /** The steps from a state, in the order of docs/semantics.md. Hot: this runs in every state. */
+  /** The steps from a state, in the order given in docs/semantics.md. This is hot, since it runs in every state. */
   from(state: Int32Array): readonly Successor[] {
     const steps: Successor[] = [];
     const tick = this.#isTimed ? this.#passTime(state) : undefined;
@@ -93,7 +93,7 @@ export class EnvironmentSteps {
     return steps;
   }
 
-  /** Each clock that ticks on its own does so, unless it is too far ahead of another. */
+  /** Each independent clock can tick unless it is too far ahead of the slowest. */
   #tickClocks(state: Int32Array): readonly Successor[] {
     const clocks = this.#clocks.map(
       (_, process) => this.#parts.ticks.of(process, state[process]!).clock,
@@ -106,7 +106,7 @@ export class EnvironmentSteps {
     );
   }
 
-  /** A tick, if time can pass. It is late if it does not wait for messages that must arrive within one. */
+  /** The global tick, if time can pass. On a synchronous network, a tick that overtakes deliverable messages is a `late` fault. */
   #passTime(state: Int32Array): Successor | undefined {
     const { ticks, faultStates } = this.#parts;
     const faults = state[this.#processes]!;
@@ -136,7 +136,7 @@ export class EnvironmentSteps {
     return { label: this.#tick, state: next };
   }
 
-  /** The process state without the messages of some senders. */
+  /** Drops the messages of the senders in a bit mask from a process state. */
   #cutOff(process: number, stateId: number, senders: number): number {
     if (senders === 0) return stateId;
     const { values, processStates } = this.#parts;

@@ -6,13 +6,9 @@ import {
   NO_FAULTS,
 } from '../../../../language/spec/faults.ts';
 
-/**
- * Numbers the combinations of fault counts within a budget: the counts are the digits of a mixed-radix id. The count of
- * a fault without a limit stays 0.
- */
+/** Encodes the fault counts within a budget as the digits of a mixed-radix id. The count of an unlimited fault stays 0. */
 export class FaultCounts {
   readonly budget: FaultBudget;
-  /** The number of ids. */
   readonly size: number;
 
   constructor(budget: FaultBudget) {
@@ -20,7 +16,7 @@ export class FaultCounts {
     this.size = FAULTS.reduce((product, fault) => product * radixOf(budget[fault]), 1);
   }
 
-  /** The id after one more of a fault; -1 if its budget is spent. */
+  /** The id after one more occurrence of a fault, or -1 if its budget is spent. */
   after(id: number, fault: Fault): number {
     if (this.budget[fault] === Infinity) return id;
     return this.countOf(id, fault) < this.budget[fault] ? id + this.#weight(fault) : -1;
@@ -43,5 +39,5 @@ export class FaultCounts {
   }
 }
 
-/** How many counts there are of a fault with this budget. */
+/** The number of values that the count of a fault can take. */
 const radixOf = (budget: number): number => (budget === Infinity ? 1 : budget + 1);

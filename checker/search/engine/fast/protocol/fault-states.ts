@@ -4,37 +4,34 @@ import { type Environment, FAULTS, isAmong } from '../../../../language/spec/fau
 import { FaultCounts } from './fault-budget.ts';
 import { type Partition, partitionsOf } from './partitions.ts';
 
-/**
- * FaultChanges of a fault state, by number. The first `FAULTS.length` of them count one more fault; the others begin at these numbers.
- */
+/** The codes of the operations on a fault state. Each of the first `FAULTS.length` codes counts one fault; the others start here. */
 interface FaultChanges {
-  /** A clock drifts: the fault state stays the same. */
+  /** A clock drifts, which leaves the fault state unchanged. */
   readonly drift: number;
-  /** turn + p: process p becomes Byzantine. */
+  /** `turn + p` makes process p Byzantine. */
   readonly turn: number;
-  /** lie + p: stays the same, and requires that process p is Byzantine. */
+  /** `lie + p` only requires that process p is Byzantine. */
   readonly lie: number;
-  /** link + s * processes + r: stays the same, and requires that the link from s to r is not cut. Not a fault. */
+  /** `link + s * processes + r` only requires that the link from s to r is not cut. It is not a fault. */
   readonly link: number;
   readonly count: number;
 }
 
 /**
- * Numbers the fault states. A fault state has the count of each fault, the present partition, and the set of Byzantine processes.
- * Transitions look up the next fault state in one table of integers.
+ * Enumerates the fault states. A fault state consists of the fault counts, the current partition and the set of Byzantine processes.
+ * Transitions look up the next fault state in a precomputed table.
  */
 export class FaultStates {
-  /** The number of fault states. */
   readonly size: number;
   readonly changes: FaultChanges;
   readonly #counts: FaultCounts;
   readonly #partitions: readonly Partition[];
-  /** The sets of processes that may be Byzantine, as bits. The first is empty. */
+  /** The possible sets of Byzantine processes, as bit masks. The first is empty. */
   readonly #byzantineSets: readonly number[];
   readonly #processes: number;
-  /** At `change * size + id`. */
+  /** Indexed by `change * size + id`. */
   readonly #afterChange: Int32Array;
-  /** At `id * processes + process`. */
+  /** Indexed by `id * processes + process`. */
   readonly #cutFrom: Int32Array;
 
   constructor(instance: ProtocolInstance, environment: Environment) {
@@ -68,22 +65,21 @@ export class FaultStates {
     }
   }
 
-  /** Whether there may be a partition. */
   get hasPartitions(): boolean {
     return this.#partitions.length > 0;
   }
 
-  /** The fault state after a change; -1 if the change is not possible. */
+  /** The fault state after a change, or -1 if the change is not enabled. */
   after(change: number, id: number): number {
     return this.#afterChange[change * this.size + id]!;
   }
 
-  /** The senders whose messages do not reach a process, as bits. */
+  /** The senders whose messages cannot reach a process, as a bit mask. */
   cutFrom(id: number, process: number): number {
     return this.#cutFrom[id * this.#processes + process]!;
   }
 
-  /** The change that the delivery of a message requires; -1 if there are no partitions. */
+  /** The change that a delivery requires, or -1 if there are no partitions. */
   linkChange(from: number, to: number): number {
     return this.#partitions.length === 0 ? -1 : this.changes.link + from * this.#processes + to;
   }
@@ -92,7 +88,7 @@ export class FaultStates {
     return this.#partitions[this.#partsOf(id)[1] - 1];
   }
 
-  /** The fault states that a partition, or the end of the present one, leads to. */
+  /** The fault states reached by starting a partition or healing the current one. */
   partitionSteps(id: number): readonly { readonly to: number; readonly partition?: Partition }[] {
     const [counts, present, set] = this.#partsOf(id);
     if (present > 0) return [{ to: this.#idOf(counts, 0, set) }];
@@ -109,13 +105,13 @@ export class FaultStates {
     return { ...this.#counts.countsOf(counts), byzantine: sizeOf(this.#byzantineSets[set]!) };
   }
 
-  /** Whether a process is cut off or Byzantine. */
+  /** Whether the fault state refers to processes, through a partition or a Byzantine process. */
   hasNames(id: number): boolean {
     const [, partition, set] = this.#partsOf(id);
     return partition > 0 || set > 0;
   }
 
-  /** The fault state after each process has taken the place of another, whose number `placeOf` gives. */
+  /** The image of a fault state under the permutation `placeOf` of process indices. */
   renamed(id: number, placeOf: (process: number) => number): number {
     const [counts, partition, set] = this.#partsOf(id);
     const places = Array.from({ length: this.#processes }, (_, process) => placeOf(process));
@@ -157,7 +153,7 @@ export class FaultStates {
     return counts + this.#counts.size * (partition + (1 + this.#partitions.length) * set);
   }
 
-  /** The id of the counts, the partition from 1 (0 for none), and the index of the set of Byzantine processes. */
+  /** Decodes an id. Partitions count from 1, with 0 for none, and `set` is an index into `#byzantineSets`. */
   #partsOf(id: number): readonly [counts: number, partition: number, set: number] {
     const rest = Math.floor(id / this.#counts.size);
     const shapes = 1 + this.#partitions.length;
@@ -165,7 +161,7 @@ export class FaultStates {
   }
 }
 
-/** The processes that may become Byzantine, by number. */
+/** The indices of the processes that may become Byzantine. */
 export const byzantineCandidates = (
   { processes }: ProtocolInstance,
   { budget, lying }: Environment,
@@ -177,7 +173,7 @@ export const byzantineCandidates = (
         return role.alphabet !== undefined && isAmong(roleName, lying);
       });
 
-/** All subsets of some numbers with at most `most` elements, as bits, by size. */
+/** All subsets of at most `most` elements, as bit masks, smallest first. */
 function setsOf(numbers: readonly number[], most: number): readonly number[] {
   const sets = [0];
   for (let size = 1; size <= Math.min(most, numbers.length); size++) {

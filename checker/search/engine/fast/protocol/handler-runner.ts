@@ -23,36 +23,35 @@ import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 export interface HandlerResult {
   readonly local: number;
   readonly batches: readonly MessageBatch[];
-  /** Whether there is none, since the function threw an exception. */
+  /** Whether the function threw, in which case the other fields describe a step that changes nothing. */
   readonly isFailure?: boolean;
 }
 
-/** The functions of a protocol's roles, on ids. Several results are alternatives. */
+/** The functions of a protocol's roles, operating on ids. Multiple results are nondeterministic alternatives. */
 export interface Handlers {
-  /** The initial local states of a process, with the messages that it sends at once. */
+  /** The initial local states of a process, with the messages that it sends on startup. */
   initial(process: number): readonly HandlerResult[];
-  /** The results of an action; none if it is not enabled. */
+  /** Returns no results if the action is disabled. */
   act(process: number, local: number, action: string): readonly HandlerResult[];
-  /** The results of a timer that is due; the timer is stopped. */
+  /** Stops a timer that is due and runs its handler. */
   serve(process: number, local: number, timer: string): readonly HandlerResult[];
-  /** The results of receiving a message; undefined if the process ignores it. */
+  /** Returns undefined if the process ignores the message. */
   receive(process: number, local: number, envelope: number): readonly HandlerResult[] | undefined;
-  /** The results of a crash: each initial local state, with the durable fields kept. */
+  /** Returns each initial local state, with the durable fields preserved. */
   crash(process: number, local: number): readonly HandlerResult[];
-  /** The results of a restart. */
   restart(process: number, local: number): readonly HandlerResult[];
   /** The local state of a process that has become Byzantine. */
   turn(process: number): number;
-  /** Every message that a process may send when it is Byzantine, once, as envelopes. */
+  /** The distinct envelopes that a Byzantine process may send. */
   alphabet(process: number): readonly number[];
 }
 
 type Handler = (local: unknown, message: Delivered<Message>, context: AnyContext) => unknown;
 
-/** The most ticks that a timer can be started with, since each number of remaining ticks adds states. */
+/** The longest timer, in ticks. Every remaining tick multiplies the state space. */
 const MOST_TICKS = 1000;
 
-/** Turns ids into values, runs the functions of a protocol's roles on them, and interns the results. */
+/** Resolves ids to values, calls the functions of a protocol's roles, and interns the results. */
 export class HandlerRunner implements Handlers {
   readonly #values: ProtocolValues;
   readonly #calls: ModelCalls;
@@ -117,7 +116,7 @@ export class HandlerRunner implements Handlers {
     return results.length === 0 ? undefined : results;
   }
 
-  /** A message as its handler gets it. In a test of purity the fields that the handler reads are noted. */
+  /** The message to pass to a handler. During a purity test, reads of missing fields are recorded. */
   #delivered(process: number, envelope: number): Delivered<Message> {
     const delivered = this.#values.delivered(envelope);
     if (currentCopier() === undefined) return delivered;
@@ -248,7 +247,7 @@ export class HandlerRunner implements Handlers {
     return [canonicalKey(values.local(local)), ...running, ...sends].join(', ');
   }
 
-  /** @throws ModelError if a step changes a timer that its role does not declare, or starts one with an invalid number of ticks. */
+  /** @throws ModelError if a step uses an undeclared timer, or starts one with an invalid number of ticks */
   #refuseTimerChanges(place: string, process: number, changes: readonly TimerChange[]): void {
     const { timers = {} } = this.#role(process);
     for (const { timer, ticks } of changes) {
@@ -278,10 +277,9 @@ export class HandlerRunner implements Handlers {
   }
 }
 
-/** Describes the further input of a function that gets a local state alone. */
 const NO_MESSAGE = (): string => '';
 
-/** The results, or if the function returned none, a local state and no messages. */
+/** Treats a function that returned nothing as a step that keeps the local state and sends nothing. */
 const orUnchanged = (results: readonly HandlerResult[], local: number): readonly HandlerResult[] =>
   results.length === 0 ? [{ local, batches: [] }] : results;
 

@@ -11,13 +11,13 @@ import { type Field, type Layout, Slots, toSingleSlot } from '../slots/slots.ts'
 import { trackedState } from '../slots/tracked-state.ts';
 import { pairsOf, textOfWrites, type Writes, writesOf } from '../slots/writes.ts';
 
-/** The components that a history variable depends on: an event, and the slots of the history. */
+/** The inputs of a history variable's `record`: the event, followed by the slots of the history. */
 class EventComponents implements Components {
-  /** The event. Set it before `idOf`. */
+  /** Set this before calling `idOf`. */
   event = 0;
   readonly #firstSlot: number;
 
-  /** @param firstSlot where the slots of the history start in a vector */
+  /** @param firstSlot the offset of the history in a state vector */
   constructor(firstSlot: number) {
     this.#firstSlot = firstSlot;
   }
@@ -26,7 +26,7 @@ class EventComponents implements Components {
     return component === 0 ? this.event : vectors[at + this.#firstSlot + component - 1]!;
   }
 
-  // The slots of a history are read as a whole.
+  // The slots of a history have no fields.
   fieldOf(id: number): number {
     return id;
   }
@@ -44,20 +44,19 @@ const fieldNames = (value: unknown): string | undefined =>
     : undefined;
 
 /**
- * A history variable, divided into slots like the state of a plain system: a plain object by field, a Map keyed by process ids
- * by key, any other value as one slot. So the model's `record` runs once for each event and values of the slots that it reads.
+ * Divides a history variable into slots, like the state of a state-machine model: a plain object by field, a Map of process ids by key, and
+ * any other value as one slot. The model's `record` is memoised by the event and the slots that it reads.
  */
 export class HistorySlots {
-  /** The number of its slots. */
   readonly count: number;
   readonly #slots: Slots | undefined;
-  /** The fields of a history that is always a plain object with the same ones. */
+  /** The field names, if the history is always a plain object with the same fields. */
   readonly #names: string | undefined;
   readonly #initial: readonly Readonly<Record<string, unknown>>[];
   readonly #record: Memo | undefined;
   readonly #events: EventComponents;
   readonly #firstSlot: number;
-  /** What events have written, by the answers of `#record`. */
+  /** The writes of events, indexed by the results of `#record`. */
   readonly #writes: Writes[] = [];
 
   constructor(protocol: ProtocolInstance, events: Interner, calls: ModelCalls, layout?: Layout) {
@@ -73,7 +72,7 @@ export class HistorySlots {
     this.#initial = initial.map((one) => (this.#isObject ? Object(one) : { [WHOLE]: one }));
     const slots = history === undefined ? undefined : new Slots(model, this.#initial, layout);
     this.#slots = slots;
-    // After the processes and the fault state.
+    // The history follows the processes and the fault state.
     this.#firstSlot = processes.length + 1;
     this.#events = new EventComponents(this.#firstSlot);
     if (history !== undefined && slots !== undefined) {
@@ -107,17 +106,16 @@ export class HistorySlots {
     return this.#names !== undefined;
   }
 
-  /** The slots of the history in an initial state, given the number of that in `startsOfAll`. */
+  /** The history's slots in the initial state with index `at` in `startsOfAll`. */
   initial(at: number): readonly number[] {
     return this.#slots?.vectorOf(this.#initial[at]!) ?? [];
   }
 
-  /** The fields, with the slots of each. */
   get fields(): readonly Field[] {
     return this.#slots?.fields ?? [];
   }
 
-  /** Whether the canonical key of a history, or of a value in it, has all these parts. */
+  /** See `Slots.hasInKey`. */
   hasInKey(parts: readonly string[]): boolean {
     return this.#slots?.hasInKey(parts) ?? false;
   }
@@ -129,20 +127,20 @@ export class HistorySlots {
     return next;
   }
 
-  /** What an event changes in the history of a state: slots, with their new ids. */
+  /** The slots of the history that an event changes, with their new ids. */
   record(state: Int32Array, event: number): ReturnType<typeof pairsOf> {
     this.#events.event = event;
     return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.ask(state)]!);
   }
 
-  /** The slots that events have depended on so far. */
+  /** The slots that `record` has read so far. */
   get read(): readonly number[] {
     const components = this.#record === undefined ? [] : componentsReadBy(this.#record.tree);
     // Component 0 is the event.
     return components.flatMap((one) => (one === 0 ? [] : one - 1));
   }
 
-  /** The history as a value that reads its slots through a reader, in which the first slot is component 0. */
+  /** The history as a read-tracking value. Component 0 of `reader` must be its first slot. */
   value(reader: Reader): unknown {
     if (this.#slots === undefined) return undefined;
     const state = trackedState(this.#slots, reader);
@@ -157,7 +155,7 @@ export class HistorySlots {
     return fields[0]?.[1];
   }
 
-  /** @throws LayoutChange if a plain object becomes another kind of value, or gets or loses a field */
+  /** @throws LayoutChange if the history stops being a plain object, or gains or loses a field */
   #writesOf(place: string, slots: Slots, next: unknown): Writes {
     if (this.#isObject && fieldNames(next) !== this.#names) throw toSingleSlot(place, WHOLE);
     return writesOf(slots, place, this.#isObject ? Object(next) : { [WHOLE]: next });

@@ -5,8 +5,8 @@ import { TupleInterner } from '../memo/tuple-interner.ts';
 type Network = Pick<Environment, 'network' | 'equalMessages' | 'capacity'>;
 
 /**
- * The messages waiting for a process, as interned tuples of envelope ids. An unordered network sorts them by id, so
- * that equal multisets are one tuple. A FIFO network sorts them by sender, each sender's messages in sending order.
+ * Interns inboxes as tuples of envelope ids. An unordered network sorts them by id, so that equal multisets share a tuple. A FIFO network
+ * sorts them by sender, keeping each sender's messages in sending order.
  */
 export class Inboxes {
   readonly #tuples = new TupleInterner();
@@ -14,7 +14,7 @@ export class Inboxes {
   readonly #senderOf: (envelope: number) => number;
   readonly #isOverConnection: (envelope: number) => boolean;
 
-  /** @param isOverConnection whether a message is lost in a crash of its sender or receiver */
+  /** @param isOverConnection whether a message is lost when its sender or receiver crashes */
   constructor(
     network: Network,
     senderOf: (envelope: number) => number,
@@ -25,14 +25,13 @@ export class Inboxes {
     this.#isOverConnection = isOverConnection;
   }
 
-  /** The inbox without messages. */
   readonly empty = 0;
 
   envelopesOf(inbox: number): readonly number[] {
     return this.#tuples.tupleOf(inbox);
   }
 
-  /** The places in an inbox that may be delivered next. */
+  /** The positions of the messages that may be delivered next. */
   deliverable(inbox: number): readonly number[] {
     if (this.#network.network === 'unordered') return this.distinct(inbox);
     return places(
@@ -41,7 +40,7 @@ export class Inboxes {
     );
   }
 
-  /** The inbox without the messages sent over connections: from one process, or from all. */
+  /** Drops the messages that were sent over connections, either from one process or from all. */
   disconnected(inbox: number, from?: number): number {
     return this.#tuples.idOf(
       this.envelopesOf(inbox).filter(
@@ -51,14 +50,14 @@ export class Inboxes {
     );
   }
 
-  /** The inbox without the messages of some senders, given as bits. */
+  /** Drops the messages of the senders in a bit mask. */
   withoutSenders(inbox: number, senders: number): number {
     return this.#tuples.idOf(
       this.envelopesOf(inbox).filter((one) => (senders & (1 << this.#senderOf(one))) === 0),
     );
   }
 
-  /** The places whose message may be lost or duplicated: the first of each run of equal messages. */
+  /** The positions of the messages that may be lost or duplicated: the first in each group of equal messages. */
   distinct(inbox: number): readonly number[] {
     return places(this.envelopesOf(inbox), (one, before) => one !== before);
   }
@@ -67,7 +66,7 @@ export class Inboxes {
     return this.#tuples.idOf(this.envelopesOf(inbox).toSpliced(place, 1));
   }
 
-  /** The inbox with the message at a place duplicated; the same if its channel is full. */
+  /** Duplicates the message at a position, unless its channel is full. */
   duplicated(inbox: number, place: number): number {
     const envelopes = this.envelopesOf(inbox);
     if (this.#isFull(inbox, envelopes[place]!)) return inbox;
@@ -75,10 +74,7 @@ export class Inboxes {
     return this.#tuples.idOf(envelopes.toSpliced(place, 0, envelopes[place]!));
   }
 
-  /**
-   * The inbox after these envelopes are sent to it, in this order, or after the end of connections, see `MessageBatch`. Drops the same
-   * messages as `withSent` in `semantics/inbox.ts`.
-   */
+  /** Applies a `MessageBatch` to an inbox. It must drop the same messages as `withSent` in `semantics/inbox.ts`. */
   withSent(inbox: number, sent: readonly number[]): number {
     if (sent[0]! < 0) return this.disconnected(inbox, -1 - sent[0]!);
     const { equalMessages, capacity } = this.#network;
@@ -105,13 +101,13 @@ export class Inboxes {
     return capacity !== Infinity && this.#channel(inbox, one).length >= capacity;
   }
 
-  /** The messages in flight from the sender of an envelope, in the order of sending. */
+  /** The messages in flight from the sender of an envelope. */
   #channel(inbox: number, one: number): readonly number[] {
     const sender = this.#senderOf(one);
     return this.envelopesOf(inbox).filter((other) => this.#senderOf(other) === sender);
   }
 
-  /** The inbox with these envelopes added, in this order. */
+  /** Adds envelopes in order, ignoring channel capacity and equal messages. */
   with(inbox: number, sent: readonly number[]): number {
     return sent.reduce((before, one) => this.#with(before, one), inbox);
   }
@@ -128,7 +124,7 @@ export class Inboxes {
   }
 }
 
-/** The places at which a run begins; `starts` compares each envelope with the one before. */
+/** The positions at which a group starts. `starts` compares each envelope with its predecessor. */
 function places(
   envelopes: readonly number[],
   starts: (one: number, before: number) => boolean,

@@ -17,19 +17,18 @@ import type { ProtocolComponents } from './protocol-components.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 import { type EvaluatesSteps, StepEvaluator } from './step-evaluator.ts';
 
-/** A transition as far as it depends on the local state of the acting process alone, and on a message, but not on the rest of the inbox. */
+/** The part of a transition that depends only on the acting process's local state and on one message, and not on the rest of the inbox. */
 export interface LocalTransition {
   readonly label: number;
-  /** The local state afterwards. */
+  /** The next local state. */
   readonly local: number;
-  /** The message batch that the process sends to itself. */
+  /** The messages that the process sends to itself. */
   readonly own: MessageBatch | undefined;
   readonly others: readonly MessageBatch[];
-  /** The number of messages that it sends. */
   readonly sent: number;
   /** The id of the event for the history, or -1. */
   readonly event: number;
-  /** The bound that cuts it, or -1; the number after that of the last bound, if a function throws an exception in it. */
+  /** The bound that prunes the transition, or -1. One past the last bound means that a function threw. */
   readonly cut: number;
 }
 
@@ -42,31 +41,27 @@ interface Parts {
 const NONE: readonly LocalTransition[] = [];
 const NO_BATCHES: readonly MessageBatch[] = [];
 
-/**
- * Computes and memoises the local transitions. So the model's functions run once for each local state, and once for each
- * local state and message.
- */
+/** Memoises local transitions, so that a model function runs once per local state, or once per local state and message. */
 export class LocalTransitions {
   readonly #values: ProtocolValues;
   readonly #labels: StepLabels;
   readonly #configuration: Configuration;
   readonly #handlers: Handlers;
   readonly #evaluator: EvaluatesSteps;
-  /** By kind, from (process and local state, detail) to an index of `#lists`. */
+  /** For each kind, maps (process and local state, detail) to an index into `#lists`. */
   readonly #indices = new Map<string, PairTable>();
   readonly #lists: (readonly LocalTransition[])[] = [];
-  /** What may happen to a message, by process and envelope. */
+  /** The cache of `#describeMessage`, keyed by process and envelope. */
   readonly #messageTransitions = {
     deliver: new Map<number, () => Transition>(),
     discard: new Map<number, () => Transition>(),
     loss: new Map<number, () => Transition>(),
     duplication: new Map<number, () => Transition>(),
   };
-  /** By process, whether its role has actions, and whether it has timers. */
   readonly #hasActions: readonly boolean[];
   readonly #hasTimers: readonly boolean[];
 
-  /** @param changes the renamings and shifts that handlers and evaluations are checked against */
+  /** @param changes the transformations under which handlers and evaluations must be equivariant */
   constructor(
     configuration: Configuration,
     { history }: ProtocolInstance,
@@ -104,7 +99,6 @@ export class LocalTransitions {
     });
   }
 
-  /** The alternatives of each enabled action. */
   actions(process: number, local: number): readonly LocalTransition[] {
     if (!this.#hasActions[process]) return NONE;
     return this.#once('act', process, local, 0, () =>
@@ -120,7 +114,6 @@ export class LocalTransitions {
     );
   }
 
-  /** The alternatives of each timer that is due. */
   timers(process: number, local: number): readonly LocalTransition[] {
     if (!this.#hasTimers[process]) return NONE;
     return this.#once('timer', process, local, 0, () => {
@@ -139,7 +132,7 @@ export class LocalTransitions {
     });
   }
 
-  /** The alternatives of receiving a message; none if the process ignores it and the environment keeps ignored messages. */
+  /** Returns no transitions if the process ignores the message and the environment keeps ignored messages. */
   deliveries(process: number, local: number, envelope: number): readonly LocalTransition[] {
     return this.#once('receive', process, local, envelope, () =>
       this.#deliver(process, local, envelope),
@@ -161,7 +154,7 @@ export class LocalTransitions {
     );
   }
 
-  /** The alternatives of a crash, one for each initial local state. */
+  /** Returns one transition for each initial local state. */
   crashes(process: number, local: number): readonly LocalTransition[] {
     return this.#once('crash', process, local, 0, () =>
       this.#handlers.crash(process, local).map((result) => ({
@@ -174,7 +167,6 @@ export class LocalTransitions {
     );
   }
 
-  /** The alternatives of a restart. */
   restarts(process: number, local: number): readonly LocalTransition[] {
     return this.#once('restart', process, local, 0, () =>
       this.#handlers.restart(process, local).map((result) =>
@@ -186,7 +178,7 @@ export class LocalTransitions {
     );
   }
 
-  /** A transition that changes the inbox alone: a message is discarded by a process that is down, lost or duplicated. */
+  /** A transition that changes only the inbox: a message is lost, duplicated, or discarded by a process that is down. */
   inboxOnly(
     kind: 'discard' | 'loss' | 'duplication',
     process: number,
@@ -216,7 +208,7 @@ export class LocalTransitions {
     );
   }
 
-  /** A clock is set forward by some ticks (jump), or gains or loses one (drift). */
+  /** A clock jumps forward by some ticks, or drifts by one tick in either direction. */
   moveClock(kind: 'jump' | 'drift', process: number, local: number, by: number): LocalTransition {
     return this.#fault(
       kind,
@@ -246,7 +238,6 @@ export class LocalTransitions {
     );
   }
 
-  /** The envelopes that a Byzantine process may send. */
   alphabet(process: number): readonly number[] {
     return this.#handlers.alphabet(process);
   }
@@ -289,7 +280,7 @@ export class LocalTransitions {
     return fault!;
   }
 
-  /** A transition that is a step of the process, with the result of its handler. */
+  /** Builds the transition for one result of a handler. */
   #step(
     process: number,
     before: number,
@@ -331,8 +322,8 @@ export class LocalTransitions {
   }
 
   /**
-   * The memoised transitions of a kind.
-   * @param detail an envelope or a number of ticks, for kinds that depend on one; else 0
+   * Memoises the transitions of a kind.
+   * @param detail an envelope or a number of ticks if the kind depends on one, and otherwise 0
    */
   #once(
     kind: string,
@@ -351,7 +342,7 @@ export class LocalTransitions {
     return transitions;
   }
 
-  /** One number for a process and its local state; both stay far below 2^26. */
+  /** Packs a process and its local state into one integer. Both stay far below 2^26. */
   #actorId(process: number, local: number): number {
     return local * this.#values.processes.length + process;
   }
@@ -360,7 +351,7 @@ export class LocalTransitions {
     return String(this.#values.process(process).id);
   }
 
-  /** Gives the same function for all local states: there are as many labels as local states and messages. */
+  /** Shares one closure among all local states, because there is a label for every pair of a local state and a message. */
   #describeMessage(
     kind: 'deliver' | 'discard' | 'loss' | 'duplication',
     process: number,

@@ -7,19 +7,19 @@ import type { Cut } from '../../../semantics/transition.ts';
 
 /** A set of links that a partition cuts. */
 export interface Partition extends Cut {
-  /** For each receiver, the senders whose messages do not reach it, as bits. */
+  /** For each receiver, the senders whose messages cannot reach it, as a bit mask. */
   readonly from: readonly number[];
 }
 
-/** Sets of processes are the bits of one integer. */
+/** Sets of processes are stored as bit masks in one integer. */
 export const MOST_PROCESSES = 31;
 
-/** Every subset of these processes is enumerated. */
+/** The limit on processes that may be partitioned off, since all their subsets are enumerated. */
 const MOST_CHOSEN = 10;
 
 /**
- * The possible partitions, each set of links once, in the order of docs/semantics.md.
- * @throws ModelError if there are too many processes.
+ * The distinct partitions, in the order given in docs/semantics.md.
+ * @throws ModelError if there are too many processes
  */
 export function partitionsOf(
   protocol: ProtocolInstance,

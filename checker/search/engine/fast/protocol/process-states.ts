@@ -7,11 +7,10 @@ import {
   secondOf,
 } from '../memo/pair-interner.ts';
 
-/** Numbers the states of a process, or of several symmetric ones: pairs of a local state and an inbox. */
+/** Interns the states of a process, or of several symmetric processes, as pairs of a local state and an inbox. */
 export class ProcessStates {
   readonly #pairs: PairInterner = pairInterner();
 
-  /** The number of process states. */
   get size(): number {
     return countOfPairs(this.#pairs);
   }

@@ -19,17 +19,17 @@ import type { ProtocolValues } from './protocol-values.ts';
 const EMPTINESS = MOST_FIELDS + 1;
 
 /**
- * The components of a protocol's state, as ids and as values that track how they are read: first each local state, then the fault state, the slots of
- * the history, and each inbox.
+ * The components of a protocol's state, as ids and as read-tracking values. The local states come first, followed by the fault state, the
+ * slots of the history, and the inboxes.
  */
 export class ProtocolComponents implements Components {
   readonly roles: readonly string[];
   readonly #values: ProtocolValues;
   readonly #faultStates: FaultStates;
   readonly #history: HistorySlots;
-  /** The number of processes, and the component that is the fault state. */
+  /** The number of processes, which is also the component index of the fault state. */
   readonly #processes: number;
-  /** The first component that is an inbox. */
+  /** The component index of the first inbox. */
   readonly #inboxes: number;
   readonly #processStates: readonly ProcessStates[];
   readonly #fields: FieldIds;
@@ -60,7 +60,7 @@ export class ProtocolComponents implements Components {
   }
 
   fieldOf(local: number, field: number): number {
-    // The inbox without messages has the id 0.
+    // The empty inbox has id 0.
     if (field === EMPTINESS) return Math.min(local, 1);
     return this.#fields.valueIn(this.#values.stateOf(local), field);
   }
@@ -69,12 +69,11 @@ export class ProtocolComponents implements Components {
     if (field !== EMPTINESS) this.#fields.fill(this.#values.stateOf(local), field);
   }
 
-  /** The component that is the inbox of a process. */
   inboxOf(process: number): number {
     return this.#inboxes + process;
   }
 
-  /** The local state that is a component, tracking which of its fields are read. */
+  /** The local state in a component, as a value that tracks which fields are read. */
   local(reader: Reader, component: number): unknown {
     return trackFields(this.#values.localInput(reader.peek(component)), (name) => {
       const field = name === undefined ? undefined : this.#fields.numberOf(name);
@@ -83,12 +82,10 @@ export class ProtocolComponents implements Components {
     });
   }
 
-  /** An object with a map for each role, from process to local state, read on access. */
   view(reader: Reader): object {
     return new Proxy({}, new TrackedView(this, reader));
   }
 
-  /** The state besides the local states, read on access. */
   world(reader: Reader): World<unknown> {
     return new TrackedWorld(this, reader);
   }
@@ -108,7 +105,7 @@ export class ProtocolComponents implements Components {
     return this.#faultStates.countsOf(reader.whole(this.#processes));
   }
 
-  /** All messages in flight, read on use: a property that destructures them may not need them, or only ask whether there are any. */
+  /** The messages in flight, read lazily: a property that destructures them may never use them, or may only test for emptiness. */
   inFlight(reader: Reader): List<Envelope> {
     let list: List<Envelope> | undefined;
     return new Proxy(List<Envelope>(), {
@@ -168,7 +165,6 @@ export class ProtocolComponents implements Components {
   }
 }
 
-/** The handler of an object with a map of local states for each role, read on access. */
 class TrackedView extends TrackedObject {
   readonly #components: ProtocolComponents;
   readonly #reader: Reader;
@@ -192,7 +188,7 @@ class TrackedView extends TrackedObject {
   }
 }
 
-/** The state besides the local states, read on access. Getters return closures, so that predicates can destructure it. */
+/** The state apart from the local states, read lazily. The getters return closures so that predicates can destructure it. */
 class TrackedWorld implements World<unknown> {
   readonly #components: ProtocolComponents;
   readonly #reader: Reader;

@@ -7,7 +7,7 @@ import type { HistorySlots } from './history-slots.ts';
 import type { ProtocolComponents } from './protocol-components.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
-/** The parts of a compiled protocol that turn the ids of a state into values. */
+/** The parts of a compiled protocol that are needed to decode a state vector. */
 interface StateMeaning {
   readonly instance: ProtocolInstance;
   readonly environment: Environment;
@@ -17,7 +17,7 @@ interface StateMeaning {
   readonly history: HistorySlots;
 }
 
-/** A state of a protocol as canonical plain data, for error reports and traces. */
+/** Decodes a state vector into canonical plain data, for error messages and traces. */
 export function protocolFormOf(parts: StateMeaning, state: Int32Array): StateForm {
   const { values, components, faultStates, instance, environment } = parts;
   const processes = instance.processes.length;

@@ -22,8 +22,8 @@ import { Inboxes } from './inboxes.ts';
 import { UnsentFields } from './unsent-fields.ts';
 
 /**
- * The messages that one transition sends to one process: the number of the receiver, and the envelopes as an interned tuple. The tuple
- * `[-1 - process]` sends nothing, but ends the connections from a process.
+ * The messages that one transition sends to one process, as an interned tuple of envelopes. The special tuple `[-1 - process]` sends
+ * nothing and closes the connections from that process.
  */
 export interface MessageBatch {
   readonly to: number;
@@ -33,9 +33,8 @@ export interface MessageBatch {
 const NO_BATCHES: readonly MessageBatch[] = [];
 
 /**
- * Interns the values of a protocol: local states, conditions, messages, envelopes, inboxes and events of the history.
- *
- * A local id stands for a local state and a condition, as an interned pair. "Local" as a parameter always means a local id.
+ * Interns the values of a protocol: local states, conditions, messages, envelopes, inboxes and history events.
+ * A parameter named `local` is always a local id, which stands for the pair of a local state and a condition.
  */
 export class ProtocolValues {
   readonly name: string;
@@ -44,7 +43,7 @@ export class ProtocolValues {
   readonly locals = new Interner();
   readonly conditions = new Conditions();
   readonly messages = new Interner();
-  /** Envelopes, as pairs of (number of the sender, id of the message). */
+  /** An envelope is the pair of a sender's index and a message id. */
   readonly envelopes = pairInterner();
   readonly inboxes: Inboxes;
   /** The tuples of envelopes in message batches. */
@@ -53,14 +52,14 @@ export class ProtocolValues {
   readonly unsentFields = new UnsentFields();
   /** See `Exploration`. */
   readonly sent = new Receivers();
-  /** Whether the network is FIFO: then a batch keeps the sending order. */
+  /** On a FIFO network, a batch keeps its sending order. */
   readonly #isOrdered: boolean;
   readonly #hasConnections: boolean;
   readonly #numbers: ReadonlyMap<ProcessId, number>;
   readonly #surroundings: readonly ProcessContext[];
-  /** For each process its context, by the id of its condition. */
+  /** Indexed by process and condition id. */
   readonly #contexts: readonly AnyContext[][];
-  /** Messages as handlers get them, by envelope. */
+  /** The cache of `delivered`, indexed by envelope. */
   readonly #delivered: Delivered<Message>[] = [];
   /** The pairs of (state, condition) that local ids stand for. */
   readonly localPairs = pairInterner();
@@ -90,7 +89,7 @@ export class ProtocolValues {
     return this.processes[number]!;
   }
 
-  /** The context that handlers of a process get in a condition. */
+  /** The context that is passed to the handlers of a process in a given condition. */
   context(number: number, condition: Condition): AnyContext {
     const id = this.conditions.idOf(condition);
     const contexts = this.#contexts[number]!;
@@ -112,12 +111,12 @@ export class ProtocolValues {
     return this.#pair(this.locals.idOf(value), this.conditions.idOf(condition));
   }
 
-  /** The same local state in another condition. */
+  /** Replaces the condition in a local id. */
   withCondition(local: number, condition: Condition): number {
     return this.#pair(this.stateOf(local), this.conditions.idOf(condition));
   }
 
-  /** Another local state, by its id in `locals`, in the same condition. */
+  /** Replaces the local state in a local id. `state` is an id in `locals`. */
   withState(local: number, state: number): number {
     return this.#pair(state, this.#conditionId(local));
   }
@@ -143,17 +142,15 @@ export class ProtocolValues {
     return this.locals.valueOf(this.stateOf(local));
   }
 
-  /** A local state as the input of a model's function. */
   localInput(local: number): unknown {
     return this.locals.inputOf(this.stateOf(local));
   }
 
-  /** The number of the process that sent an envelope. */
   senderOf(envelope: number): number {
     return firstOf(this.envelopes, envelope);
   }
 
-  /** The message of an envelope with its sender, as a handler gets it. All handlers get the same frozen object. */
+  /** The message and its sender, as passed to a handler. All handlers share one frozen object. */
   delivered(envelope: number): Delivered<Message> {
     const known = this.#delivered[envelope];
     const copier = currentCopier();
@@ -165,36 +162,35 @@ export class ProtocolValues {
   }
 
   message(envelope: number): Message {
-    // `envelopeOf` interns nothing but messages here.
+    // Only `envelopeOf` interns values here, and it accepts only messages.
     return this.messages.valueOf(secondOf(this.envelopes, envelope)) as Message;
   }
 
-  /** A message as the input of a model's function. */
   messageInput(envelope: number): Message {
     return currentCopier()?.copyOf(this.message(envelope)) ?? this.message(envelope);
   }
 
-  /** Whether the canonical key of a local state, a message or an event has all these parts. */
+  /** Whether the canonical key of any local state, message or event contains all these substrings. */
   hasInKey(parts: readonly string[]): boolean {
     return [this.locals, this.messages, this.events].some((one) => one.hasInKey(parts));
   }
 
-  /** See `Figures`. */
+  /** See `Figures.unsentFields`. */
   readButUnsent(): readonly string[] {
     const { messages } = this;
-    // `envelopeOf` interns nothing but messages here.
+    // Only `envelopeOf` interns values here, and it accepts only messages.
     const all = Array.from({ length: messages.size }, (_, id) => messages.valueOf(id) as Message);
     return this.unsentFields.among(all);
   }
 
   messageForm(envelope: number): MessageForm {
-    // `envelopeOf` accepts nothing but plain objects with a kind.
+    // `envelopeOf` accepts only plain objects with a kind.
     return this.messages.formOf(secondOf(this.envelopes, envelope)) as MessageForm;
   }
 
   /**
-   * The message batches of some sends, by receiver.
-   * @throws ModelError if a send has no receiver or no message.
+   * Groups sends by receiver.
+   * @throws ModelError if a receiver or a message is invalid
    */
   batchesOf(place: string, sender: number, sends: readonly Send[]): readonly MessageBatch[] {
     if (sends.length === 0) return NO_BATCHES;
@@ -224,7 +220,7 @@ export class ProtocolValues {
       }));
   }
 
-  /** What a crash of a process does to the inboxes of the others. */
+  /** The batches that close the connections of a crashed process. */
   endOfConnections(from: number): readonly MessageBatch[] {
     if (!this.#hasConnections) return NO_BATCHES;
     const envelopes = this.batches.idOf([-1 - from]);

@@ -34,7 +34,7 @@ export function refuseUnknownRoles(
   }
 }
 
-/** @throws ModelError if the environment names a kind of message that no role receives */
+/** @throws ModelError if the environment names a message kind that no role handles */
 export function refuseUnknownKinds(
   { name, roles }: ProtocolInstance,
   { connections }: Environment,
@@ -48,7 +48,7 @@ export function refuseUnknownKinds(
     );
 }
 
-/** @throws ModelError if processes may become Byzantine, but are too many, or no role that may declares an alphabet. */
+/** @throws ModelError if Byzantine faults are enabled, but there are too many processes or no eligible role declares an alphabet */
 export function refuseByzantine(instance: ProtocolInstance, environment: Environment): void {
   const { name, processes } = instance;
   const { byzantine } = environment.budget;

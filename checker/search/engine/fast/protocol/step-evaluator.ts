@@ -8,30 +8,28 @@ import type { ProtocolComponents } from './protocol-components.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 import { StepPredicate } from './step-predicate.ts';
 
-/** The consequences of a step of one process for the bounds, properties and history of a spec. */
+/** What a step of one process means for the bounds, the properties and the history of a spec. */
 export interface Evaluation {
-  /** The step properties that it decides, by number. */
+  /** The indices of the step properties that it violates or witnesses. */
   readonly decides: readonly number[];
   /** The id of the event for the history, or -1. */
   readonly event: number;
-  /** As of a `LocalTransition`. */
+  /** See `LocalTransition.cut`. */
   readonly cut: number;
 }
 
-/** Evaluates steps of processes. */
 export interface EvaluatesSteps {
-  /** Evaluates a step of a process from one local state to another, or to the same. */
+  /** Evaluates a step of a process between two local ids, which may be equal. */
   of(process: number, before: number, after: number, kind: StepKind): Evaluation;
 }
 
-/** Evaluates steps with the functions of a spec. */
 export class StepEvaluator implements EvaluatesSteps {
   readonly #configuration: Configuration;
   readonly #values: ProtocolValues;
   readonly #calls: ModelCalls;
   readonly #history: HistoryVariable | undefined;
   readonly #steps: StepPredicate;
-  /** Memo of `#cutOf`, by role and state. */
+  /** The cache of `#cutOf`, keyed by role and local state. */
   readonly #cuts = new Map<string, number>();
 
   constructor(
@@ -62,7 +60,7 @@ export class StepEvaluator implements EvaluatesSteps {
     }
   }
 
-  /** The first bound on each process that a local state exceeds, or -1. */
+  /** The first per-process bound that a local state exceeds, or -1. */
   #cutOf(process: number, local: number): number {
     const { roleName } = this.#values.process(process);
     const key = `${roleName} ${this.#values.stateOf(local)}`;
@@ -90,7 +88,7 @@ export class StepEvaluator implements EvaluatesSteps {
     return event === undefined ? -1 : this.#values.events.idOf(event);
   }
 
-  /** Runs a function of the spec on local states. */
+  /** Calls a function of the spec with local states. */
   #call<Answer>(
     what: string,
     locals: readonly number[],

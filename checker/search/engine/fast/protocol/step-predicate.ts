@@ -19,7 +19,7 @@ const [BEFORE, AFTER, SELF, KIND] = [0, 1, 2, 3] as const;
 
 const KINDS: readonly StepKind[] = ['act', 'deliver', 'crash', 'restart', 'timer'];
 
-/** Evaluates the properties over steps of one process. Each predicate runs once for all steps that agree in what it reads. */
+/** Evaluates the properties over steps of one process. Each predicate is memoised by its read set. */
 export class StepPredicate {
   readonly #properties: readonly {
     readonly property: number;
@@ -52,7 +52,7 @@ export class StepPredicate {
     });
   }
 
-  /** The properties, by number, that a step of a process decides. */
+  /** The indices of the properties that a step violates or witnesses. */
   decidedBy(
     role: string,
     process: number,

@@ -4,32 +4,31 @@ import { afterTicks } from '../../../semantics/fault-transitions.ts';
 import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
-/** The effect of a tick on a process in one of its states, and what must happen before time can pass. */
+/** The effect of a tick on one process state, and the conditions under which time can pass. */
 export interface Tick {
-  /** The process state afterwards; and after a tick that did not wait for messages. */
+  /** The process state after a tick, and after a late tick, which does not wait for messages. */
   readonly after: number;
   readonly afterLate: number;
-  /** Whether a timer is running and not due, or an exact clock can be read. */
+  /** Whether a tick changes anything: a timer is still running, or the process has an exact clock. */
   readonly passes: boolean;
   /** Whether a timer is due and the process is up. */
   readonly isUrgent: boolean;
-  /** The senders of the waiting messages as bits, if the process is up. */
+  /** The senders of the pending messages, as a bit mask, if the process is up. */
   readonly senders: number;
-  /** The same if the messages wait for a paused process in a synchronous network. */
+  /** Like `senders`, for a paused process on a synchronous network. */
   readonly waiting: number;
-  /** A clock that ticks on its own: what it shows, and the process state after a tick of it alone. */
+  /** If the clock ticks independently, its reading and the process state after it ticks. */
   readonly clock: { readonly shown: number; readonly after: number } | undefined;
 }
 
-/** The ticks of all processes, each found out once. */
+/** Memoises the effect of a tick on each process state. */
 export class Ticks {
   readonly #values: ProtocolValues;
   readonly #processStates: readonly ProcessStates[];
-  /** Whether messages that cannot be delivered within a tick are discarded. */
   readonly #isSynchronous: boolean;
-  /** Whether clocks that can be read tick one by one. */
+  /** With drift, readable clocks tick independently. */
   readonly #hasDrift: boolean;
-  /** By process and process state. */
+  /** Indexed by process and process state. */
   readonly #known: readonly Tick[][];
 
   constructor(

@@ -3,22 +3,21 @@ import type { Delivered } from '../../../../language/model/role.ts';
 import { suggestion } from '../../../../language/nearest.ts';
 import { watchingFields } from '../../../../language/values/watched.ts';
 
-/** A field that a handler read of a message that does not have it. */
+/** A handler's read of a field that its message lacks. */
 interface Reading {
-  /** The name of the handler. */
   readonly place: string;
   readonly kind: string;
   readonly field: string;
 }
 
 /**
- * Finds fields that handlers read of their messages, and that no message of the kind has. Such a field is optional or misspelt: then it is
- * undefined, and a condition like `message.amount > 3` is false in every state. The compiler refuses that, but models also run without it.
+ * Finds fields that a handler reads but that no message of that kind has. Such a field is usually misspelt, and makes a condition like
+ * `message.amount > 3` false in every state. TypeScript would reject it, but models also run without type checking.
  */
 export class UnsentFields {
   readonly #readings = new Map<string, Reading>();
 
-  /** A message that notes which fields a handler reads in vain. */
+  /** Wraps a message so that reads of missing fields are recorded. */
   watched(place: string, message: Delivered<Message>): Delivered<Message> {
     const { kind } = message;
     return watchingFields(message, ({ name }) =>
@@ -26,10 +25,7 @@ export class UnsentFields {
     );
   }
 
-  /**
-   * The readings of fields that no message of the kind has, each as a text.
-   * @param messages all messages of a search
-   */
+  /** Describes each read of a field that no message of its kind has, given all messages of a search. */
   among(messages: Iterable<Message>): readonly string[] {
     if (this.#readings.size === 0) return [];
     const fields = new Map<string, Set<string>>();

@@ -15,7 +15,7 @@ export const SYNTAX = words(`ArrayExpression ArrayPattern AssignmentPattern Bina
   ObjectPattern Property RestElement ReturnStatement SequenceExpression SwitchCase SwitchStatement
   TemplateElement TemplateLiteral ThrowStatement VariableDeclaration VariableDeclarator`);
 
-/** Loops that need not end for a member that the set lacks. */
+/** Loops that might not terminate for a member that the set lacks. */
 export const OPEN_LOOPS = words('DoWhileStatement ForStatement WhileStatement');
 
 /** `__name` is the helper with which esbuild preserves the names of functions. */

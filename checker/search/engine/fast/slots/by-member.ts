@@ -27,7 +27,7 @@ function selectedBy(members: (state: never) => unknown, slots: Slots): Field | u
   for (const { name } of slots.fields)
     Object.defineProperty(state, name, { enumerable: true, get: () => read.add(name) && opaque });
   try {
-    // The state has the fields of the function's own system.
+    // The cast is safe because the state has the fields of the function's own system.
     const isSelected = members(state as never) === opaque && read.size === 1;
     return isSelected ? slots.fields.find(({ name }) => read.has(name)) : undefined;
   } catch {

@@ -95,7 +95,7 @@ class Source {
     return this.#isSafe(this.#node, this.#node);
   }
 
-  /** @param owner the innermost function around the node */
+  /** @param owner the innermost function that encloses the node */
   #isSafe(node: Node, owner: Node): boolean {
     const areSafe = (nodes: readonly Node[], within = owner) =>
       nodes.every((one) => this.#isSafe(one, within));
@@ -135,7 +135,7 @@ class Source {
   /** A function may assign only to its own variables, and mention only safe values of its closure. */
   #isSafeVariable(name: Identifier): boolean {
     const reference = this.#references.get(name);
-    // The name of a property, or a declaration.
+    // The identifier is a property name or a declaration.
     if (reference === undefined) return true;
     const { resolved, from } = reference;
     if (resolved)
@@ -150,7 +150,7 @@ class Source {
     return captured !== undefined && this.#analysis.isSafe(captured.value);
   }
 
-  /** Decides on `Object.name`, on `module.name`, and on a mutator that is not called on the spot. Returns undefined for any other. */
+  /** Checks `Object.name`, `module.name`, and mutators that are not called immediately. Returns undefined for other expressions. */
   #isSafeMember(node: MemberExpression): boolean | undefined {
     const name = nameOf(node);
     if (name === undefined) return undefined;
@@ -167,7 +167,7 @@ class Source {
     if (callee.type !== 'MemberExpression') return true;
     const name = nameOf(callee);
     const holder = this.#captured(callee.object)?.value;
-    // Such as `rules.isMajority(…)` and `handlers[kind](…)`.
+    // For example, `rules.isMajority(…)` or `handlers[kind](…)`.
     if (isNamespace(holder) && (name === undefined || Object.hasOwn(holder, name))) return true;
     if (name === undefined) return false;
     if (allowed.ITERATORS.has(name)) return this.#isGlobal(callee.object);

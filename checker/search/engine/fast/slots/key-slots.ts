@@ -35,7 +35,7 @@ export function entriesOf(value: unknown): readonly Entry[] {
   return Array.isArray(value) || List.isList(value) || Map.isMap(value) ? [...value.entries()] : [];
 }
 
-/** The result of `KeySlots.assign` if all slots are taken, and if no slot can represent the key. */
+/** `KeySlots.assign` returns FULL if all slots are taken, and UNSUITABLE if no slot can represent the key. */
 export const FULL = -1;
 export const UNSUITABLE = -2;
 
@@ -46,7 +46,7 @@ export class KeySlots {
   readonly capacity: number;
   /** The keys, by index. */
   readonly keys: unknown[] = [];
-  /** The keys that must get a slot together with a key: under symmetry, all its renamings. */
+  /** The keys that must get slots together with a given key: its orbit, under symmetry. */
   orbitOf: (key: unknown) => readonly unknown[] = () => [];
   /** An Immutable.js Map, so that two keys are equal exactly if they are equal for the model. */
   readonly #indices = Map<unknown, number>().asMutable();
@@ -58,7 +58,6 @@ export class KeySlots {
     this.#counter = counter;
   }
 
-  /** The index of a key, or -1 if it has no slot. */
   indexOf(key: unknown): number {
     return this.#indices.get(key, -1);
   }

@@ -10,7 +10,7 @@ import { type Layout, LayoutChange, type Slots } from './slots.ts';
 
 /** The numbers of states at which a search considers splitting. Only counts decide, so that every run decides alike. */
 const REVIEWS = [2_000, 16_000, 128_000];
-/** The least and the greatest number of slots for one collection. */
+/** The minimum and maximum number of slots for one collection. */
 const MIN_CAPACITY = 8;
 const MAX_CAPACITY = 512;
 /** A collection is split only if it has a distinct value for every this many states. */

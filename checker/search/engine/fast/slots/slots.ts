@@ -8,16 +8,16 @@ import type { KeyCounter } from '../memo/components.ts';
 import { Interner } from '../memo/interner.ts';
 import { ABSENT, type Entry, entriesOf, FULL, KeySlots, kindOf, SET } from './key-slots.ts';
 
-/** A field of a plain system's state: one slot, or one a key where it is a Map keyed by process ids. */
+/** A field of a state-machine model's state. A Map keyed by process ids has one slot per key. */
 export interface Field {
   readonly name: string;
-  /** The first of its slots. */
+  /** The field's first slot. */
   readonly slot: number;
-  /** The keys of its slots, in order; undefined where the field is one slot. */
+  /** The process ids that its slots stand for, in order; undefined unless the field is such a Map. */
   readonly keys: readonly ProcessId[] | undefined;
   /** The slots of a split collection, one for each key that it has in any state. */
   readonly split: KeySlots | undefined;
-  /** The values of the field, or of each of its keys. */
+  /** Interns the values of the field's slots. */
   readonly values: Interner;
 }
 
@@ -86,7 +86,7 @@ export class Slots {
     return this.#byName.get(name);
   }
 
-  /** Whether the canonical key of the state's fields, or of a value in it, has all these parts. */
+  /** Whether the field names, or the canonical key of any interned value, contain all these substrings. */
   hasInKey(parts: readonly string[]): boolean {
     const own = this.fields.map(({ name }) => fieldInKey(name));
     return (
@@ -99,10 +99,7 @@ export class Slots {
     );
   }
 
-  /**
-   * The ids of a state, slot by slot.
-   * @throws ModelError if the state has other fields than the first initial state.
-   */
+  /** @throws ModelError if the state's fields differ from those of the first initial state */
   vectorOf(state: State): readonly number[] {
     const names = this.fields
       .map(({ name }) => name)
@@ -119,7 +116,7 @@ export class Slots {
   }
 
   /**
-   * What gives a field a value: each of its slots, followed by an id.
+   * The writes that assign a value to a field, as alternating slots and ids.
    * @throws ModelError if there is no such field
    * @throws LayoutChange if the value does not fit the field's slots
    */
@@ -174,7 +171,7 @@ export class Slots {
 export const widthOf = ({ keys, split }: Field): number => split?.capacity ?? keys?.length ?? 1;
 
 /**
- * The slot and the id that give a split field an entry.
+ * The write that stores an entry in a split field.
  * @throws LayoutChange if there is no slot for the key
  */
 export function writeOf(place: string, field: Field, [key, item]: Entry): [number, number] {

@@ -104,7 +104,7 @@ export class TrackedCollection implements ProxyHandler<object> {
         };
       case 'toArray':
         return () => this.#lazyArray();
-      // Unlike that of an array, it flattens any collection.
+      // Unlike an array's `flatMap`, that of a Set flattens any collection.
       case 'flatMap':
         return undefined;
       default:
@@ -191,7 +191,7 @@ export class TrackedCollection implements ProxyHandler<object> {
     };
   }
 
-  /** The relevant members with the callback's results. @param isOneEnough whether the first one decides */
+  /** Returns the relevant members with the callback's results, stopping at the first one if `isOneEnough`. */
   #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
     const found: Entry[] = [];
     const copier = currentCopier();
@@ -231,7 +231,7 @@ export class TrackedCollection implements ProxyHandler<object> {
 
   #with(key: unknown, item: unknown): TrackedCollection {
     const index = this.split.indexOf(key);
-    // As in Immutable.js, so that an action can ask whether anything has changed.
+    // Immutable.js does the same, and an action may rely on it to detect that nothing changed.
     if (this.#itemAt(key, index) === item) return this;
     const others = this.changes.filter((change) => !isOf(change, key, index));
     const changes: readonly Change[] = [...others, [key, item, index]];

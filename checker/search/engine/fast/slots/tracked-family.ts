@@ -5,30 +5,30 @@ import { currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Field } from './slots.ts';
 
-/** The new values, by the index of the key; `UNCHANGED` or nothing for the others. */
+/** The new values, indexed like the keys. Other positions are `UNCHANGED` or beyond the end. */
 type Changes = readonly unknown[];
 type Visit = (this: unknown, value: unknown, key: ProcessId, map: unknown) => unknown;
 
-/** A field that is a Map keyed by process ids, and the reader of its slots. */
+/** A field that holds a Map keyed by process ids, with the reader of its slots. */
 interface Source {
   readonly field: Field;
   readonly keys: readonly ProcessId[];
   readonly reader: Reader;
-  /** In a test of purity the copies of the values read so far, by the index of the key. */
+  /** During a purity test, the clones of the values read so far, indexed like the keys. */
   readonly copies: unknown[];
 }
 
-/** The field and the changed keys of a tracked family, so that a change of one key writes only that slot. */
+/** The field and the changes of a tracked family, so that updating one key writes only one slot. */
 interface Family {
   readonly field: Field;
-  /** Each changed slot, followed by its new id. */
+  /** Alternating slots and new ids. */
   writes(): readonly number[];
 }
 
-/** The property by which a tracked family returns its `Family`. */
+/** The property through which a proxy exposes its `Family`. */
 const FAMILY = Symbol('family');
 
-/** The field and changes of a Map returned by an action, if it derives from a tracked family; else undefined. */
+/** Returns undefined unless the value derives from a tracked family. */
 export const trackedFamilyOf = (value: unknown): Family | undefined =>
   typeof value === 'object' && value !== null
     ? // Only tracked families have this symbol. Testing for a Map would read all keys.
@@ -40,16 +40,14 @@ const NO_CHANGES: Changes = [];
 const UNCHANGED = Symbol('unchanged');
 
 /**
- * A Map from process ids that reads only the slots that are needed: one for a key, and for `every`, `some`,
- * `includes` and `forEach` those up to the first decisive one; `map` reads all. Any other method reads all keys into a real Map and is
- * called there, also `set` and `update` of a key that the field does not have.
+ * A Map keyed by process ids that reads as few slots as it can. An operation on a key reads one slot, and `every`, `some`, `includes` and
+ * `forEach` stop as early as possible. Other methods, and the insertion of a new key, read all slots.
  */
 export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknown>> {
   readonly #source: Source;
   readonly #changes: Changes;
-  /** All keys and values, once a method needs them. */
+  /** The real Map, built when a method first needs it. */
   #real: Map<ProcessId, unknown> | undefined;
-  /** The proxy that this handles. */
   #map: Map<ProcessId, unknown> | undefined;
 
   private constructor(source: Source, changes: Changes) {
@@ -76,7 +74,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     for (let index = 0; index < changes.length; index++) {
       if (changes[index] === UNCHANGED) continue;
       const id = field.values.idOf(changes[index]);
-      // An equal value changes nothing, whether or not it is the same object. The function has read the slot to set it.
+      // An equal value changes nothing, even if it is another object. `peek` is enough because `#set` has recorded the read.
       if (reader.peek(field.slot + index) !== id) writes.push(field.slot + index, id);
     }
     return writes;
@@ -121,7 +119,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     return index < 0 ? otherwise : this.#at(index);
   }
 
-  /** While a search runs, `indexOf` and `includes` of arrays are guarded, and slow. */
+  /** `indexOf` and `includes` of arrays are guarded during a search, which makes them slow. */
   #indexOf(key: ProcessId): number {
     const { keys } = this.#source;
     for (let index = 0; index < keys.length; index++) if (keys[index] === key) return index;
@@ -145,7 +143,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
   #set(key: ProcessId, value: unknown): Map<ProcessId, unknown> {
     const index = this.#indexOf(key);
     if (index < 0) return this.#realMap().set(key, value);
-    // As in Immutable.js, so that an action can ask whether anything has changed.
+    // Immutable.js does the same, and an action may rely on it to detect that nothing changed.
     if (this.#at(index) === value) return this.#map!;
     const changes = this.#changes.slice();
     while (changes.length <= index) changes.push(UNCHANGED);
@@ -163,7 +161,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
 
   /** `update(change)`, `update(key, change)` or `update(key, otherwise, change)`, as in Immutable.js. */
   #update(...given: readonly unknown[]): unknown {
-    // By the signature of Immutable.js the first argument is a key, unless it is the only one, and the last is the change.
+    // In these signatures, the first of several arguments is the key and the last is the updater.
     const key = given[0] as ProcessId;
     if (given.length === 1 || !this.#has(key))
       return Reflect.apply(this.#realMap().update, this.#realMap(), given);

@@ -7,8 +7,8 @@ import { trackedCollection } from './tracked-collection.ts';
 import { TrackedFamily } from './tracked-family.ts';
 
 /**
- * The state of a plain system as a read-only object that reads its slots through a reader.
- * @param isForProperties whether equal maps may be one object: an action must know which field a map is
+ * The state of a state-machine model, as a read-only object that reads its slots on demand.
+ * @param isForProperties whether equal Maps may be one object, which is not allowed for actions because writes must know a Map's field
  */
 export const trackedState = (slots: Slots, reader: Reader, isForProperties = false): object =>
   new Proxy({}, new TrackedState(slots, reader, isForProperties));
@@ -46,7 +46,7 @@ class TrackedState extends TrackedObject {
     }
     return this.once(name, () => {
       const map = TrackedFamily.mapOf({ field, keys, reader, copies: [] });
-      // Twins outlive the call, but the reader does not.
+      // Clones outlive the call, but the reader does not.
       return copier && this.#isForProperties
         ? copier.oneOf(map, () => Reflect.get(map, REAL))
         : map;

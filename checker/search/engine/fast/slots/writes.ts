@@ -4,12 +4,12 @@ import { type Field, type Slots, writeOf } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
 import { trackedFamilyOf } from './tracked-family.ts';
 
-/** What a transition changes in a state made of slots: each slot, followed by its new id. */
+/** The changes that a transition makes to a state vector, as alternating slots and new ids. */
 export type Writes = readonly number[];
 
 /**
- * The slots that new values for some fields write. For a keyed field changed key by key these are only the changed keys.
- * @throws ModelError if a field or key does not exist in the initial state.
+ * Translates new field values into writes. A keyed field that was updated key by key writes only the changed keys.
+ * @throws ModelError if the initial state lacks a field
  */
 export function writesOf(slots: Slots, place: string, changes: object, reader?: Reader): Writes {
   let writes: Writes = [];
@@ -27,7 +27,7 @@ export function writesOf(slots: Slots, place: string, changes: object, reader?: 
 
 function writesOfField(slots: Slots, place: string, name: string, value: unknown): Writes {
   const family = trackedFamilyOf(value);
-  // A map that was another field is written as a whole.
+  // A Map that comes from another field is written as a whole.
   return family === undefined || family.field !== slots.fieldNamed(name)
     ? slots.writes(place, name, value)
     : family.writes();
@@ -46,14 +46,13 @@ function writesOfSplit(slots: Slots, place: string, field: Field, value: unknown
     .flat();
 }
 
-/** Each slot that is written, with its new id. */
 export function pairsOf(writes: Writes): readonly (readonly [number, number])[] {
   const pairs: [number, number][] = [];
   for (let at = 0; at < writes.length; at += 2) pairs.push([writes[at]!, writes[at + 1]!]);
   return pairs;
 }
 
-/** Describes writes for error reports; equal for equal writes. */
+/** Formats writes for error messages. Equal writes give equal strings. */
 export const textOfWrites = (slots: Slots, writes: Writes): string =>
   pairsOf(writes)
     .map(([slot, id]) => {
