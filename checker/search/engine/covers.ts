@@ -1,16 +1,15 @@
 import type { Message } from '../../language/model/effects.ts';
 
-/** A transition, as far as it matters for what it covers. */
+/** The aspects of a transition that matter for coverage. */
 export interface Taken {
-  /** The name that it is counted under: an action, `timer NAME`, `receive KIND`, or a fault. */
+  /** The name under which it is counted: an action, `timer NAME`, `receive KIND`, or a fault. */
   readonly name: string;
-  /** The role of its process; undefined if it happens to all. */
+  /** The role of the acting process, or undefined for a global step. */
   readonly role?: string | undefined;
-  /** The local states of the process before and after it, if a function of the model ran. */
+  /** The local states of the process before and after the transition, if a model function ran. */
   readonly change?: { readonly before: unknown; readonly after: unknown } | undefined;
-  /** The messages that it sends. */
   readonly sent: readonly Message[];
 }
 
-/** The names of all that a transition covers. Equal for processes that are interchangeable. */
+/** Returns the coverage items of a transition. They must be the same for interchangeable processes. */
 export type Covers = (taken: Taken) => readonly string[];

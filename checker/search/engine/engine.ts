@@ -5,46 +5,40 @@ import type { Figures, SearchOptions } from './result.ts';
 import type { Receivers } from './unhandled.ts';
 
 /**
- * Explores the states of a configured model within its bounds. The reference engine runs the definition in `semantics/` and nothing
- * else. The fast engine, the default, gives the same results.
+ * Explores the states of a configured model within its bounds. The reference engine runs only the definitions in `semantics/`. The fast
+ * engine, which is the default, must give the same results.
  */
 export interface Engine {
   /**
-   * @throws ModelError if the model or the spec is faulty
-   * @throws LimitReached if memory ran out before the search or after it
+   * @throws ModelError if the model or the spec is invalid
+   * @throws LimitReached if memory runs out before or after the search
    */
   explore(configuration: Configuration, options: SearchOptions): Promise<Exploration>;
 }
 
-/** The findings of an engine. Their paths are not replayed yet. */
+/** The findings of an engine, before their paths have been replayed. */
 export interface Exploration extends Figures {
-  /** One for each property of the configuration, in order. */
+  /** One decision for each property of the configuration, in order. */
   readonly decisions: readonly Decision[];
-  /** Paths to a sample of the states, along which `check` calls the model once more to test memoised answers. */
+  /** Paths to a sample of the states. `check` replays them on the model to validate the memoised results. */
   readonly samples?: readonly Path[];
-  /**
-   * Whether the canonical key of any value in a state has all these parts. The reference engine asks this of whole states, and the plain
-   * engine knows nothing but fields: there other parts may be missing.
-   */
+  /** Whether the canonical key of any value in a state contains all these substrings. The reference engine tests whole states. */
   readonly hasInKey: (parts: readonly string[]) => boolean;
-  /** The messages of a protocol that were sent; without lies. */
+  /** The messages that a protocol sent, excluding Byzantine ones. */
   readonly sent?: Receivers | undefined;
-  /** The path to a state in which a function of the model or a property threw an exception, which ended the search. */
+  /** The exception from a model function or a property that ended the search, with the path to the state in which it was thrown. */
   readonly failure?: { readonly path: Path; readonly error: FunctionFailed };
-  /** The number of transitions that each bound of the configuration cut, in order. */
+  /** The number of transitions that each bound pruned, in configuration order. */
   readonly cuts: ArrayLike<number>;
-  /** Why a declared symmetry did not reduce the states. */
+  /** Why the declared symmetry was not used. */
   readonly whyUnreduced: string | undefined;
 }
 
-/** The decision of a search on a property. */
+/** What a search found out about a property. */
 export type Decision =
-  /** A violation, or a witness, at the end of a path; of a liveness property the path has a `loop`. */
+  /** The path leads to a violation or a witness. For a liveness property, it has a `loop`. */
   | { readonly kind: 'found'; readonly path: Path }
-  /**
-   * Everything was searched: there is no violation and no witness. The fast engine notes whether all that the property read was the same in
-   * several states.
-   */
+  /** An exhaustive search found no violation or witness. `readsConstants` is set if the property always read the same values. */
   | { readonly kind: 'nothing'; readonly readsConstants?: boolean }
-  /** The search ended too early, or the bounds leave it open for a reason. */
+  /** The search ended early, or `reason` explains why the property cannot be decided. */
   | { readonly kind: 'undecided'; readonly reason?: string };

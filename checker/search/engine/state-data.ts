@@ -5,7 +5,7 @@ import { stateValue } from '../../language/values/state-value.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { StoredForm } from './stored-form.ts';
 
-/** A state as data, which another start of the program can read; nothing if it could not, since `value` refuses the name of a field. */
+/** Serialises a state for a later process to read. Returns an empty list if reading would fail because `value` rejects a field name. */
 export function dataOf(state: ModelState): readonly Json[] {
   const data = exactForm(state);
   try {
@@ -17,12 +17,12 @@ export function dataOf(state: ModelState): readonly Json[] {
   }
 }
 
-/** The state in some data. Its Records are like those of `value`, since each start of a program has types of its own. */
+/** Deserialises a state. Its Records are untyped, like those of `value`, because Record types do not survive across processes. */
 export function stateFrom(data: Json): ModelState {
   const untyped = JSON.parse(JSON.stringify(data), (key, value) =>
     key === '#record' ? 'Record' : value,
   );
-  // The form is that of a state.
+  // `dataOf` wrote this form from a state.
   return stateValue(form.read(untyped) as ModelState);
 }
 

@@ -9,31 +9,31 @@ import { withParts } from '../../language/values/with-parts.ts';
 
 type AnyRecord = Record<{ [field: string]: unknown }>;
 
-/** What the forms with a tag contain, made from their parts. */
+/** Builds the value for each tagged form from its decoded parts. */
 const MADE: Readonly<globalThis.Record<string, (parts: readonly unknown[]) => unknown>> = {
   '#array': (items) => items,
   '#set': (items) => Set(items),
   '#ordered-set': (items) => OrderedSet(items),
   '#stack': (items) => Stack(items),
-  // Immutable.js also takes entries that are Lists.
+  // Immutable.js also accepts Lists as entries.
   '#map': (entries) => Map(entries as readonly [unknown, unknown][]),
   '#ordered-map': (entries) => OrderedMap(entries as readonly [unknown, unknown][]),
   '#rising': ([family, number = Number.NEGATIVE_INFINITY]) =>
     Rising.at(String(family), Number(number)),
 };
 
-/** Writes states and messages as JSON, by `exactForm`, and reads them again. */
+/** Serialises states and messages as JSON with `exactForm`, and deserialises them. */
 export class StoredForm {
   readonly #idOf: (name: string) => ProcessId;
-  /** A record of each known type, from which others are made. */
+  /** One instance of each known Record type, which serves as a template. */
   readonly #records: AnyRecord[] = [];
 
-  /** @param idOf returns the process with a name, or throws */
+  /** @param idOf returns the process with the given name, or throws */
   constructor(idOf: (name: string) => ProcessId) {
     this.#idOf = idOf;
   }
 
-  /** Learns the types of all records in a value. */
+  /** Registers the types of all Records in a value. */
   readonly learn = (value: unknown): void =>
     eachPart(value, (part) => {
       if (!isTyped(part)) return;
@@ -46,7 +46,7 @@ export class StoredForm {
         );
     });
 
-  /** @throws ModelError if a value is not data, or has an id or a record that could not be read again */
+  /** @throws ModelError if the value is not plain data, or contains an id or a Record that could not be read back */
   write(value: unknown): Json {
     const form = exactForm(value);
     eachPart(value, (part) => {
@@ -57,7 +57,7 @@ export class StoredForm {
     return form;
   }
 
-  /** @throws ModelError with the id or the record that the model does not have */
+  /** @throws ModelError if the form contains an id or a Record type that the model does not have */
   readonly read = (form: unknown): unknown => {
     if (Array.isArray(form)) return List(form.map(this.read));
     if (!isObject(form)) return form;
@@ -81,13 +81,13 @@ export class StoredForm {
     return this.#records.find((one) => Record.getDescriptiveName(one) === name);
   }
 
-  /** Fields that are missing get the defaults of the type, and those that it no longer has are left out. */
+  /** Missing fields get the type's defaults, and fields that the type no longer has are dropped. */
   #record({ '#record': type, ...form }: Readonly<globalThis.Record<string, unknown>>): unknown {
-    // The second part is a number that tells types with the same name apart, in one run of the program.
+    // The second element distinguishes types with the same name, but only within one process.
     const name = String(Array.isArray(type) ? type[0] : type);
     const fields = this.#fields(form);
     const named = this.#named(name);
-    // Made by `value`, which needs no type.
+    // This Record was created by `value`, so it needs no type.
     if (named === undefined && name === 'Record') return comparable(fields);
     const like = named ?? this.#withFields(Object.keys(fields));
     if (like === undefined) throw unknownType(name);
@@ -100,7 +100,7 @@ export class StoredForm {
     return like.clear().merge(fields);
   }
 
-  /** The only type with these fields, for a record whose type had another name: a minifier may have given it. */
+  /** The only type with exactly these fields. This finds a type whose name has changed, for example through minification. */
   #withFields(names: readonly string[]): AnyRecord | undefined {
     const alike = this.#records.filter(
       (one) => Object.keys(one.toObject()).toSorted().join() === names.toSorted().join(),
@@ -114,11 +114,11 @@ const unknownType = (name: string): ModelError =>
     `the type of the Record ${name} is not known, since the first state has none. Name it: records: [${name}].`,
   );
 
-/** Whether a value is a Record with a type of its own. What `value` makes needs none. */
+/** Whether a value is a Record with a declared type, as opposed to one that `value` created. */
 export const isTyped = (value: object): value is AnyRecord =>
   Record.isRecord(value) && ownFieldsOf(value) === 0;
 
-/** Calls a function with each object in a value, beginning with the value itself. */
+/** Visits every object in a value, starting with the value itself. */
 export function eachPart(value: unknown, visit: (part: object) => void): void {
   if (!isObject(value)) return;
   visit(value);

@@ -1,7 +1,7 @@
-/** The states that a search has found and not expanded, by number. An array of numbers is one: it gives the last first. */
+/** The indices of the states that have been found but not expanded. A plain array serves as a stack. */
 export interface OpenStates {
   push(state: number): void;
-  /** Removes the state to expand next, and returns it. */
+  /** Removes and returns the state to expand next. */
   pop(): number | undefined;
   readonly length: number;
 }
@@ -9,13 +9,13 @@ export interface OpenStates {
 interface Strategy {
   /** Its name in reports. */
   readonly title: string;
-  /** Begins the choice of states, for a strategy that expands them one by one. */
+  /** Creates the frontier, for a strategy that expands states one at a time. */
   readonly open?: () => OpenStates;
 }
 
 /**
- * The strategies by their names on the command line. Breadth-first search gives shortest counterexamples; depth-first search finds deep
- * violations early, with long ones; random walks are seeded, and never end.
+ * The strategies, keyed by their command-line names. Breadth-first search gives shortest counterexamples. Depth-first search finds deep
+ * violations early, but with long traces. Random walks are seeded and never finish.
  */
 export const STRATEGIES = {
   bfs: { title: 'breadth-first' },

@@ -3,8 +3,8 @@ import { isWitness } from '../../semantics/judge.ts';
 import type { SearchOptions } from '../result.ts';
 
 /**
- * Returns a function that says whether a search may end, given the numbers of the properties with a path so far. A search ends at the
- * first violation; that of a variant, at the violation of the property that it must violate.
+ * Returns a test for whether a search may stop, given the indices of the properties with a violation or witness so far. A search stops at
+ * the first violation, or, for a variant, at a violation of the property that it is expected to violate.
  */
 export const isEnoughFor = (
   { properties, violates }: Configuration,

@@ -15,47 +15,43 @@ import { noteProgress } from './running-call.ts';
 /** The time between two checks of the limits, in seconds. The event loop runs at each check. */
 const INTERVAL = 0.1;
 
-/** The part of JavaScript's heap that a search may fill. The heap holds the values of the model. */
+/** The fraction of the JavaScript heap that a search may fill. The heap holds the model's values. */
 const HEAP_SHARE = 0.9;
-/** The same for what follows a search that was cut short. */
+/** The corresponding fraction for the liveness check that follows an incomplete search. */
 const HEAP_SHARE_AFTER = 0.97;
-/** The least free space of the heap, in bytes. */
+/** The minimum free heap, in bytes. */
 const HEAP_LEFT = 8 * 2 ** 20;
 
-/** The part of each limit that a search leaves for judging liveness if it is cut short, and the least time for that, in seconds. */
+/** The fraction of each limit that is reserved for checking liveness after an incomplete search, and the minimum time in seconds. */
 const JUDGING_SHARE = 0.1;
 const LEAST_JUDGING = 2;
 
-/** The part of the allowed memory that a search on disk fills. */
+/** The fraction of the memory limit that a disk search aims to fill. */
 const MEMORY_TO_FILL = 0.75;
 
-/** How many times the allowed memory a search on disk may take before it has stored a checkpoint. */
+/** The factor by which a disk search may exceed the memory limit until its first checkpoint. */
 const TO_ADVANCE = 1.25;
 
 const NODE = Number.parseInt(process.versions.node, 10);
 
-/** The default size of the heap for young objects, in megabytes: three semi-spaces, whose size depends on the version of Node.js. */
+/** The default size of the young generation, in megabytes: three semi-spaces, whose size depends on the Node.js version. */
 const DEFAULT_YOUNG_HEAP = NODE >= 26 ? 96 : NODE >= 24 ? 192 : 48;
 
-/** The part of the heap limit for young objects, in bytes. Node.js tells it to worker threads only. */
+/** The young generation's share of the heap limit, in bytes. Node.js reports it only to worker threads. */
 const YOUNG_HEAP = (resourceLimits.maxYoungGenerationSizeMb ?? DEFAULT_YOUNG_HEAP) * 2 ** 20;
 
-/** A search whose progress can be shown, and that can be stopped. */
+/** A search that reports its progress and can be stopped. */
 export interface Stoppable extends Pick<Progress, 'states' | 'transitions' | 'depth' | 'frontier'> {
-  /** Whether the states of a search that was cut short are judged. */
+  /** Whether liveness is being checked on the states of an incomplete search. */
   readonly isJudging?: boolean;
   readonly disk?: DiskProgress | undefined;
   readonly restored?: Restored | undefined;
-  /** Whether a search on disk has stored nothing yet: it may then take more memory, so that every run advances. */
+  /** Whether a disk search has no checkpoint yet. It may then use extra memory, so that every run makes progress. */
   readonly mustAdvance?: boolean;
-  /** Ends the search early. */
   stop(reason: Stop): void;
 }
 
-/**
- * Runs a search until it ends, reaches a limit or is interrupted.
- * @param turns the search, which can only be stopped where it yields
- */
+/** Runs a search until it finishes, reaches a limit or is interrupted. It can be stopped only where `turns` yields. */
 export async function runWithin(
   { limits, signal, onProgress }: Pick<SearchOptions, 'limits' | 'signal' | 'onProgress'>,
   search: Stoppable,
@@ -63,7 +59,7 @@ export async function runWithin(
   seconds: () => number = secondsFromNow(),
 ): Promise<void> {
   let lastCheck = 0;
-  /** Whether the search is over after its next turns. */
+  /** Runs the search for one interval, and returns whether it has finished. */
   const isOver = () => {
     while (!turns.next().done) if (seconds() - lastCheck >= INTERVAL) return false;
     return true;
@@ -94,7 +90,7 @@ function progressOf(
   return { ...progress, ...(disk && { disk }), ...(isJudging && { isJudging }) };
 }
 
-/** The limits of a search that leaves a part of them for judging liveness. */
+/** Reduces the limits of a search to reserve time and memory for the liveness check. */
 export const limitsOfSearch = (limits: SearchLimits): SearchLimits => {
   const { seconds, megabytes } = limits;
   return {
@@ -104,7 +100,7 @@ export const limitsOfSearch = (limits: SearchLimits): SearchLimits => {
   };
 };
 
-/** The limits for judging liveness after a search that was cut short. They leave the time that was kept, and as much memory. */
+/** The limits for the liveness check after an incomplete search: the time and memory that were reserved for it. */
 export const limitsOfLivenessCheck = (
   limits: SearchLimits,
   stopped: Stop | undefined,
@@ -121,16 +117,16 @@ export const limitsOfLivenessCheck = (
 const secondsToJudge = ({ seconds = 0 }: SearchLimits): number =>
   Math.max(LEAST_JUDGING, JUDGING_SHARE * seconds);
 
-/** Whether a search on disk may allocate this number of bytes. */
+/** Whether a disk search may allocate this many bytes. */
 export const hasRoomFor = ({ limits }: SearchOptions, bytes: number): boolean =>
   limits.megabytes === undefined ||
   process.memoryUsage.rss() + bytes < MEMORY_TO_FILL * limits.megabytes * 2 ** 20;
 
-/** The memory with which a search on disk most likely goes on after it ran out of memory: half as much again, in hundreds of megabytes. */
+/** The memory limit to suggest for resuming a disk search that ran out: 1.5 times the current use, rounded up to 100 megabytes. */
 export const megabytesToGoOn = (): number =>
   100 * Math.ceil((1.5 * process.memoryUsage.rss()) / 2 ** 20 / 100);
 
-/** A clock that shows the seconds since this call. */
+/** Returns a stopwatch that starts now. */
 export function secondsFromNow(): () => number {
   const started = performance.now();
   return () => (performance.now() - started) / 1000;
@@ -150,7 +146,7 @@ function stopOf(
   return isHeapFull(isJudging ? HEAP_SHARE_AFTER : HEAP_SHARE) ? 'memory' : undefined;
 }
 
-/** Whether a part of JavaScript's heap is full, apart from the part for young objects. */
+/** Whether the old generation has filled the given fraction of its limit. */
 function isHeapFull(share: number): boolean {
   const used = getHeapSpaceStatistics()
     .filter(({ space_name }) => !space_name.startsWith('new'))
@@ -159,7 +155,7 @@ function isHeapFull(share: number): boolean {
   return used > Math.min(share * limit, limit - HEAP_LEFT);
 }
 
-/** Whether an error says that an array or a Map cannot grow. */
+/** Whether an error means that an array or a Map cannot grow. */
 export const isOutOfMemory = (error: unknown): error is RangeError =>
   error instanceof RangeError &&
   /Array buffer allocation failed|Invalid typed array length|Map maximum size exceeded/.test(

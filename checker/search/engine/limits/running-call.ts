@@ -13,15 +13,15 @@ let onNewPlace: (place: string) => void = () => {};
 const numbers = new Map<string, number>();
 
 /**
- * Records the running function of the model in shared memory, so that another thread can name a function that never returns.
- * @param newPlace receives the name of each function before its first call; the names are numbered from 1
+ * Publishes the running model function in shared memory, so that another thread can name a function that never returns.
+ * @param newPlace receives the name of each function before its first call; names are numbered from 1
  */
 export function noteCalls(array: Int32Array<SharedArrayBuffer>, newPlace: typeof onNewPlace): void {
   shared = array;
   onNewPlace = newPlace;
 }
 
-/** Records the begin of a call. Returns the argument for `endCall`. */
+/** Records the start of a call, and returns the argument for `endCall`. */
 export function beginCall(place: string): number {
   const outer = shared[PLACE]!;
   shared[CALLS]!++;
@@ -34,8 +34,8 @@ export function endCall(outer: number): void {
 }
 
 /**
- * Says that a search was stopped by a signal, and that work follows for its report. The next signal ends this work, not the program.
- * @returns whether this signal has come, and the function that says that the work is done
+ * Announces the work that prepares the report of an interrupted search. The next signal cancels this work instead of the program.
+ * @returns a test for whether that signal has arrived, and a function to call when the work is done
  */
 export function beginLastWork(): { readonly isEnded: () => boolean; readonly done: () => void } {
   const isOn =
@@ -46,10 +46,10 @@ export function beginLastWork(): { readonly isEnded: () => boolean; readonly don
   };
 }
 
-/** Whether a function of a model or a spec is running, or their modules are being loaded. */
+/** Whether user code is running: a function of a model or a spec, or the top level of their modules. */
 export const isCalling = (): boolean => shared[PLACE] !== 0;
 
-/** Runs code that calls functions of a model or a spec, and records it under one name. */
+/** Runs code that calls model or spec functions, and attributes all of it to one name. */
 export function noted<Result>(place: string, run: () => Result): Result {
   const outer = beginCall(place);
   try {
@@ -60,15 +60,15 @@ export function noted<Result>(place: string, run: () => Result): Result {
 }
 
 /**
- * Records what the checker does from now on, so that another thread can show it if it takes long, and name it if it does not end in time.
- * @param activity such as `searching raft`; undefined if the checker waits
+ * Publishes the checker's current activity, so that another thread can show it if it is slow, and name it if it times out.
+ * @param activity such as `searching raft`, or undefined while the checker is idle
  */
 export function nowIn(activity: string | undefined): void {
   shared[ACTIVITY] = activity === undefined ? 0 : (numbers.get(activity) ?? newNumber(activity));
   noteProgress();
 }
 
-/** Records that the present activity makes progress. */
+/** Records that the current activity is making progress. */
 export function noteProgress(): void {
   shared[SIGNS]!++;
 }

@@ -14,14 +14,14 @@ import { runWithin } from '../limits/run-within.ts';
 import { noted } from '../limits/running-call.ts';
 import { ReferenceSearch } from './search.ts';
 
-/** The purity of the model is always tested in so many first states, and in the states in which a transition is taken one of so many first times. */
+/** Purity is always tested in this many states at the start, and for this many first occurrences of each action. */
 const ALWAYS_TESTED = 256;
-/** After these, it is tested in one state of this number. */
+/** After that, it is tested in one of every this many states. */
 const SAMPLED = 16;
 
 /**
- * Searches breadth first with the plain semantics alone: some hundred times slower than the fast engine, but simple enough to be trusted.
- * Leaves liveness undecided, and ignores declared symmetry.
+ * Searches breadth-first with only the reference semantics. It is several hundred times slower than the fast engine, but simple enough to
+ * trust. It leaves liveness undecided and ignores declared symmetry.
  */
 export const referenceEngine: Engine = {
   async explore(configuration, options) {
@@ -72,7 +72,7 @@ export const referenceEngine: Engine = {
       hasInKey: (parts) => search.hasInKey(parts),
       sampledCalls: isSampled ? functionsOf(configuration) : [],
       sent: search.sent,
-      // Most of the memory goes into the keys, which are text.
+      // The canonical keys, which are strings, take most of the memory.
       bytesPerState: search.keyLengths / Math.max(1, states + search.frontier),
       actions: [...new Set([...actionNames(configuration), ...taken.keys()])].map((name) => ({
         name,
@@ -83,13 +83,13 @@ export const referenceEngine: Engine = {
   },
 };
 
-/** The functions that are called in each state. */
+/** The functions that are called in every state. */
 const functionsOf = (configuration: Configuration): readonly string[] => [
   ...actionNames(configuration),
   ...configuration.properties.map(({ name }) => `property "${name}"`),
 ];
 
-/** The path to the state in which a function threw an exception; undefined if none did. */
+/** Awaits a search, and returns the path to the state in which a function threw, if one did. */
 async function failureOf(
   searched: Promise<void>,
   search: ReferenceSearch,

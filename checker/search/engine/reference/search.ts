@@ -30,26 +30,23 @@ const DECIDED_BY: Readonly<Record<SafetyKind, DecidedBy>> = {
   'deadlock-free': 'deadlock',
 };
 
-/**
- * Explores everything within the bounds, breadth first, in the slow and obvious way. Decides properties of states and of steps, not
- * liveness.
- */
+/** Explores the bounded state space breadth-first, in the slow and obvious way. It checks state and step properties, but not liveness. */
 export class ReferenceSearch {
   states = 0;
   transitions = 0;
-  /** The longest distance of a state from the initial states, in transitions. */
+  /** The greatest distance from an initial state, in transitions. */
   depth = 0;
-  /** The number of transitions that each bound cut, in the order of the configuration. */
+  /** The number of transitions that each bound pruned, in configuration order. */
   readonly cuts: number[];
-  /** How often each action, handler and fault was taken, by its name. */
+  /** How often each action, handler and fault was taken, by name. */
   readonly taken = new Map<string, number>();
-  /** The least of these numbers among the transitions of the present state. */
+  /** The lowest of those counts among the transitions of the current state. */
   rarest = Number.POSITIVE_INFINITY;
   /** See `Exploration`. */
   readonly sent = new Receivers();
-  /** A shortest run to each violation and each witness, by the number of the property. */
+  /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
   readonly found = new Map<number, Run>();
-  /** The length of the keys of all states together, in characters. */
+  /** The total length of the canonical keys of all states, in characters. */
   keyLengths = 0;
   #stopped: Stop | undefined;
   #current: Node | undefined;
@@ -58,7 +55,7 @@ export class ReferenceSearch {
   readonly #classOf: (state: ModelState, key: string) => string;
   readonly #seen = new Set<string>();
 
-  /** @param classOf returns the class of a state; one state of each class is explored. Default: the key of the state */
+  /** @param classOf returns the equivalence class of a state, of which one state is explored; defaults to the canonical key */
   constructor(
     configuration: Configuration,
     classOf: (state: ModelState, key: string) => string = (_, key) => key,
@@ -70,7 +67,6 @@ export class ReferenceSearch {
     this.cuts = configuration.bounds.map(() => 0);
   }
 
-  /** Notes why the caller ends the search early. */
   stop(reason: Stop): void {
     this.#stopped = reason;
   }
@@ -79,12 +75,12 @@ export class ReferenceSearch {
     return this.#stopped;
   }
 
-  /** The number of states that are found but not expanded. */
+  /** The number of states that have been found but not expanded. */
   get frontier(): number {
     return this.#seen.size - this.states;
   }
 
-  /** Whether the key of any state has all these parts. */
+  /** Whether the canonical key of any state contains all these substrings. */
   hasInKey(parts: readonly string[]): boolean {
     return [...this.#seen].some((key) => parts.every((part) => key.includes(part)));
   }
@@ -93,12 +89,12 @@ export class ReferenceSearch {
     return this.#current?.state;
   }
 
-  /** The run to the state that is being expanded. */
+  /** The execution that leads to the state being expanded. */
   get current(): Run | undefined {
     return this.#current && this.#runTo(this.#current);
   }
 
-  /** Runs the search. Yields before it expands a state, so that the caller can stop it there. */
+  /** Yields before expanding each state, so that the caller can stop the search there. */
   *run(): Generator<void, void, void> {
     let level = this.#system.initial
       .map((state) => this.#nodeOf(state))
@@ -120,7 +116,7 @@ export class ReferenceSearch {
     }
   }
 
-  /** Judges a state and its transitions. Returns the targets within the bounds. */
+  /** Checks a state and its transitions, and returns the successors that are within the bounds. */
   #expand(node: Node): readonly Node[] {
     this.states++;
     this.rarest = Number.POSITIVE_INFINITY;
@@ -156,7 +152,7 @@ export class ReferenceSearch {
     }
   }
 
-  /** Judges the undecided properties that a state, a step or a deadlock decides, and stores the run to the node for each that the moment decides. */
+  /** Evaluates the undecided properties of one category, and stores the execution for each that is violated or witnessed here. */
   #judge(by: DecidedBy, node: Node, moment: Moment): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;

@@ -4,12 +4,12 @@ import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 
-/** The interned states of an abstract system, and its memoised transitions. */
+/** Interns the states of an abstract system and memoises its transitions. */
 export class AbstractStates {
   readonly #abstract: SystemInstance;
   readonly #calls: ModelCalls;
   readonly #states = new Interner();
-  /** For each interned state the first one of its form. */
+  /** Maps each interned state to the first one with the same canonical form. */
   readonly #firsts: number[] = [];
   readonly #byText = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
@@ -26,7 +26,7 @@ export class AbstractStates {
     this.#initial = new Set(abstract.initial.map((state) => this.idOf(state)));
   }
 
-  /** The id of a state. States with equal forms get one id, since the model may use another record class than the abstract system. */
+  /** States with equal canonical forms share an id, because the model and the abstract system may use different Record classes. */
   idOf(state: object): number {
     const id = this.#states.idOf(state);
     const known = this.#firsts[id];
@@ -38,7 +38,7 @@ export class AbstractStates {
     return first;
   }
 
-  /** A text for a state, equal for equal states only. */
+  /** Returns equal strings exactly for equal states. */
   textOf(id: number): string {
     return textOf(this.#states.formOf(id));
   }
@@ -47,7 +47,7 @@ export class AbstractStates {
     return this.#initial.has(id);
   }
 
-  /** Whether one action, or none, leads from a state to another. */
+  /** Whether one action, or a stuttering step, leads from one state to another. */
   canGo(from: number, to: number): boolean {
     return from === to || this.#successorsOf(from).has(to);
   }

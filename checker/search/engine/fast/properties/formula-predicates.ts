@@ -14,15 +14,15 @@ export interface FormulaPredicates {
   readonly formula: Formula;
   readonly predicates: readonly {
     readonly over: 'state' | 'states';
-    /** @param vectors a state, and its successor if the predicate is over steps */
+    /** @param vectors a state vector, followed by that of the successor if the predicate is over steps */
     readonly isTrue: (vectors: Int32Array) => boolean;
   }[];
 }
 
 /**
- * The memoised predicates of the formulas.
+ * Memoises the predicates of the temporal formulas.
  * @param both the components of a state and its successor
- * @throws ModelError for predicates over steps if states are merged: a step may then lead to another state with the same number
+ * @throws ModelError for a step predicate if states are reduced, because a step between distinct states may then look like stuttering
  */
 export const formulaPredicatesOf = (
   model: string,

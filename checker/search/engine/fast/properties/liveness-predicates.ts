@@ -17,16 +17,16 @@ import {
 /** The predicates of a liveness property, for one process, one pair of processes, or the whole state. */
 export interface LivenessPredicate {
   readonly property: number;
-  /** Whether the state satisfies what the property demands. */
+  /** Whether the state satisfies the property's goal. */
   isMet(state: Int32Array): boolean;
-  /** Of `leads-to`: whether the state triggers the demand. */
+  /** Whether the state satisfies the trigger of a `leads-to` property. It is always true for other kinds. */
   isRaised(state: Int32Array): boolean;
 }
 
 /** Evaluates a predicate for a process or pair. */
 type Evaluate = (state: Int32Array, places: readonly number[]) => boolean;
 
-/** The memoised evaluation of a predicate over states, tested for the changes by which states are merged. */
+/** Memoises a state predicate, and checks that it is invariant under the transformations by which states are reduced. */
 export function evaluationOf(
   place: string,
   predicate: Predicate,
@@ -43,7 +43,7 @@ export function evaluationOf(
   };
 }
 
-/** The memoised predicates of the liveness properties: one for each process, each pair, or the whole state. */
+/** Instantiates each liveness property for every process, every pair of processes, or the whole state. */
 export const livenessPredicatesOf = (
   model: string,
   properties: readonly Property<Subject>[],
@@ -67,8 +67,8 @@ export const livenessPredicatesOf = (
   );
 
 /**
- * The processes or pairs that a property is about. One of its predicates may be over the whole state.
- * @throws ModelError if trigger and goal are about different ones
+ * The processes or pairs that a property quantifies over. Either predicate may instead be over the whole state.
+ * @throws ModelError if the trigger and the goal quantify over different processes
  */
 function subjectsOf(
   place: string,

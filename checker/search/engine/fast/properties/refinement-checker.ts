@@ -16,11 +16,10 @@ export class RefinementChecker {
   readonly #map: Memo;
   /** The components that the map has read so far. */
   #reads: readonly number[] = [];
-  /** The source of the last step, and the abstract state that it maps to. */
+  /** The source of the last step, and the id of its abstract state. */
   readonly #parent: Int32Array;
   #parentId = -1;
 
-  /** @param place names the property in error messages */
   constructor(
     place: string,
     { abstract, map }: Refinement,
@@ -57,7 +56,7 @@ export class RefinementChecker {
     return !this.#states.canGo(from, this.#map.ask(after));
   }
 
-  /** The abstract state of a step's source. Most steps have the same source as the step before. */
+  /** The abstract state of a step's source, which is cached because consecutive steps usually share their source. */
   #idOfParent(parent: Int32Array): number {
     const last = this.#parent;
     let same = this.#parentId >= 0;

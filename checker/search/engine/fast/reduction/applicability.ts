@@ -5,8 +5,8 @@ import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { SearchOptions } from '../../result.ts';
 
 /**
- * Why a search does not reduce states by the symmetry that the model declares; undefined if it does. Names of timers are not renamed,
- * nor are infinite runs and abstract states.
+ * Explains why the declared symmetry is not used, or returns undefined if it is. Permutations are not applied to timer names, infinite
+ * executions or abstract states.
  */
 export function whyUnreduced(
   { model, properties }: Configuration,
@@ -23,8 +23,8 @@ export function whyUnreduced(
 }
 
 /**
- * Whether a model that treats symmetric processes differently is searched without the reduction, and not refused. The first release did not
- * use the symmetry of such models, and so did not test it: models that ran there must run for ever.
+ * Whether an asymmetric model is searched without reduction instead of being rejected. The first release neither used nor tested symmetry
+ * with timers or these faults, and models that it accepted must keep working.
  */
 export const isAsymmetryAllowed = ({ model, environment }: Configuration): boolean => {
   const { budget, drift } = environment;
@@ -32,7 +32,7 @@ export const isAsymmetryAllowed = ({ model, environment }: Configuration): boole
   return hasTimers || drift + budget.partition + budget.pause + budget.jump + budget.byzantine > 0;
 };
 
-/** Whether the name of a timer has that of a symmetric process in it. */
+/** Whether the name of any timer contains the id of a symmetric process. */
 function hasNamedTimers(model: ModelInstance): boolean {
   const timers = Object.values(model.roles).flatMap(({ timers = {} }) => Object.keys(timers));
   return symmetricClasses(model)
@@ -41,8 +41,8 @@ function hasNamedTimers(model: ModelInstance): boolean {
 }
 
 /**
- * Whether a search normalises rising numbers. Random walks do not.
- * @throws ModelError if the configuration asks for it and cannot have it
+ * Whether a search normalises rising numbers. Random walks never do.
+ * @throws ModelError if the configuration requests normalisation where it would be unsound
  */
 export function shiftsFor(
   { spec, rising, environment, properties }: Configuration,

@@ -3,9 +3,9 @@ import type { MemoisedAction } from '../system/memoised-action.ts';
 import { type RenamedStates, SymmetryCheck } from './symmetry-check.ts';
 
 /**
- * Checks that an action of a plain system does not depend on changes.
- * @param partsAfter returns the parts of the action to which a change maps this one
- * @param unchanged translates a write of the changed action back: its slot and value without the change
+ * Checks that an action of a state-machine model is equivariant.
+ * @param partsAfter returns the parts of the action to which a transformation maps this one
+ * @param unchanged maps a write of the transformed action back to the original slot and value
  * @param counted see `CheckedAnswer`
  */
 export const checkedAction = (
@@ -24,7 +24,7 @@ export const checkedAction = (
       const texts = alternatives.map((writes) =>
         pairsOf(writes)
           .filter(([slot, id]) => {
-            // Whether a write changes anything depends on the value that the slot has.
+            // Whether a write changes anything depends on the slot's current value.
             note(slot, 0);
             return image[slot] !== id;
           })

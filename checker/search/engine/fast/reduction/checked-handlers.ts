@@ -6,7 +6,7 @@ import { CheckedFunction } from './equivariance.ts';
 
 type Results = readonly HandlerResult[] | undefined;
 
-/** A call of a role's function `what` for a process, in a local state and with an envelope where there is one. */
+/** A call of the role function named `what`. `local` and `envelope` are NONE if the function does not take them. */
 interface Call {
   readonly what: string;
   readonly process: number;
@@ -17,7 +17,7 @@ interface Call {
 
 const NONE = -1;
 
-/** The memoised functions of a protocol's roles. Each result is checked to commute with changes. */
+/** Wraps the functions of a protocol's roles, memoises them, and checks that each result is equivariant. */
 export class CheckedHandlers implements Handlers {
   readonly #handlers: Handlers;
   readonly #values: ProtocolValues;
@@ -79,7 +79,7 @@ export class CheckedHandlers implements Handlers {
 
   crash(process: number, local: number): readonly HandlerResult[] {
     const crash = (one: number, state: number) => this.#handlers.crash(one, state);
-    // Where the initial states are checked, what a crash leaves follows from them and the names of durable fields.
+    // If the initial states are checked, a crash needs no check: its result follows from them and the durable fields.
     return this.#keepsInitial
       ? crash(process, local)
       : this.#results('what a crash leaves', crash, process, local);
@@ -91,13 +91,13 @@ export class CheckedHandlers implements Handlers {
   }
 
   turn(process: number): number {
-    // The first initial state: which one that is may depend on names.
+    // This uses the first initial state, and which one comes first may depend on ids.
     const turn = (one: number) => [{ local: this.#handlers.turn(one), batches: [] }];
     return this.#results('the first initial state', turn, process, NONE)[0]!.local;
   }
 
   alphabet(process: number): readonly number[] {
-    // Each message is an alternative, as their order does not matter.
+    // Each message becomes an alternative, because their order does not matter.
     const alphabet = (one: number) =>
       this.#handlers.alphabet(one).map((envelope) => ({
         local: this.#handlers.turn(one),
@@ -142,7 +142,7 @@ export class CheckedHandlers implements Handlers {
   }
 }
 
-/** Equal for equal results, in whatever order they are. */
+/** A key that does not depend on the order of the results. */
 const keyOf = (results: Results): string =>
   results === undefined
     ? 'ignored'

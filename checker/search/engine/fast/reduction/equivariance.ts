@@ -1,24 +1,23 @@
 import { onImage } from '../memo/call-context.ts';
 import type { Changes } from './changes.ts';
 
-/** A function of a model that must commute with changes: renamed input, renamed output. */
+/** A model function that must be equivariant: transforming its input must transform its result in the same way. */
 export interface Equivariant<Input, Answer> {
   answerTo(input: Input): Answer;
   changedInput(input: Input, change: number): Input;
   changedAnswer(answer: Answer, change: number): Answer;
-  /** Equal for equal answers, and for no others. */
+  /** Returns equal keys exactly for equal results. */
   keyOf(answer: Answer): string;
-  /** Names the function, or the part of it that gave two different answers: `raft: handler "vote" of role server`. */
+  /** Names the function, or the part of it whose results differ, such as `raft: handler "vote" of role server`. */
   placeOf(input: Input, answer: Answer, other: Answer): string;
   inputText(input: Input): string;
   answerText(answer: Answer, input: Input): string;
 }
 
 /**
- * The answer of a function, after a test that it gives the changed answer for the changed input.
- * @param keep receives each changed input with its answer
- * @param samples the changes that are tried
- * @throws ModelError if the function does not commute with one of the sampled changes
+ * Calls a function, and tests that it is equivariant on this input.
+ * @param keep receives each transformed input with its result
+ * @throws ModelError if the function does not commute with one of the transformations in `samples`
  */
 export function checkedAnswer<Input, Answer>(
   changes: Changes,
@@ -46,7 +45,7 @@ export function checkedAnswer<Input, Answer>(
   );
 }
 
-/** Answers each input once, with a checked answer. */
+/** Memoises a function, and tests its equivariance on each new input. */
 export class CheckedFunction<Input, Answer> {
   readonly #changes: Changes;
   readonly #tested: Equivariant<Input, Answer>;

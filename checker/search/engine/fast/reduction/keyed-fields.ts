@@ -3,7 +3,7 @@ import type { Interner } from '../memo/interner.ts';
 import { type Field, toSingleSlot, widthOf } from '../slots/slots.ts';
 import type { Members } from './symmetry/symmetric-members.ts';
 
-/** For each slot of some fields, the images of its values. The slots of one field have them in common. */
+/** The image table of each slot. The slots of a field share one table. */
 export const imagesBySlot = <Images>(
   fields: readonly Field[],
   imagesOf: (values: Interner) => Images,
@@ -13,14 +13,14 @@ export const imagesBySlot = <Images>(
     return Array.from({ length: widthOf(field) }, () => images);
   });
 
-/** The slots of some fields that are keyed by an id. */
+/** The slots that are keyed by an id. */
 export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly number[] =>
   fields.flatMap(({ keys, slot }) => {
     const index = keys?.findIndex((key) => String(key) === String(id)) ?? -1;
     return index < 0 ? [] : [slot + index];
   });
 
-/** @throws LayoutChange if a field is keyed by some members of a class and not by all: renaming gives it other keys */
+/** @throws LayoutChange if a field's keys include only part of a symmetry class, so that a permutation would change its key set */
 export function refuseHalf(model: string, fields: readonly Field[], members: Members): void {
   for (const { name, keys = [] } of fields)
     for (const { start, end } of members.ranges) {

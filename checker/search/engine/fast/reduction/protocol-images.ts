@@ -4,12 +4,12 @@ import { internPair, secondOf } from '../memo/pair-interner.ts';
 import type { ProcessStates } from '../protocol/process-states.ts';
 import type { MessageBatch, ProtocolValues } from '../protocol/protocol-values.ts';
 
-/** Interned values with their memoised images under changes. */
+/** Interned values with their memoised images under transformations. */
 interface Images {
   image(id: number, change: number): number;
 }
 
-/** The images under changes of every kind of value in a protocol, all known by id. */
+/** Maps the id of each kind of value in a protocol to the id of its image under a transformation. */
 export abstract class ProtocolImages<Values extends Images = Images> {
   readonly events: Values;
   protected readonly locals: Values;
@@ -25,7 +25,7 @@ export abstract class ProtocolImages<Values extends Images = Images> {
     this.events = imagesOf(values.events);
   }
 
-  /** The process that takes the place of another. */
+  /** The index of the process that a transformation maps this one to. */
   abstract process(process: number, change: number): number;
 
   protected abstract readonly inboxes: Values;
@@ -44,7 +44,7 @@ export abstract class ProtocolImages<Values extends Images = Images> {
     );
   }
 
-  /** The messages sent in one step, sorted by receiver. */
+  /** The image of the messages sent in one step, sorted by receiver. */
   batches(batches: readonly MessageBatch[], change: number): readonly MessageBatch[] {
     const { batches: tuples } = this.values;
     return batches
@@ -56,7 +56,7 @@ export abstract class ProtocolImages<Values extends Images = Images> {
       .sort((a, b) => a.to - b.to);
   }
 
-  /** An inbox with all envelopes changed; `inboxes` remembers it. */
+  /** Computes the image of an inbox, which `inboxes` memoises. */
   protected inbox(inbox: number, change: number): number {
     const { inboxes } = this.values;
     return inboxes.with(
@@ -65,7 +65,7 @@ export abstract class ProtocolImages<Values extends Images = Images> {
     );
   }
 
-  /** A process state with its local state and inbox changed. */
+  /** Computes the image of a process state. */
   protected processState(states: ProcessStates, id: number, change: number): number {
     return states.idOf(
       this.local(states.localOf(id), change),

@@ -10,7 +10,7 @@ interface Recording {
   readonly event: number;
 }
 
-/** Checks that recording events in the history of states commutes with changes. */
+/** Checks that recording an event in the history is equivariant. */
 export class RecordTest {
   readonly #changes: ProtocolChanges;
   readonly #tested: Equivariant<Recording, Int32Array>;
@@ -41,7 +41,7 @@ export class RecordTest {
     };
   }
 
-  /** @throws ModelError if recording an event in a state does not commute with a change */
+  /** @throws ModelError if recording the event does not commute with a transformation */
   test(state: Int32Array, event: number): void {
     checkedAnswer(this.#changes, this.#tested, { state, event });
   }

@@ -8,16 +8,16 @@ import type { Symmetry } from './symmetry/symmetry.ts';
 interface Reductions {
   readonly symmetry: Symmetry | undefined;
   readonly normalisation: Normalisation | undefined;
-  /** Whether states are normalised. If not, `normalisation` only serves the windows. */
+  /** Whether states are normalised. If not, `normalisation` is used only to check the windows. */
   readonly isShifting: boolean;
   readonly windows: readonly Window[];
-  /** Whether unreduced successors are kept too, for properties of steps. */
+  /** Whether unreduced successors are kept too, for step properties. */
   readonly keepsSteps: boolean;
 }
 
 /** Replaces states by their representatives under symmetry and normalisation. */
 export class Representatives {
-  /** For each successor of the current state, the families whose least number has risen, as bits; after `noteRises`. */
+  /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `noteRises`. */
   readonly rises: number[] = [];
   #notesRises = false;
   readonly #symmetry: Symmetry | undefined;
@@ -36,7 +36,7 @@ export class Representatives {
     return this.#reductions.windows.length > 0;
   }
 
-  /** From now on, `rises` has an entry for each successor. */
+  /** Enables the recording of `rises`. */
   noteRises(): void {
     this.#notesRises = true;
   }
@@ -47,7 +47,7 @@ export class Representatives {
     if (this.#notesRises) this.rises.length = 0;
   }
 
-  /** The window that the numbers of a state exceed, as the index of its bound, or -1. */
+  /** The index of the first window bound that a state exceeds, or -1. */
   beyond(state: Int32Array): number {
     const { normalisation, windows } = this.#reductions;
     if (normalisation === undefined) return -1;
@@ -60,7 +60,7 @@ export class Representatives {
     return -1;
   }
 
-  /** Replaces a successor of the current state by its representative. */
+  /** Replaces a successor of the current state with its representative, in place. */
   canonicalize(state: Int32Array): void {
     const after = this.#reductions.keepsSteps ? state.slice() : undefined;
     const risen = this.#reduce(state);
@@ -68,21 +68,21 @@ export class Representatives {
     if (after !== undefined) this.#successors.push({ after, representative: state.slice() });
   }
 
-  /** The unreduced successors of the current state that a state represents. */
+  /** The unreduced successors of the current state that have this representative. */
   representedBy(state: Int32Array): readonly Int32Array[] {
     return this.#successors
       .filter(({ representative }) => representative.every((id, slot) => state[slot] === id))
       .map(({ after }) => after);
   }
 
-  /** The representative of a state that is no successor of the current one. */
+  /** Returns the representative of any state, without recording it as a successor. */
   representativeOf(state: Int32Array): Int32Array {
     const own = state.slice();
     this.#reduce(own);
     return own;
   }
 
-  /** The families whose least number is higher after a step than before, as bits. */
+  /** A bit mask of the families whose minimum rises in a step. */
   risenBetween(before: Int32Array, after: Int32Array): number {
     const normalisation = this.#normalisation;
     if (normalisation === undefined) return 0;
@@ -101,10 +101,7 @@ export class Representatives {
   }
 }
 
-/**
- * The reductions of states: by symmetry, and by normalisation of rising numbers. If the configuration only limits how far these are
- * apart (not `isShifting`), `orbits` checks that, and `shift` is undefined.
- */
+/** Sets up symmetry reduction and normalisation. Without `isShifting`, `shift` is undefined and `orbits` only enforces the windows. */
 export const reductionsOf = <Shift extends Normalisation>(
   configuration: Configuration,
   symmetry: Symmetry | undefined,

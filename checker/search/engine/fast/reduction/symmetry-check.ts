@@ -7,22 +7,22 @@ import type { Normaliser } from './rising/normaliser.ts';
 import type { Canonicalizer } from './symmetry/canonicalizer.ts';
 import type { RenamingSample } from './symmetry/renaming-sample.ts';
 
-/** States under changes, for functions of whole states. */
+/** Applies transformations to state vectors, in order to test functions of the whole state. */
 export interface RenamedStates {
   readonly changes: Changes;
   readonly components: Components;
-  /** The number of integers in a state's vector. */
+  /** The length of a state vector. */
   readonly width: number;
-  /** Writes the changed state into `into`. */
+  /** Writes the transformed state into `into`. */
   imageOf(state: Int32Array, change: number, into: Int32Array): void;
-  /** The component whose value a change moves to `component`. */
+  /** The component whose value a transformation moves to `component`. */
   sourceOf(change: number, component: number): number;
   describe(state: Int32Array): string;
-  /** Chooses the states in which a function is tested; without it all are. */
+  /** Chooses the states in which a function is tested. By default, it is tested in all of them. */
   readonly sampleOf?: ((place: string) => RenamingSample) | undefined;
 }
 
-/** States under the renamings of a declared symmetry. Components after the slots (inboxes) move like the slots that they are part of. */
+/** Applies the permutations of a declared symmetry. Inboxes, the components after the slots, move with their process's slot. */
 export function renamedStates(
   symmetry: Changes & { readonly states: Canonicalizer },
   components: Components,
@@ -40,7 +40,7 @@ export function renamedStates(
   };
 }
 
-/** States under shifts of their rising numbers, which keep every component in its place. */
+/** Applies shifts of rising numbers, which leave every component in place. */
 export const shiftedStates = (
   shift: Changes & { readonly states: Normaliser },
   components: Components,
@@ -51,30 +51,26 @@ export const shiftedStates = (
   sourceOf: (_, component) => component,
 });
 
-/** A function of a whole state whose answer must not depend on changes. */
+/** A function of the whole state whose result must be invariant under transformations. */
 export interface CheckedAnswer {
   /** Names the function, such as `raft: property "terms never fall"`. */
   readonly place: string;
-  /** The name under which its calls are counted, if it is another one. */
+  /** The name under which its calls are counted, if that differs from `place`. */
   readonly counted?: string | undefined;
-  /** Whether it answers something in a state. */
+  /** Whether its result in a state is non-empty. */
   readonly isSomething?: (state: Int32Array) => boolean;
-  /** The answer for a changed state, given in the terms of the unchanged one. Equal texts are equal answers. */
+  /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
   answer(image: Int32Array, change: number, note: Note): string;
-  /** The number that `ask` returns for a state, which saves the caller a look-up of its own. Default: 0. */
+  /** The number for `ask` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
 }
 
-/**
- * Checks that a function of a whole state does not depend on changes: once for all states that agree in every component that any
- * of the answers depends on.
- */
+/** Checks that a function of the whole state is invariant under transformations. The check is memoised by the union of the read sets. */
 export class SymmetryCheck {
   readonly #passed: Memo;
   readonly #sample: RenamingSample | undefined;
   readonly #isSomething: CheckedAnswer['isSomething'];
   readonly #resultOf: NonNullable<CheckedAnswer['resultOf']>;
-  /** The state that is being tested. */
   #state: Int32Array = new Int32Array(0);
 
   constructor(
@@ -91,7 +87,7 @@ export class SymmetryCheck {
       return image;
     };
     let reader: Reader;
-    // The input is the change itself: 0 for the state as it is.
+    // The input is the transformation itself, so 0 stands for the original state.
     const tested: Equivariant<number, string> = {
       answerTo: (change) =>
         answer(imageBy(change), change, (component, field) =>
@@ -112,9 +108,8 @@ export class SymmetryCheck {
   }
 
   /**
-   * Tests a state.
-   * @returns the number from `resultOf`
-   * @throws ModelError if the answer depends on a change
+   * Tests a state, and returns the number from `resultOf`.
+   * @throws ModelError if a transformation changes the result
    */
   ask(state: Int32Array, isStored = true): number {
     const sample = this.#sample;

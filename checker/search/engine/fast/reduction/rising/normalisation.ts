@@ -6,28 +6,25 @@ import type { Changes, Fault } from '../changes.ts';
 import type { Normaliser } from './normaliser.ts';
 import { familyOf, riseOf, ShiftedValues, shiftOf } from './shifted-values.ts';
 
-/**
- * The tested shifts: the numbers that are added to all numbers of a family. The small ones reach a constant in an `===` comparison, the
- * large one exceeds any constant in a `<` comparison.
- */
+/** The offsets that are tested. The small ones hit a constant in an `===` comparison, and the large one passes any constant in a `<`. */
 const TESTED_RISES = [1, 2, 3, 4, 5, 6, 7, 8, 1000];
 
-/** The shifts that raise a low number to a constant with which the model has compared, or past it. */
+/** The offsets that take a small number up to, or past, a constant that the model has compared with. */
 const risesToCertain = (): readonly number[] =>
   certainNumbers().flatMap((number) =>
     number > 8 ? [number - 2, number - 1, number, number + 1] : [],
   );
 
-/** The shifts of a thorough test. */
+/** The offsets of a thorough test. */
 const ALL_RISES = [...Array.from({ length: 128 }, (_, at) => at + 1), 1000];
 
-/** The normalisation of rising numbers, and the shifts by which it is tested that only their differences matter. */
+/** Normalises rising numbers, and supplies the shifts that test whether only their differences matter. */
 export class Normalisation implements Changes {
   readonly families: readonly string[];
   readonly states: Normaliser;
   /** There are infinitely many shifts. */
   readonly isExhaustive = false;
-  /** Numbers start at 0. */
+  /** Rising numbers start at 0, so the initial states are not invariant under shifts. */
   readonly keepsInitial = false;
   readonly translated = ' (with the old numbers)';
   #rises: readonly number[] = TESTED_RISES;
@@ -64,7 +61,7 @@ export class Normalisation implements Changes {
   }
 }
 
-/** Interned values with their images under shifts. */
+/** Memoises the spans and the shifted images of an interner's values. */
 export const shiftedInterner = (families: readonly string[], interner: Interner): ShiftedValues => {
   const spans: ReturnType<typeof spansIn>[] = [];
   return new ShiftedValues(families.length, {
@@ -77,6 +74,6 @@ export const shiftedInterner = (families: readonly string[], interner: Interner)
   });
 };
 
-/** Ids of values without rising numbers. */
+/** The image table for values that contain no rising numbers. */
 export const numberless = (families: number): ShiftedValues =>
   new ShiftedValues(families, { spanOf: () => undefined, shifted: (id) => id });

@@ -1,12 +1,9 @@
 import { ABSENT, type ShiftedValues, shiftOf } from './shifted-values.ts';
 
-/**
- * Shifts the rising numbers of a state so that the least one of each family is 0. States that differ only by shifts get one
- * representative.
- */
+/** Shifts the rising numbers of a state so that each family's minimum is 0. States that differ only by shifts share a representative. */
 export class Normaliser {
   readonly #families: number;
-  /** For each slot, the values that it has. */
+  /** The image table of each slot. */
   readonly #values: readonly ShiftedValues[];
 
   constructor(families: number, values: readonly ShiftedValues[]) {
@@ -18,15 +15,11 @@ export class Normaliser {
     return this.#values.length;
   }
 
-  /** The values of a slot. */
   valuesOf(slot: number): ShiftedValues {
     return this.#values[slot]!;
   }
 
-  /**
-   * Replaces a state by its representative.
-   * @returns the families that were shifted, as bits
-   */
+  /** Replaces a state with its representative in place, and returns a bit mask of the families that were shifted. */
   normalize(state: Int32Array): number {
     let shifted = 0;
     for (let family = 0; family < this.#families; family++) {
@@ -38,7 +31,7 @@ export class Normaliser {
     return shifted;
   }
 
-  /** The least number of a family in a state, or ABSENT. */
+  /** The minimum of a family in a state, or ABSENT. */
   leastIn(state: Int32Array, family: number): number {
     let least = ABSENT;
     for (let slot = 0; slot < this.#values.length; slot++) {
@@ -48,7 +41,7 @@ export class Normaliser {
     return least;
   }
 
-  /** The greatest number of a family in a state, or -1. */
+  /** The maximum of a family in a state, or -1. */
   greatestIn(state: Int32Array, family: number): number {
     let greatest = -1;
     for (let slot = 0; slot < this.#values.length; slot++) {

@@ -12,7 +12,7 @@ import { Normalisation, numberless, shiftedInterner } from './normalisation.ts';
 import { Normaliser } from './normaliser.ts';
 import { ABSENT, familyOf, riseOf, ShiftedValues, shiftOf } from './shifted-values.ts';
 
-/** The normalisation of a protocol, which has rising numbers in local states, messages and the history. */
+/** Normalises a protocol's rising numbers, which occur in local states, clocks, messages and the history. */
 export class ProtocolNormalisation extends Normalisation implements ProtocolChanges {
   readonly images: ShiftedProtocol;
   readonly record: RecordTest;
@@ -44,7 +44,7 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolChan
   }
 }
 
-/** The images under shifts of every kind of value in a protocol, with the spans of their rising numbers. */
+/** The shifted images and the spans of each kind of value in a protocol. */
 class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
   protected readonly inboxes: ShiftedValues;
   readonly #families: number;
@@ -66,7 +66,6 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     });
   }
 
-  /** Shifts leave processes as they are. */
   process(process: number): number {
     return process;
   }
@@ -82,7 +81,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     return this.values.withCondition(image, { ...condition, clock: shifted(clock, by) });
   }
 
-  /** The process states of one process, or of all processes of a class. */
+  /** The image table for the states of one process, or of all processes in a symmetry class. */
   processStates(states: ProcessStates): ShiftedValues {
     return new ShiftedValues(this.#families, {
       spanOf: (id, family) =>
@@ -103,7 +102,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     return { least: number, greatest: number };
   }
 
-  /** The families that a message has rising numbers of, as bits. */
+  /** A bit mask of the families that occur in a message. */
   familiesIn(message: number): number {
     let families = 0;
     for (let family = 0; family < this.#families; family++)
@@ -127,7 +126,7 @@ const spanIn = (values: ShiftedValues, id: number, family: number): Span => ({
   greatest: values.greatest(id, family),
 });
 
-/** The span of all; undefined if there is no number. */
+/** The smallest span that covers all spans, or undefined if they are all empty. */
 function union(spans: readonly Span[]): Span | undefined {
   const least = Math.min(ABSENT, ...spans.map((one) => one.least));
   return least === ABSENT

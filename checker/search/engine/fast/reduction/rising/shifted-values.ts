@@ -1,24 +1,21 @@
 import { enlarged } from '../../memo/growing-ints.ts';
 import { findPair, pairTable, setPair } from '../../memo/pair-table.ts';
 
-/**
- * The number of a shift, which adds `by` to all rising numbers of one family.
- * @param families the number of families
- */
+/** Encodes the shift that adds `by` to every rising number of one family, out of `families` in total. */
 export const shiftOf = (family: number, by: number, families: number): number =>
   (by > 0 ? 2 * by - 1 : -2 * by) * families + family;
 
 export const familyOf = (shift: number, families: number): number => shift % families;
 
-/** How much a shift adds to the numbers of its family. */
+/** The offset that a shift adds to the numbers of its family. */
 export function riseOf(shift: number, families: number): number {
   const code = Math.floor(shift / families);
   return code % 2 === 1 ? (code + 1) / 2 : -code / 2;
 }
 
-/** Computes on values what `ShiftedValues` memoises. */
+/** The computations that `ShiftedValues` memoises. */
 interface Shiftable {
-  /** The least and the greatest number of a family in the value, if it has any. */
+  /** The minimum and maximum of a family in the value, or undefined if the family does not occur. */
   spanOf(
     id: number,
     family: number,
@@ -27,17 +24,14 @@ interface Shiftable {
   shifted(id: number, family: number, by: number): number;
 }
 
-/** Returned as the least number where there is none: greater than all numbers. */
+/** The minimum of a family that does not occur. It exceeds every real number. */
 export const ABSENT = 2 ** 30;
 
-/**
- * Interned values with the memoised spans of their rising numbers, and their images under shifts. Hot: all methods look integers
- * up, unless a value is new.
- */
+/** Memoises the spans and the shifted images of interned values. This is hot: unless a value is new, every method is a table lookup. */
 export class ShiftedValues {
   readonly #families: number;
   readonly #values: Shiftable;
-  /** By id and family, two integers: 0 unknown, 1 if it has no rising number, else the least one plus 2; and the greatest one. */
+  /** Two integers per id and family: the minimum plus 2 (0 if unknown, 1 if the family does not occur), and the maximum. */
   #spans: Int32Array = new Int32Array(1 << 8);
   readonly #images = pairTable();
 
@@ -46,21 +40,20 @@ export class ShiftedValues {
     this.#values = values;
   }
 
-  /** The least number of a family, or ABSENT. */
+  /** The minimum of a family in a value, or ABSENT. */
   least(id: number, family: number): number {
-    // First the place, since finding it may replace the array.
+    // This call must come first, because it may replace the array.
     const at = this.#placeOf(id, family);
     const known = this.#spans[at]!;
     return known === 1 ? ABSENT : known - 2;
   }
 
-  /** The greatest number of a family, or -1. */
+  /** The maximum of a family in a value, or -1. */
   greatest(id: number, family: number): number {
     const at = this.#placeOf(id, family);
     return this.#spans[at] === 1 ? -1 : this.#spans[at + 1]!;
   }
 
-  /** The id of a shifted value. */
   image(id: number, shift: number): number {
     const family = familyOf(shift, this.#families);
     if (this.least(id, family) === ABSENT) return id;
@@ -71,7 +64,7 @@ export class ShiftedValues {
     return image;
   }
 
-  /** The place of a value's span in `#spans`, after computing it if it is new. */
+  /** The offset of a value's span in `#spans`, computing the span if necessary. */
   #placeOf(id: number, family: number): number {
     const at = 2 * (id * this.#families + family);
     while (at + 1 >= this.#spans.length) this.#spans = enlarged(this.#spans);

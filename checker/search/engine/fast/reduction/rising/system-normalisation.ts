@@ -8,7 +8,6 @@ import { Normalisation, shiftedInterner } from './normalisation.ts';
 import { Normaliser } from './normaliser.ts';
 import { familyOf, riseOf, shiftOf } from './shifted-values.ts';
 
-/** The normalisation of a plain system. */
 export const systemNormalisation = (
   families: readonly string[],
   { fields }: Slots,
@@ -21,7 +20,7 @@ export const systemNormalisation = (
     ),
   );
 
-/** For each action, the check that it does the same when all rising numbers are higher. */
+/** Builds, for each action, the check that it is equivariant under shifts. */
 export const shiftChecks = (
   { name, actions }: SystemInstance,
   parts: readonly (readonly MemoisedAction[])[],
@@ -36,7 +35,7 @@ export const shiftChecks = (
       (shift, slot, id) => {
         const [family, by] = [familyOf(shift, length), riseOf(shift, length)];
         const values = states.valuesOf(slot);
-        // A number that is lower than the shift was not shifted with the others.
+        // A number below the offset cannot have been shifted along with the others.
         const isRaised = values.least(id, family) >= by;
         return [slot, isRaised ? values.image(id, shiftOf(family, -by, length)) : 'not raised'];
       },

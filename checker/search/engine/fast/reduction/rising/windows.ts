@@ -6,7 +6,7 @@ export interface Window {
   readonly bound: number;
   readonly family: number;
   readonly limit: number;
-  /** Whether 0 counts as the least number even if the state does not have it. */
+  /** Whether the spread is measured from 0 instead of from the minimum in the state. */
   readonly fromFirst: boolean;
 }
 
@@ -14,7 +14,6 @@ export interface Window {
 export const familiesOf = ({ bounds }: Configuration): readonly string[] =>
   bounds.flatMap(({ measure }) => (measure.over === 'spread' ? [measure.family] : []));
 
-/** The bounds on the spread of rising numbers. */
 export const windowsOf = (configuration: Configuration): readonly Window[] => {
   const families = familiesOf(configuration);
   return configuration.bounds.flatMap(({ measure, limit }, bound) =>

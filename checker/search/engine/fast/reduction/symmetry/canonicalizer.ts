@@ -4,30 +4,29 @@ import type { RenamedSlots } from './renamed-values.ts';
 import { Ties } from './ties.ts';
 
 /**
- * Replaces each state by the representative of its orbit: the states that are equal up to renaming.
- *
- * The members of a class are sorted by the signatures of the values in their slots: numbers for the values with the member itself marked and
- * all other members replaced by their class. Renaming does not change signatures. If no two members are equal in all of them, their order
- * is the permutation; `Ties` orders equal members. Hot: without ties, only integers are looked up, and mostly those of the first slots.
+ * Replaces a state with the representative of its orbit under the symmetry group.
+ * The members of each class are sorted by signature: an id for a value in which the member itself is marked and all others are replaced by
+ * their class. Signatures are invariant under permutation, so the sorted order gives the permutation to apply, and `Ties` breaks ties. This
+ * is hot: without ties it only looks up integers, mostly for the first few slots.
  */
 export class Canonicalizer {
   /** The size of the stabilizer of the last canonicalized state: the number of permutations that fix it. */
   stabilizer = 1;
   readonly layout: RenamedSlots;
   readonly permutations: Permutations;
-  /** For each member its own slots, then those that no member owns. */
+  /** For each member, its own slots followed by the unowned slots. */
   readonly #compared: readonly Int32Array[];
-  /** The members, sorted by signatures. */
+  /** The members, sorted by signature. */
   readonly #order: Int32Array;
   readonly #image: Int32Array;
-  /** For each permutation and slot, the slot that its value moves to; filled for `#placed` permutations. */
+  /** For each permutation and slot, the slot that its value moves to. The first `#placed` permutations are filled in. */
   #targets: Int32Array = new Int32Array(1 << 8);
   /** The inverse of `#targets`. */
   #sources: Int32Array = new Int32Array(1 << 8);
   #placed = 0;
-  /** The count of keys of split collections for which `#targets` is valid. */
+  /** The key count of split collections for which `#targets` is valid. */
   #keys = 0;
-  /** For each slot the member that owns it, or -1, and its row among the slots of that member. */
+  /** For each slot, the member that owns it (or -1), and its position among that member's slots. */
   readonly #owner: Int32Array;
   readonly #row: Int32Array;
   readonly #ties: Ties;
@@ -53,7 +52,7 @@ export class Canonicalizer {
     this.#ties = new Ties(this);
   }
 
-  /** Replaces a state by its representative. */
+  /** Replaces a state with its representative, in place. */
   canonicalize(state: Int32Array): void {
     const order = this.#order;
     let tied = false;
@@ -82,7 +81,7 @@ export class Canonicalizer {
     for (let slot = 0; slot < this.#image.length; slot++) state[slot] = this.#image[slot]!;
   }
 
-  /** Writes the renamed state into `into`. */
+  /** Writes the permuted state into `into`. */
   imageOf(state: Int32Array, permutation: number, into: Int32Array): void {
     const { values, width } = this.layout;
     const base = this.#targetsOf(permutation);
@@ -101,13 +100,13 @@ export class Canonicalizer {
     return true;
   }
 
-  /** The slot whose value moves to a slot. */
+  /** The slot whose value a permutation moves to `slot`. */
   sourceOf(permutation: number, slot: number): number {
     const base = this.#targetsOf(permutation);
     return this.#sources[base + slot]!;
   }
 
-  /** Compares two members by their signatures in their own slots, then in those that no member owns. */
+  /** Compares two members by their signatures, first in their own slots and then in the unowned slots. */
   compare(state: Int32Array, one: number, other: number): number {
     const { values } = this.layout;
     const slots = this.#compared[one]!;
@@ -120,7 +119,7 @@ export class Canonicalizer {
     return 0;
   }
 
-  /** The place where the targets of a permutation start. */
+  /** The offset of a permutation in `#targets`, filling the table if necessary. */
   #targetsOf(permutation: number): number {
     const { width, split } = this.layout;
     if (split !== undefined && split.keyCounter.count !== this.#keys) {

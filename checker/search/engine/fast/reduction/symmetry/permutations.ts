@@ -2,27 +2,25 @@ import type { ProcessId } from '../../../../../language/values/process-id.ts';
 import { enlarged } from '../../memo/growing-ints.ts';
 import type { Members } from './symmetric-members.ts';
 
-/** If there are more permutations, only some are tested. */
+/** In a larger group, only a sample of the permutations is tested. */
 const MOST_TESTED = 120;
 
 /**
- * The interned permutations of symmetric ids. Permutation 0 is the identity. A permutation is given by its order: the members
- * that take the names of member 0, of member 1, and so on.
- *
- * Hot: `numberOf` walks a tree in one typed array, with one step for each member.
+ * Interns permutations of symmetric ids, with 0 as the identity. A permutation is given as an order: the members that map to member 0, to
+ * member 1, and so on. `numberOf` is hot, so it walks a trie in a single typed array.
  */
 export class Permutations {
   readonly members: Members;
   size = 0;
   readonly #count: number;
-  /** For each node and member the next node, or 0; after the last member, the permutation plus 1. */
+  /** For each node and member, the next node or 0. At the last level, it holds the permutation's id plus 1. */
   #tree: Int32Array = new Int32Array(1 << 10);
   #nodes = 1;
-  /** By permutation and place: the member at that place of the order. */
+  /** The preimage of each member, indexed by permutation and member. */
   #from: Int32Array = new Int32Array(1 << 8);
-  /** By permutation and member: its place in the order. */
+  /** The image of each member, indexed by permutation and member. */
   #to: Int32Array = new Int32Array(1 << 8);
-  /** By two members: the permutation that exchanges them, or 0 if it is not interned yet. */
+  /** For each pair of members, the id of their transposition, or 0 if it has not been interned yet. */
   readonly #exchanges: Int32Array;
 
   constructor(members: Members) {
@@ -32,7 +30,7 @@ export class Permutations {
     this.numberOf(Int32Array.from(members.ids.keys()));
   }
 
-  /** Interns the permutation that gives the member `order[place]` the name of the member `place`. */
+  /** Interns the permutation that maps member `order[place]` to member `place`. */
   numberOf(order: Int32Array): number {
     const count = this.#count;
     let node = 0;
@@ -44,23 +42,23 @@ export class Permutations {
     return node - 1;
   }
 
-  /** The member whose name a member takes. */
+  /** The image of a member. */
   to(permutation: number, member: number): number {
     return this.#to[permutation * this.#count + member]!;
   }
 
-  /** The member that takes the name of another. */
+  /** The preimage of a member. */
   from(permutation: number, member: number): number {
     return this.#from[permutation * this.#count + member]!;
   }
 
-  /** The id that replaces another. Ids of no class stay. */
+  /** The image of a process id. Ids outside the symmetry classes are fixed. */
   newName(permutation: number, id: ProcessId): ProcessId {
     const member = this.members.numberOf(String(id));
     return member === undefined ? id : this.members.idOf(this.to(permutation, member));
   }
 
-  /** The permutation that exchanges two members. */
+  /** The transposition of two members. */
   exchange(one: number, other: number): number {
     const known = this.#exchanges[one * this.#count + other]!;
     if (known > 0) return known;
@@ -77,17 +75,14 @@ export class Permutations {
     return this.numberOf(this.#to.slice(start, start + this.#count));
   }
 
-  /** The exchanges of neighbours in a class, which generate all permutations. */
+  /** The adjacent transpositions within each class, which generate the group. */
   get #neighbours(): readonly number[] {
     return this.members.ranges.flatMap(({ start, end }) =>
       Array.from({ length: end - start - 1 }, (_, at) => this.exchange(start + at, start + at + 1)),
     );
   }
 
-  /**
-   * The permutations that symmetry is tested with: all but the identity if they are few, else a set that generates all
-   * and one that moves every member.
-   */
+  /** The permutations to test: all but the identity in a small group, and otherwise the generators and one rotation. */
   get samples(): readonly number[] {
     if (this.members.permutations <= MOST_TESTED) return this.numberAll().slice(1);
     const shifted = Int32Array.from(this.members.ids.keys());
@@ -97,10 +92,7 @@ export class Permutations {
     return [...new Set([...this.#neighbours, this.numberOf(shifted)])].filter((one) => one > 0);
   }
 
-  /**
-   * Interns all permutations in an order that follows from the classes alone. So every thread that calls this first has the
-   * same numbers.
-   */
+  /** Interns all permutations in an order that depends only on the classes, so all threads that call this first agree on the ids. */
   numberAll(): readonly number[] {
     const orders = this.members.ranges.reduce<readonly (readonly number[])[]>(
       (done, { start, end }) => {
@@ -139,7 +131,7 @@ export class Permutations {
   }
 }
 
-/** All orders of some items, the given one first. */
+/** All orderings of the items, starting with the given one. */
 const ordersOf = (items: readonly number[]): readonly (readonly number[])[] =>
   items.length === 0
     ? [[]]

@@ -9,7 +9,7 @@ import type { Permutations } from './permutations.ts';
 import { renamedInterner } from './renamed-interner.ts';
 import { type Renamable, RenamedValues } from './renamed-values.ts';
 
-/** The images under renaming of every kind of value in a protocol, with their signatures. */
+/** The permuted images and the signatures of each kind of value in a protocol. */
 export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
   readonly permutations: Permutations;
   protected readonly inboxes: RenamedValues;
@@ -28,7 +28,7 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
     return this.#processes.get(String(name))!;
   }
 
-  /** The process states of one process, or of all processes of a class. */
+  /** The image table for the states of one process, or of all processes in a symmetry class. */
   processStates(states: ProcessStates): RenamedValues {
     const signatures = pairInterner();
     const { values } = this;
@@ -41,7 +41,7 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
         const local = states.localOf(id);
         return internPair(
           signatures,
-          // The condition of a process has no names in it, so it is a part of the signature as it is.
+          // A condition contains no process ids, so it enters the signature unchanged.
           values.withState(local, this.locals.signature(values.stateOf(local), member)),
           this.inboxes.signature(states.inboxOf(id), member),
         );
@@ -49,13 +49,13 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
     });
   }
 
-  /** Renames fault states: they contain the sides of a partition, and the Byzantine processes. */
+  /** The image table for fault states, which refer to processes through partitions and Byzantine sets. */
   faultStates(states: FaultStates): RenamedValues {
     return new RenamedValues(this.permutations, {
       hasNames: (id) => states.hasNames(id),
       renamed: (id, permutation) =>
         states.renamed(id, (process) => this.process(process, permutation)),
-      // Processes that only a partition tells apart are ordered by trying: that is no slower than a signature.
+      // Processes that differ only by a partition are left to `Ties`, which is no slower than a signature.
       signature: () => 0,
     });
   }
@@ -73,7 +73,7 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
               this.messages.hasNames(secondOf(envelopes, envelope)),
           ),
       renamed: (inbox, permutation) => this.inbox(inbox, permutation),
-      // The signature of a channel is that of its sender and those of its messages. Channels have no order.
+      // A channel's signature combines those of its sender and its messages. The channels themselves are unordered.
       signature: (inbox, member) => {
         const channels = new Map<number, number[]>();
         for (const envelope of inboxes.envelopesOf(inbox)) {
@@ -96,7 +96,7 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
     return this.permutations.members.numberOf(String(this.values.process(process).id));
   }
 
-  /** -1 for the marked member, below -1 the class of another member, else the number of the process. */
+  /** Returns -1 for the marked member, -2 - class for any other member, and the index of a process that is not symmetric. */
   #signatureOfProcess(process: number, member: number): number {
     const other = this.#memberAt(process);
     if (other === undefined) return process;

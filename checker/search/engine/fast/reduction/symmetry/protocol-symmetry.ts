@@ -13,19 +13,18 @@ import { renamedInterner } from './renamed-interner.ts';
 import type { RenamedValues } from './renamed-values.ts';
 import { permutationsOf, Symmetry } from './symmetry.ts';
 
-/** The renamings of the processes of each symmetric role, and of the symmetric values. */
 export const protocolPermutations = (instance: ProtocolInstance): Permutations | undefined =>
   permutationsOf(symmetricClasses(instance));
 
-/** The symmetry of a protocol. A process owns its process state, and the history slots keyed by it; no process owns the fault state. */
+/** The symmetry of a protocol. A process owns its process state and the history slots keyed by its id. The fault state is unowned. */
 export class ProtocolSymmetry extends Symmetry implements ProtocolChanges {
   readonly images: ProtocolRenaming;
   readonly record: RecordTest;
   readonly #model: string;
 
   /**
-   * @param processStates for each process; the same for all processes of a class
-   * @throws LayoutChange if the history has some members of a class as keys and not all
+   * @param processStates the interner of each process, shared within a symmetry class
+   * @throws LayoutChange if the history's keys include only part of a class
    */
   constructor(
     values: ProtocolValues,
@@ -63,7 +62,7 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolChanges {
     this.#model = values.name;
   }
 
-  /** @throws Asymmetry if a renaming changes the set of initial states; each process was tested, so it is the history */
+  /** @throws Asymmetry if a permutation changes the set of initial states; the processes have passed, so the history is at fault */
   testInitial(states: readonly Int32Array[]): void {
     const all = new Set(states.map(String));
     const image = Int32Array.from(states[0]!);

@@ -5,7 +5,7 @@ import { isRising } from '../../../../../language/values/rising.ts';
 import { isList } from '../../../../../language/values/shape.ts';
 import { withParts } from '../../../../../language/values/with-parts.ts';
 
-/** A value with every id in it replaced, at any depth. Parts of states without ids stay, and keep their keys. */
+/** Replaces every process id in a value, at any depth. Frozen parts without ids are reused, along with their cached keys. */
 export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): unknown {
   if (typeof value !== 'object' || value === null || isRising(value)) return value;
   if (value instanceof ProcessId) return newName(value);
@@ -14,10 +14,9 @@ export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): u
 }
 
 /**
- * A text for a form with ids replaced by other texts. Maps and sets are sorted again, so forms that differ only in replaced ids
- * get equal texts.
- * @param form has its fields in the order of their names, as a key has them
- * @param newName gives undefined for an id that stays
+ * Serialises a canonical form with its ids replaced. Maps and sets are sorted again, so the original ids do not affect the order.
+ * @param form must have its fields sorted by name, as in a canonical key
+ * @param newName returns undefined for an id that stays unchanged
  */
 export function renamedText(
   form: Json,

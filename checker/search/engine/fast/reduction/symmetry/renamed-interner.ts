@@ -5,13 +5,13 @@ import type { Permutations } from './permutations.ts';
 import { rename, renamedText } from './rename.ts';
 import { RenamedValues } from './renamed-values.ts';
 
-/** Interned values with their images and signatures under renaming. */
+/** Memoises the permuted images and the signatures of an interner's values. */
 export function renamedInterner(interner: Interner, permutations: Permutations): RenamedValues {
   const { members } = permutations;
   const signatures = new Map<string, number>();
-  /** The value that was asked for last: its texts are made one after the other. */
+  /** The last parsed value is cached, because the signatures of a value are requested consecutively. */
   let last: { readonly id: number; readonly form: Json } | undefined;
-  /** The value as text, with every member replaced by the text that `nameOf` gives. */
+  /** Serialises a value with every member replaced by the result of `nameOf`. */
   const textBy = (id: number, nameOf: (member: number) => string): string => {
     if (last?.id !== id) last = { id, form: JSON.parse(canonicalKey(interner.valueOf(id))) };
     return renamedText(last.form, (name) => {

@@ -3,7 +3,7 @@ import type { Permutations } from './permutations.ts';
 import { rename } from './rename.ts';
 import type { SplitSlots } from './renamed-values.ts';
 
-/** Under symmetry, a renaming moves the item of a key to the slot of the renamed key. From now on a key gets slots for its whole orbit. */
+/** A permutation moves a key's item to the slot of the permuted key, so this makes every new key claim slots for its whole orbit. */
 export function renamedKeys(
   { fields, keyCounter }: Slots,
   permutations: Permutations,

@@ -4,34 +4,30 @@ import { internCounter } from '../../memo/intern-counter.ts';
 import * as pairTables from '../../memo/pair-table.ts';
 import type { Permutations } from './permutations.ts';
 
-// Local constants: an imported binding is read anew at each use in a hot loop.
+// Local constants are faster in a hot loop than imported bindings, which are resolved on every use.
 const { findPair, pairTable, setPair } = pairTables;
 
-/** Computes on values what `RenamedValues` memoises. */
+/** The computations that `RenamedValues` memoises. */
 export interface Renamable {
   /** Whether the value contains any member. */
   hasNames(id: number): boolean;
-  /** The id of the renamed value. */
+  /** The id of the permuted value. */
   renamed(id: number, permutation: number): number;
-  /** A number for the value with one member marked and all others replaced by their class. */
+  /** An id for the value with one member marked and all others replaced by their class. */
   signature(id: number, member: number): number;
 }
 
-/** The most permutations for which images are kept in a dense array. */
+/** The largest group whose images are stored in a dense array. */
 const DENSE = 24;
 
-/**
- * Interned values with their memoised images under renaming, and their signatures for each member.
- *
- * Hot: `image` and `signature` look integers up, unless a value is new.
- */
+/** Memoises the permuted images and the signatures of interned values. This is hot: unless a value is new, both are table lookups. */
 export class RenamedValues {
-  /** By id: 0 unknown, 1 contains no member, 2 contains one. */
+  /** Whether each value contains a member: 0 if unknown, 1 if not, and 2 if so. */
   readonly #names = growingInts(1 << 8);
-  /** By id and permutation, plus 1. With more than `DENSE` permutations, `#sparse` has the images instead. */
+  /** The image plus 1, indexed by id and permutation. Groups larger than `DENSE` use `#sparse` instead. */
   readonly #images = growingInts(1 << 8);
   readonly #sparse = pairTable();
-  /** By id and member, plus 1. */
+  /** The signature plus 1, indexed by id and member. */
   readonly #signatures = growingInts(1 << 8);
   readonly #members: number;
   readonly #values: Renamable;
@@ -44,7 +40,6 @@ export class RenamedValues {
       permutations.members.permutations <= DENSE ? permutations.members.permutations : 0;
   }
 
-  /** The id of a renamed value. */
   image(id: number, permutation: number): number {
     if (permutation === 0 || this.#names.data[id] === 1) return id;
     const known =
@@ -54,7 +49,7 @@ export class RenamedValues {
     return known >= 0 ? known : this.#addImage(id, permutation);
   }
 
-  /** The signature of a value for a member. A renamed value has the same signature for the renamed member. */
+  /** Permuting both the value and the member leaves the signature unchanged. */
   signature(id: number, member: number): number {
     const known = this.#signatures.data[id * this.#members + member] ?? 0;
     return known > 0 ? known - 1 : this.#addSignature(id, member);
@@ -80,7 +75,6 @@ export class RenamedValues {
     return signature;
   }
 
-  /** Whether a value contains any member. */
   hasNames(id: number): boolean {
     widen(this.#names, id + 1);
     const names = this.#names.data;
@@ -89,12 +83,12 @@ export class RenamedValues {
   }
 }
 
-/** The slots of a state under renaming. */
+/** Describes how permutations act on the slots of a state vector. */
 export interface RenamedSlots {
   readonly width: number;
-  /** For each slot, the values that it has. */
+  /** The image table of each slot. */
   readonly values: readonly RenamedValues[];
-  /** For each member, the slots that it owns: as many, and in the same order, for all members of a class. */
+  /** The slots that each member owns. All members of a class own corresponding slots, in the same order. */
   readonly columns: readonly (readonly number[])[];
   readonly split?: SplitSlots | undefined;
 }
@@ -103,6 +97,6 @@ export interface RenamedSlots {
 export interface SplitSlots {
   readonly keyCounter: KeyCounter;
   has(slot: number): boolean;
-  /** The slot to which a permutation moves the value of a slot. It may change when the count of keys does. */
+  /** The slot to which a permutation moves the value of a slot. It may change whenever a key is added. */
   targetOf(slot: number, permutation: number): number;
 }

@@ -4,20 +4,20 @@ import type { Counts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
 
 /**
- * Chooses the states in which a function is tested by renaming, within the budget of the guards. First these are all states, with all renamings;
- * then a sample, with one renaming after the other.
+ * Chooses the states in which a function's symmetry is tested. While the guard budget lasts, every state is tested with every permutation.
+ * After that, a sample of the states is tested with one permutation each, in rotation.
  */
 export class RenamingSample {
-  /** Whether a state or a renaming was left out. */
+  /** Whether any state or permutation was skipped. */
   hasGaps = false;
   readonly #place: string;
   readonly #symmetry: Symmetry;
   readonly #budget: GuardBudget;
   readonly #counts: Counts;
-  /** For the first states in which an action has a step. */
+  /** States in which an action is enabled have a separate account, so that a rarely enabled action is still tested. */
   readonly #steps = new Account();
   readonly #others = new Account();
-  /** That of the state that was accepted last. */
+  /** The account of the state last passed to `has`. */
   #account = this.#others;
 
   constructor(place: string, symmetry: Symmetry, calls: ModelCalls) {
@@ -27,7 +27,7 @@ export class RenamingSample {
     this.#counts = calls.countsOf(place);
   }
 
-  /** Whether a state is tested. @param isSomething whether an action has a step in a state */
+  /** Whether to test a state. `isSomething` tells whether the action is enabled in it. */
   has(state: Int32Array, isSomething?: (state: Int32Array) => boolean): boolean {
     const budget = this.#budget;
     const { answers, calls } = this.#counts;
@@ -36,7 +36,7 @@ export class RenamingSample {
     return budget.isDue(this.#account, calls);
   }
 
-  /** The renamings for the test of the state that was accepted last. */
+  /** The permutations with which to test the state that `has` last accepted. */
   take(): readonly number[] {
     const { samples } = this.#symmetry;
     const account = this.#account;
@@ -51,7 +51,7 @@ export class RenamingSample {
     if (this.hasGaps) return;
     this.hasGaps = true;
     this.#symmetry.sampled.add(this.#place);
-    // A search on disk that goes on must know it, too.
+    // This makes a disk search log the call, so that the gap is still known after a resume.
     internCounter.count++;
   }
 }

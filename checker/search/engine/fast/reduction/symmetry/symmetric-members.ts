@@ -1,10 +1,10 @@
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 
-/** The members of all symmetric classes: ids that may be exchanged within their class, numbered from 0. */
+/** Numbers the members of all symmetry classes from 0. A class is a set of interchangeable ids. */
 export class Members {
   readonly ids: readonly ProcessId[];
   readonly count: number;
-  /** For each class, its first member and the end of its range. */
+  /** The half-open range of members in each class. */
   readonly ranges: readonly { readonly start: number; readonly end: number }[];
   /** The number of permutations: the product of the factorials of the class sizes. */
   readonly permutations: number;
@@ -25,7 +25,7 @@ export class Members {
     this.permutations = real.reduce((product, { length }) => product * factorial(length), 1);
   }
 
-  /** The number of a member by its id's text; undefined for an id of no class. */
+  /** Returns undefined for an id outside the symmetry classes. */
   numberOf(name: string): number | undefined {
     return this.#numbers.get(name);
   }

@@ -3,8 +3,8 @@ import type { Fault } from '../changes.ts';
 import type { Permutations } from './permutations.ts';
 
 /**
- * Names the members of a class that a function does not treat alike.
- * @param showsBy whether the function does not commute with another renaming either
+ * Identifies the members of a class that a function treats differently.
+ * @param showsBy whether another permutation also exposes the asymmetry
  */
 export function asymmetryOf(
   permutations: Permutations,

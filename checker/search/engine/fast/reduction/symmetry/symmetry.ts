@@ -6,7 +6,7 @@ import type { RenamedSlots } from './renamed-values.ts';
 import { Members } from './symmetric-members.ts';
 import { asymmetryOf } from './symmetry-report.ts';
 
-/** The symmetry of a model: its representatives, and the permutations by which it is tested. */
+/** The symmetry of a model: its canonicalizer, and the permutations with which the declaration is tested. */
 export class Symmetry implements Changes {
   readonly permutations: Permutations;
   readonly states: Canonicalizer;
@@ -39,13 +39,13 @@ export class Symmetry implements Changes {
     return asymmetryOf(this.permutations, permutation, showsBy);
   }
 
-  /** The size of the orbit of the state canonicalized last. */
+  /** The size of the orbit of the last canonicalized state. */
   get orbit(): number {
     return this.permutations.members.permutations / this.states.stabilizer;
   }
 }
 
-/** The permutations of classes of ids; undefined if no class has two. */
+/** Returns undefined if no class has at least two members. */
 export function permutationsOf(
   classes: ConstructorParameters<typeof Members>[0],
 ): Permutations | undefined {
@@ -53,6 +53,5 @@ export function permutationsOf(
   return members.count === 0 ? undefined : new Permutations(members);
 }
 
-/** The number of permutations in the symmetry group that a model declares. */
 export const groupSizeOf = (model: ModelInstance): number =>
   new Members(symmetricClasses(model)).permutations;

@@ -14,7 +14,7 @@ import { renamedInterner } from './renamed-interner.ts';
 import { renamedKeys } from './renamed-keys.ts';
 import { permutationsOf, Symmetry } from './symmetry.ts';
 
-/** The symmetry of a plain system. The slots keyed by a member belong to it, all others to no member. */
+/** The symmetry of a state-machine model. A member owns the slots that are keyed by its id. */
 export function systemSymmetry(
   { name, symmetricValues }: SystemInstance,
   slots: Slots,
@@ -31,10 +31,7 @@ export function systemSymmetry(
   });
 }
 
-/**
- * Checks that the set of initial states is invariant under renaming.
- * @throws ModelError if it is not
- */
+/** @throws ModelError if the set of initial states is not closed under permutation */
 export function testInitial(
   { name, initial }: SystemInstance,
   slots: Slots,
@@ -61,7 +58,7 @@ export function testInitial(
   checkedAnswer(symmetry, tested, 0);
 }
 
-/** For each action, the check that it commutes with renaming, which may make another action of it. */
+/** Builds, for each action, the check that it is equivariant. A permutation may map it to the same action for another member. */
 export function renamingChecks(
   { name, actions }: SystemInstance,
   parts: readonly (readonly MemoisedAction[])[],

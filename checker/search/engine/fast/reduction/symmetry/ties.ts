@@ -3,36 +3,35 @@ import type { Permutations } from './permutations.ts';
 import type { RenamedSlots } from './renamed-values.ts';
 import { factorial } from './symmetric-members.ts';
 
-/** The most orders that are tried for one state. */
+/** The maximum number of orderings that are tried for one state. */
 const MOST_ORDERS = 50_000;
 
-/** The part of the canonicalizer that `Ties` uses. */
 interface TiedStates {
   readonly layout: RenamedSlots;
   readonly permutations: Permutations;
-  /** The number of permutations that fix the state that was settled last. */
+  /** The size of the stabilizer of the last settled state. */
   stabilizer: number;
-  /** Is 0 for members with equal signatures. */
+  /** Returns 0 for members with equal signatures. */
   compare(state: Int32Array, one: number, other: number): number;
   fixes(state: Int32Array, permutation: number): boolean;
   imageOf(state: Int32Array, permutation: number, image: Int32Array): void;
 }
 
-/** Members with equal signatures, at places from `start` on. Exchanging members of one group leaves the state as it is. */
+/** Members with equal signatures, at the positions from `start` on. Swapping two members of one group fixes the state. */
 interface Tie {
   readonly start: number;
   readonly groups: readonly (readonly number[])[];
 }
 
 /**
- * Orders members with equal signatures. Members whose exchange leaves the state as it is need no order. All orders that remain are
- * tried: the lexicographically least renamed state is the representative. So the reduction is exact, whatever the signatures distinguish.
+ * Breaks ties between members with equal signatures. It tries every ordering, except for swaps that fix the state, and takes the
+ * lexicographically smallest image as the representative. The reduction is therefore exact, however weak the signatures are.
  */
 export class Ties {
   readonly #states: TiedStates;
   readonly #best: Int32Array;
   readonly #image: Int32Array;
-  /** The number of tried orders that give the least state. */
+  /** The number of orderings tried so far that give the smallest image. */
   #attained = 0;
 
   constructor(states: TiedStates) {
@@ -41,10 +40,7 @@ export class Ties {
     this.#image = new Int32Array(states.layout.width);
   }
 
-  /**
-   * Replaces a state by its representative.
-   * @param order the members, sorted by signatures
-   */
+  /** Replaces a state with its representative, given the members sorted by signature. */
   settle(state: Int32Array, order: Int32Array): void {
     const ties = this.#tiesOf(state, order);
     const tried = ties.reduce((product, { groups }) => product * ordersOf(groups), 1);
@@ -71,12 +67,12 @@ export class Ties {
     return ties;
   }
 
-  /** Tied members in groups, within which an exchange leaves the state as it is. */
+  /** Groups tied members so that any swap within a group fixes the state. */
   #exchangeable(state: Int32Array, members: Int32Array): readonly (readonly number[])[] {
     const groups: number[][] = [];
     const { permutations } = this.#states;
     for (const member of members) {
-      // Such exchanges compose, so one member of a group is enough to compare with.
+      // Such swaps compose, so it is enough to compare with one member of each group.
       const home = groups.find((group) =>
         this.#states.fixes(state, permutations.exchange(group[0]!, member)),
       );
@@ -86,14 +82,14 @@ export class Ties {
     return groups;
   }
 
-  /** Tries all orders of the ties from `at` on, with the earlier ties in their current order. */
+  /** Tries all orderings of the ties from `at` on, keeping the current ordering of earlier ties. */
   #try(state: Int32Array, order: Int32Array, ties: readonly Tie[], at: number): void {
     const tie = ties[at];
     if (tie === undefined) this.#compare(state, this.#states.permutations.numberOf(order));
     else this.#arrange(tie.groups, order, tie.start, () => this.#try(state, order, ties, at + 1));
   }
 
-  /** Calls `then` with each order of the members from `place` on, keeping the order within groups. */
+  /** Calls `then` for each interleaving of the groups, which is written into `order` from `place` on. */
   #arrange(
     groups: readonly (readonly number[])[],
     order: Int32Array,
@@ -128,7 +124,7 @@ export class Ties {
   }
 }
 
-/** The number of orders of the members of all groups, with the order within groups fixed. */
+/** The number of interleavings of the groups. */
 const ordersOf = (groups: readonly (readonly number[])[]): number =>
   groups.reduce(
     (orders, { length }) => orders / factorial(length),
