@@ -268,7 +268,7 @@ async function lockOf(path: string, isAlone: boolean): Promise<Lock> {
 
 /** Also the files of earlier formats. */
 const OWN_FILE =
-  /^(keys|parents|calls|rows-\d+|(keys|tables)-\d+-\d+|checkpoint(\.next)?|depth|process(-\d+|\.next)?)$/;
+  /^(keys|origins|calls|rows-\d+|(keys|tables)-\d+-\d+|checkpoint(\.next)?|depth|process(-\d+|\.next)?)$/;
 
 /** Creates a folder. Its parents come first: where a folder cannot be, as in /proc, Node.js never returns if it is to create them. */
 function create(path: string): void {
