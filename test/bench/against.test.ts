@@ -7,8 +7,8 @@ import { type Comparison, compare, HEADER, medianOf, rowOf, together } from './a
 import { run } from './run.ts';
 
 const raft: Comparison = {
-  old: { seconds: 10, processorSeconds: 18, megabytes: 400 },
-  now: { seconds: 12, processorSeconds: 9, megabytes: 500 },
+  old: { seconds: 10, cpuSeconds: 18, megabytes: 400 },
+  now: { seconds: 12, cpuSeconds: 9, megabytes: 500 },
 };
 
 test('the median of an even count is the mean of the two in the middle', () => {
@@ -23,7 +23,7 @@ test('the table has a row for each case, and says what cannot be compared', () =
     rowOf('together', together([raft, raft])),
   ];
   expect([HEADER, ...rows].join('\n')).toMatchInlineSnapshot(`
-    "                                          seconds                  processor                  megabytes
+    "                                          seconds                   CPU time                  megabytes
                                                   old      new  new/old      old      new  new/old      old      new  new/old
     raft                                         10.0     12.0     1.20     18.0      9.0     0.50      400      500     1.25
     redis lock                                   10.0     12.0     1.20     18.0      9.0     0.50      400      500     1.25    other states: 7, now 8

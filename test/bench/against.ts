@@ -42,11 +42,11 @@ export async function compare(
   };
 }
 
-const FIGURES = ['seconds', 'processorSeconds', 'megabytes'] as const;
+const FIGURES = ['seconds', 'cpuSeconds', 'megabytes'] as const;
 
 const usage = (of: (figure: keyof Usage) => number): Usage => ({
   seconds: of('seconds'),
-  processorSeconds: of('processorSeconds'),
+  cpuSeconds: of('cpuSeconds'),
   megabytes: of('megabytes'),
 });
 
@@ -71,7 +71,7 @@ const row = (name: string, cells: readonly string[]): string =>
   [name.padEnd(40), ...cells.map((cell) => cell.padStart(9))].join('');
 
 export const HEADER: string = [
-  row('', ['seconds', '', '', 'processor', '', '', 'megabytes']),
+  row('', ['seconds', '', '', 'CPU time', '', '', 'megabytes']),
   row(
     '',
     FIGURES.flatMap(() => ['old', 'new', 'new/old']),

@@ -37,17 +37,17 @@ interface Options {
   readonly only?: readonly string[];
   readonly against?: string;
   readonly pairs: string;
-  readonly threads?: string;
+  readonly workers?: string;
   readonly write?: true;
   readonly json?: true;
 }
 
 const values = new Command('npm run bench --')
-  .description('Measures searches as whole commands, with the number of threads that a user gets.')
+  .description('Measures searches as whole commands, with the default number of workers.')
   .option('--only <text...>', 'only cases whose names contain one of these')
   .option('--against <commit>', 'compares time and memory with an earlier commit')
   .option('--pairs <n>', 'with --against: how often each case is measured in both', '3')
-  .option('--threads <1,2,4,8>', 'only the time, with each number of threads')
+  .option('--workers <1,2,4,8>', 'only the time, with each number of workers')
   .option('--write', 'puts the figures of all cases into docs/performance.md')
   .option('--json', 'prints the figures as JSON')
   .addHelpText('after', `\nCases:\n  ${Object.keys(CASES).join('\n  ')}`)
@@ -83,12 +83,12 @@ async function compareAll(cases: Cases, commit: string): Promise<void> {
   if (both.length > 1) say(rowOf('together', together(both)));
 }
 
-async function measureThreads(cases: Cases, threads: readonly number[]): Promise<void> {
+async function measureWorkers(cases: Cases, workers: readonly number[]): Promise<void> {
   const row = (name: string, cells: readonly string[]) =>
     [name.padEnd(40), ...cells.map((cell) => cell.padStart(12))].join('');
   const secondsOf = async (args: string) => {
     const seconds: string[] = [];
-    for (const one of threads)
+    for (const one of workers)
       seconds.push((await run(`${args} --workers ${one}`)).seconds.toFixed(1));
     return seconds;
   };
@@ -96,7 +96,7 @@ async function measureThreads(cases: Cases, threads: readonly number[]): Promise
   say(
     row(
       'seconds',
-      threads.map((one) => counted(one, 'thread')),
+      workers.map((one) => counted(one, 'worker')),
     ),
   );
   await each(cases, secondsOf, row);
@@ -104,8 +104,8 @@ async function measureThreads(cases: Cases, threads: readonly number[]): Promise
 
 try {
   const cases = casesWith((!values.write && values.only) || ['']);
-  if (values.threads !== undefined)
-    await measureThreads(cases, numbersIn('--threads', values.threads));
+  if (values.workers !== undefined)
+    await measureWorkers(cases, numbersIn('--workers', values.workers));
   else if (values.against !== undefined) await compareAll(cases, values.against);
   else {
     const rows = await each(cases, measure, shown);

@@ -11,10 +11,10 @@ const HEADER = [
   'case',
   'states',
   'transitions',
-  'seconds',
-  'transitions a second',
-  'bytes a state',
-  'speed relative to the reference engine',
+  'wall seconds',
+  'CPU seconds',
+  'MB',
+  'speed-up over the reference engine',
 ];
 
 type Rows = readonly (readonly [name: string, measured: Measured])[];
@@ -33,7 +33,7 @@ function table(rows: Rows): string {
   const machine = `${availableParallelism()} cores of ${cpu}, Node ${process.versions.node}`;
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`;
   return [
-    `\`npm run bench -- --write\` made this table, with ${machine}:\n\n`,
+    `\`npm run bench -- --write\` produced this table on ${machine}:\n\n`,
     line(HEADER),
     line(['---', ...HEADER.slice(1).map(() => '---:')]),
     ...rows.map((row) => line(cellsOf(row))),
@@ -45,7 +45,7 @@ const cellsOf = ([name, row]: Rows[number]): readonly string[] => [
   row.states.toLocaleString('en'),
   row.transitions.toLocaleString('en'),
   row.seconds.toFixed(1),
-  row.transitionsPerSecond.toLocaleString('en', { maximumSignificantDigits: 2 }),
-  row.bytesPerState.toFixed(0),
-  `${row.timesReference.toLocaleString('en', { maximumSignificantDigits: 2 })} times`,
+  row.cpuSeconds.toFixed(1),
+  row.megabytes.toFixed(0),
+  row.timesReference.toLocaleString('en', { maximumSignificantDigits: 2 }),
 ];

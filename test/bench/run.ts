@@ -11,8 +11,8 @@ export const HERE: string = fileURLToPath(new URL('../..', import.meta.url));
 /** What a command used, from its start to its end. */
 export interface Usage {
   readonly seconds: number;
-  /** The time of all processors together, which depends less on what else the machine does. */
-  readonly processorSeconds: number;
+  /** The CPU time of all its processes, which depends less on what else the machine does. */
+  readonly cpuSeconds: number;
   /** The peak of its memory; of several processes, the sum of their peaks. */
   readonly megabytes: number;
 }
@@ -72,7 +72,7 @@ function usageIn(notes: string): Omit<Usage, 'seconds'> {
   const sum = (of: (one: NodeJS.ResourceUsage) => number) =>
     all.reduce((total, one) => total + of(one), 0);
   return {
-    processorSeconds: sum((one) => one.userCPUTime + one.systemCPUTime) / 1e6,
+    cpuSeconds: sum((one) => one.userCPUTime + one.systemCPUTime) / 1e6,
     megabytes: sum(({ maxRSS }) => maxRSS) / 1024,
   };
 }

@@ -95,6 +95,18 @@ export function textOf(form: Json): string {
   return text;
 }
 
+/** Whether two canonical forms have the same text. This is much faster than comparing the texts. */
+export function areEqualForms(one: Json | undefined, other: Json | undefined): boolean {
+  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
+    return one === other;
+  const names = Object.keys(one);
+  return (
+    Array.isArray(one) === Array.isArray(other) &&
+    names.length === Object.keys(other).length &&
+    names.every((name) => areEqualForms(Reflect.get(one, name), Reflect.get(other, name)))
+  );
+}
+
 /** The exact form of a rising number; that of the family's `none` has no number. */
 const exactFormOf = (one: Rising): Json => ({
   '#rising': Number.isFinite(Rising.numberOf(one))

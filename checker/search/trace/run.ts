@@ -90,6 +90,7 @@ function afterTransition(run: Run, transition: Transition): readonly Run[] {
   const expected = textOfTransition(transition);
   return run.system
     .successors(endOf(run))
+    .filter(({ transition: { kind } }) => kind === transition.kind)
     .filter((successor) => textOfTransition(successor.transition) === expected)
     .map((successor) => after(run, successor));
 }

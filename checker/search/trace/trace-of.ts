@@ -4,7 +4,12 @@ import type { CallsForm } from '../../language/property/calls-form.ts';
 import type { Predicate, Property, Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { firstOfEach } from '../../language/values/by-text.ts';
-import { canonicalForm, formOfAnything, textOf } from '../../language/values/canonical.ts';
+import {
+  areEqualForms,
+  canonicalForm,
+  formOfAnything,
+  textOf,
+} from '../../language/values/canonical.ts';
 import { readable } from '../../language/values/readable.ts';
 import { shapeOf } from '../../language/values/shape.ts';
 import { abstractForm, abstractStep, changedSlots } from '../semantics/abstract-step.ts';
@@ -100,7 +105,7 @@ export function runsOf(
 }
 
 const isSameForm = (one: StateForm, other: StateForm | undefined): boolean =>
-  other !== undefined && textOf(one) === textOf(other);
+  other !== undefined && areEqualForms(one, other);
 
 /** The trace of a run. */
 export function traceOfRun(configuration: Configuration, run: Run, finding: Finding): Trace {
