@@ -71,7 +71,7 @@ function propose(state: State, ballot: number) {
 
 const paxos = system({
   name: 'paxos with one set of messages',
-  parameters: { ballots: integer(4, { from: 1, to: 6 }) },
+  parameters: { ballots: integer(3, { from: 1, to: 6 }) },
   define: ({ ballots }) => {
     const all = Array.from({ length: ballots }, (_, ballot) => ballot);
     return behaviour<State>(

@@ -6,7 +6,7 @@ import { whyUnreduced } from '../reduction/applicability.ts';
 import { familiesOf } from '../reduction/rising/windows.ts';
 import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
 import { entriesOf, kindOf } from './key-slots.ts';
-import { type Layout, LayoutChange, type Slots } from './slots.ts';
+import { familyKeys, type Layout, LayoutChange, type Slots } from './slots.ts';
 
 /** The numbers of states at which a search considers splitting. Only counts decide, so that every run decides alike. */
 const REVIEWS = [2_000, 16_000, 128_000];
@@ -25,12 +25,14 @@ const canSplit = (configuration: Configuration, options: SearchOptions): boolean
   (whyUnreduced(configuration, options) !== undefined ||
     groupSizeOf(configuration.model) <= MAX_GROUP);
 
-/** The layout with which a search starts. `--engine plain` splits every collection at once. */
+/** The layout with which a search starts. `--engine plain` at once splits every collection that has no slot per process. */
 export function initialLayout(configuration: Configuration, options: SearchOptions): Layout {
   const { model } = configuration;
   const isForced = options.engine === 'plain' && canSplit(configuration, options);
   const fields = isForced && model.kind === 'system' ? Object.entries(model.initial[0] ?? {}) : [];
-  const split = fields.flatMap(([name, value]) => (kindOf(value) ? [[name, MIN_CAPACITY]] : []));
+  const split = fields.flatMap(([name, value]) =>
+    kindOf(value) && !familyKeys(value) ? [[name, MIN_CAPACITY]] : [],
+  );
   return { whole: [], split: Object.fromEntries(split) };
 }
 

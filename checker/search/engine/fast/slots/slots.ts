@@ -187,7 +187,7 @@ const isUnorderedMap = (value: unknown): value is ImmutableMap<unknown, unknown>
   ImmutableMap.isMap(value) && !isOrdered(value);
 
 /** The keys of a non-empty Map whose keys are all process ids, in the order of the Map; undefined for any other value. */
-function familyKeys(value: unknown): readonly ProcessId[] | undefined {
+export function familyKeys(value: unknown): readonly ProcessId[] | undefined {
   if (!isUnorderedMap(value) || value.size === 0) return undefined;
   const keys: readonly unknown[] = [...value.keys()];
   const ids = keys.filter((key) => key instanceof ProcessId);

@@ -1,9 +1,16 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Set } from 'immutable';
+import { Map, Set } from 'immutable';
 import { expect, onTestFinished, test } from 'vitest';
-import { behaviour, forEach, reachable, spec, system } from '../../../../../checker/index.ts';
+import {
+  behaviour,
+  forEach,
+  processes,
+  reachable,
+  spec,
+  system,
+} from '../../../../../checker/index.ts';
 import type { Action } from '../../../../../checker/language/model/system.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { check } from '../../../../../checker/search/check.ts';
@@ -60,4 +67,22 @@ test('an action that depends on the order of a split set is rejected', async () 
   await expect(searched({ send, take }, { engine: 'plain' })).rejects.toThrow(
     /action "take".*order/s,
   );
+});
+
+test('a Map keyed by processes keeps its order, on which a model may rely', async () => {
+  const all = processes('node', 3);
+  const model = system({
+    name: 'first',
+    define: () =>
+      behaviour(
+        { done: Map(all.map((one) => [one, false])) },
+        { next: ({ done }) => ({ done: done.set(done.findKey((is) => !is) ?? all[0]!, true) }) },
+      ),
+  });
+  const configuration = configure(
+    spec(model, { about: '', properties: [reachable('all', ({ done }) => done.every(Boolean))] }),
+  );
+  expect(await check(configuration, searching('bfs', { engine: 'plain' }))).toMatchObject({
+    states: 4,
+  });
 });
