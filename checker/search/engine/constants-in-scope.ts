@@ -4,9 +4,9 @@ import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
 import type { Constants } from '../../language/values/twins.ts';
+import { withScopes } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';
 import { readableVariables } from './readable-variables.ts';
-import { withScopes } from './scopes.ts';
 
 /** For each function that was examined before, the objects that it can read. */
 const known = new WeakMap<object, readonly object[]>();

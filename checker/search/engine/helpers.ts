@@ -1,5 +1,5 @@
+import { withScopes } from './closure-inspection.ts';
 import { readableVariables } from './readable-variables.ts';
-import { withScopes } from './scopes.ts';
 
 /** A function of the author, and all that it may call, as far as their names are in the text of a caller. */
 export const withHelpers = (run: object): readonly object[] =>

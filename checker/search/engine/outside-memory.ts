@@ -4,11 +4,11 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { ofAuthor } from '../../language/values/author.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
+import { withScopes } from './closure-inspection.ts';
 import { functionsIn, isObject } from './constants-in-scope.ts';
 import { hiddenContents, isProxy } from './hidden-contents.ts';
 import { changedReadings } from './outside-world.ts';
 import { readableVariables } from './readable-variables.ts';
-import { withScopes } from './scopes.ts';
 
 /** The values in an object, or in what a function can read, each with the name of the variable that leads to it. */
 type Contents = readonly (readonly [value: unknown, variable: string])[];

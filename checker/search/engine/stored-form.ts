@@ -10,7 +10,7 @@ import { withParts } from '../../language/values/with-parts.ts';
 type AnyRecord = Record<{ [field: string]: unknown }>;
 
 /** Builds the value for each tagged form from its decoded parts. */
-const MADE: Readonly<globalThis.Record<string, (parts: readonly unknown[]) => unknown>> = {
+const BUILDERS: Readonly<globalThis.Record<string, (parts: readonly unknown[]) => unknown>> = {
   '#array': (items) => items,
   '#set': (items) => Set(items),
   '#ordered-set': (items) => OrderedSet(items),
@@ -64,8 +64,8 @@ export class StoredForm {
     if ('#record' in form) return this.#record(form);
     const [tag = '', content] = Object.entries(form)[0] ?? [];
     // A field may have the name of a method, such as `constructor`.
-    const made = Object.hasOwn(MADE, tag) ? MADE[tag] : undefined;
-    if (made !== undefined && Array.isArray(content)) return made(content.map(this.read));
+    const build = Object.hasOwn(BUILDERS, tag) ? BUILDERS[tag] : undefined;
+    if (build !== undefined && Array.isArray(content)) return build(content.map(this.read));
     if (tag === '#id') return this.#idOf(String(content));
     if (tag === '#undefined') return undefined;
     if (tag === '#number') return Number(content);

@@ -7,9 +7,9 @@ import type { ModelCalls } from './memo/model-calls.ts';
 import type { MemoisedPropertyChecker } from './properties/memoised-property-checker.ts';
 import type { StateBounds } from './properties/state-bounds.ts';
 import type { EnvironmentSteps } from './protocol/environment-steps.ts';
-import type { Changes } from './reduction/changes.ts';
 import type { Representatives } from './reduction/representatives.ts';
 import type { Symmetry } from './reduction/symmetry/symmetry.ts';
+import type { Transformations } from './reduction/transformations.ts';
 import type { Layout, Slots } from './slots/slots.ts';
 import type { StepLabels } from './steps/step-labels.ts';
 import type { Steps } from './steps/steps.ts';
@@ -55,7 +55,7 @@ export interface CompiledModel {
   /** Undefined if states are not reduced by symmetry. */
   readonly symmetry: Symmetry | undefined;
   /** The changes of states (renamings and shifts) by which the search merges states. They must make no difference to the model. */
-  readonly changes: readonly Changes[];
+  readonly changes: readonly Transformations[];
   /** Undefined without symmetry and without bounds on rising numbers. */
   readonly orbits: Representatives | undefined;
   /** Runs and counts the calls of model functions. */

@@ -18,19 +18,19 @@ const INTERVAL = 0.1;
 /** The fraction of the JavaScript heap that a search may fill. The heap holds the model's values. */
 const HEAP_SHARE = 0.9;
 /** The corresponding fraction for the liveness check that follows an incomplete search. */
-const HEAP_SHARE_AFTER = 0.97;
+const LIVENESS_HEAP_SHARE = 0.97;
 /** The minimum free heap, in bytes. */
-const HEAP_LEFT = 8 * 2 ** 20;
+const MIN_FREE_HEAP = 8 * 2 ** 20;
 
 /** The fraction of each limit that is reserved for checking liveness after an incomplete search, and the minimum time in seconds. */
-const JUDGING_SHARE = 0.1;
-const LEAST_JUDGING = 2;
+const LIVENESS_SHARE = 0.1;
+const MIN_LIVENESS_SECONDS = 2;
 
 /** The fraction of the memory limit that a disk search aims to fill. */
 const MEMORY_TO_FILL = 0.75;
 
 /** The factor by which a disk search may exceed the memory limit until its first checkpoint. */
-const TO_ADVANCE = 1.25;
+const FIRST_CHECKPOINT_SLACK = 1.25;
 
 const NODE = Number.parseInt(process.versions.node, 10);
 
@@ -95,8 +95,8 @@ export const limitsOfSearch = (limits: SearchLimits): SearchLimits => {
   const { seconds, megabytes } = limits;
   return {
     ...limits,
-    ...(seconds && { seconds: Math.max(seconds / 2, seconds - secondsToJudge(limits)) }),
-    ...(megabytes && { megabytes: (1 - JUDGING_SHARE) * megabytes }),
+    ...(seconds && { seconds: Math.max(seconds / 2, seconds - livenessSeconds(limits)) }),
+    ...(megabytes && { megabytes: (1 - LIVENESS_SHARE) * megabytes }),
   };
 };
 
@@ -109,13 +109,13 @@ export const limitsOfLivenessCheck = (
   const isHurried = seconds !== undefined || stopped === 'interrupted';
   const used = process.memoryUsage.rss() / 2 ** 20;
   return {
-    ...(isHurried && { seconds: secondsToJudge(limits) }),
-    ...(megabytes && { megabytes: Math.max(megabytes, used + JUDGING_SHARE * megabytes) }),
+    ...(isHurried && { seconds: livenessSeconds(limits) }),
+    ...(megabytes && { megabytes: Math.max(megabytes, used + LIVENESS_SHARE * megabytes) }),
   };
 };
 
-const secondsToJudge = ({ seconds = 0 }: SearchLimits): number =>
-  Math.max(LEAST_JUDGING, JUDGING_SHARE * seconds);
+const livenessSeconds = ({ seconds = 0 }: SearchLimits): number =>
+  Math.max(MIN_LIVENESS_SECONDS, LIVENESS_SHARE * seconds);
 
 /** Whether a disk search may allocate this many bytes. */
 export const hasRoomFor = ({ limits }: SearchOptions, bytes: number): boolean =>
@@ -123,7 +123,7 @@ export const hasRoomFor = ({ limits }: SearchOptions, bytes: number): boolean =>
   process.memoryUsage.rss() + bytes < MEMORY_TO_FILL * limits.megabytes * 2 ** 20;
 
 /** The memory limit to suggest for resuming a disk search that ran out: 1.5 times the current use, rounded up to 100 megabytes. */
-export const megabytesToGoOn = (): number =>
+export const megabytesToResume = (): number =>
   100 * Math.ceil((1.5 * process.memoryUsage.rss()) / 2 ** 20 / 100);
 
 /** Returns a stopwatch that starts now. */
@@ -141,9 +141,9 @@ function stopOf(
 ): Stop | undefined {
   if (signal?.aborted) return 'interrupted';
   if (limits.seconds !== undefined && seconds >= limits.seconds) return 'time';
-  const most = (limits.megabytes ?? Infinity) * (mustAdvance ? TO_ADVANCE : 1);
-  if (megabytes >= most) return 'memory';
-  return isHeapFull(isJudging ? HEAP_SHARE_AFTER : HEAP_SHARE) ? 'memory' : undefined;
+  const maxMegabytes = (limits.megabytes ?? Infinity) * (mustAdvance ? FIRST_CHECKPOINT_SLACK : 1);
+  if (megabytes >= maxMegabytes) return 'memory';
+  return isHeapFull(isJudging ? LIVENESS_HEAP_SHARE : HEAP_SHARE) ? 'memory' : undefined;
 }
 
 /** Whether the old generation has filled the given fraction of its limit. */
@@ -152,7 +152,7 @@ function isHeapFull(share: number): boolean {
     .filter(({ space_name }) => !space_name.startsWith('new'))
     .reduce((sum, { space_used_size }) => sum + space_used_size, 0);
   const limit = getHeapStatistics().heap_size_limit - YOUNG_HEAP;
-  return used > Math.min(share * limit, limit - HEAP_LEFT);
+  return used > Math.min(share * limit, limit - MIN_FREE_HEAP);
 }
 
 /** Whether an error means that an array or a Map cannot grow. */

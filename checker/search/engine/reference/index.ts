@@ -34,20 +34,20 @@ export const referenceEngine: Engine = {
     const system = noted(place, () => transitionSystemOf(configuration));
     const search = new ReferenceSearch(configuration, undefined, system);
     const isEnough = isEnoughFor(configuration, options);
-    const { states: mostStates = Infinity, depth: mostDepth = Infinity } = options.limits;
-    const twins = new Twins(constantsOf(configuration));
+    const { states: maxStates = Infinity, depth: maxDepth = Infinity } = options.limits;
+    const clones = new Twins(constantsOf(configuration));
     let isSampled = false;
     const testPurity = (state: ModelState | undefined, turn: number) => {
       if (state === undefined) return;
       if (Math.min(turn, search.rarest) < ALWAYS_TESTED || turn % SAMPLED === 0)
-        refuseImpurity(configuration, system, state, turn, twins);
+        refuseImpurity(configuration, system, state, turn, clones);
       else isSampled = true;
     };
     function* turns() {
       const run = search.run();
       while (!noted(place, () => run.next()).done) {
-        if (search.states >= mostStates) search.stop('states');
-        if (search.depth >= mostDepth) search.stop('depth');
+        if (search.states >= maxStates) search.stop('states');
+        if (search.depth >= maxDepth) search.stop('depth');
         if (search.stopped !== undefined || isEnough([...search.found.keys()])) return;
         noted(place, () => testPurity(search.currentState, search.states));
         yield;

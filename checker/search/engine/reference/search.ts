@@ -102,7 +102,7 @@ export class ReferenceSearch {
     for (const node of level) {
       this.#current = node;
       this.#noteSent(node.view.inFlight);
-      this.#judge('step', node, { state: node.view, isStart: true });
+      this.#check('step', node, { state: node.view, isStart: true });
     }
     while (level.length > 0) {
       const next: Node[] = [];
@@ -120,9 +120,9 @@ export class ReferenceSearch {
   #expand(node: Node): readonly Node[] {
     this.states++;
     this.rarest = Number.POSITIVE_INFINITY;
-    this.#judge('state', node, { state: node.view });
+    this.#check('state', node, { state: node.view });
     const successors = this.#system.successors(node.state);
-    if (isDeadlock(successors)) this.#judge('deadlock', node, { state: node.view });
+    if (isDeadlock(successors)) this.#check('deadlock', node, { state: node.view });
     return successors.flatMap((successor) => {
       const target = this.#nodeOf(successor.target, { from: node, successor });
       const bound = brokenBound(this.#configuration, target.state, target.view);
@@ -138,7 +138,7 @@ export class ReferenceSearch {
       if (action !== 'lie') this.#noteSent(successor.sent ?? []);
       if (target.key !== node.key) {
         const { step } = successor;
-        this.#judge('step', target, { state: target.view, before: node.view, step });
+        this.#check('step', target, { state: target.view, before: node.view, step });
       }
       return [target];
     });
@@ -153,7 +153,7 @@ export class ReferenceSearch {
   }
 
   /** Evaluates the undecided properties of one category, and stores the execution for each that is violated or witnessed here. */
-  #judge(by: DecidedBy, node: Node, moment: Moment): void {
+  #check(by: DecidedBy, node: Node, moment: Moment): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
       if (this.found.has(number) || isLiveness(kind) || DECIDED_BY[kind] !== by) continue;

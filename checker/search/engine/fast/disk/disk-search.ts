@@ -1,5 +1,5 @@
 import type { Exploration } from '../../engine.ts';
-import { hasRoomFor, megabytesToGoOn } from '../../limits/run-within.ts';
+import { hasRoomFor, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
@@ -275,7 +275,7 @@ export class DiskSearch {
       ...{ restored, isOutdated: this.#folder.isOutdated },
       bytesPerState: FINGERPRINT_BYTES + PARENT_BYTES,
       ...(stopped === 'memory' && {
-        lacking: { states: this.savedStates, megabytes: megabytesToGoOn() },
+        lacking: { states: this.savedStates, megabytes: megabytesToResume() },
       }),
     };
   }

@@ -7,10 +7,10 @@ import * as pairTables from './pair-table.ts';
 const { findPair, pairTable, setPair } = pairTables;
 
 /** A read of any further field counts as a read of the whole value. */
-export const MOST_FIELDS = 62;
+export const MAX_FIELDS = 62;
 
 /** A read is a component and a field packed into one integer; field 0 is the whole component. */
-const FIELDS = MOST_FIELDS + 2;
+const FIELDS = MAX_FIELDS + 2;
 
 export const readOf = (component: number, field: number): number => component * FIELDS + field;
 
@@ -18,7 +18,7 @@ export const componentIn = (read: number): number => (read / FIELDS) | 0;
 export const fieldIn = (read: number): number => read % FIELDS;
 
 /** The result of a lookup that misses. */
-export const UNDECIDED = -1;
+export const MISS = -1;
 
 /** An id that no read returns. */
 const NO_ID = -2;
@@ -57,17 +57,17 @@ export function clearTree(tree: DecisionTree): void {
 }
 
 /** Returns the memoised result for a state, or a negative number on a miss. */
-export function decide(tree: DecisionTree, components: Components, state: Int32Array): number {
+export function lookUp(tree: DecisionTree, components: Components, state: Int32Array): number {
   const nodes = tree.nodes.data;
-  if (nodes[0] === 0) return UNDECIDED;
+  if (nodes[0] === 0) return MISS;
   let node = 0;
   for (;;) {
     const read = nodes[1 + 2 * node]!;
     if (read < 0) return -1 - read;
     const id = idOfRead(components, state, read);
-    if (id < 0) return UNDECIDED;
+    if (id < 0) return MISS;
     node = childOf(tree, node, id);
-    if (node < 0) return UNDECIDED;
+    if (node < 0) return MISS;
   }
 }
 
@@ -77,8 +77,8 @@ const childOf = ({ nodes, next }: DecisionTree, node: number, id: number): numbe
 
 export const sizeOf = ({ nodes }: DecisionTree): number => nodes.data[0]!;
 
-/** Like `decide`, but also visits the read set of the result, in order. */
-export function decideVisiting(
+/** Like `lookUp`, but also visits the read set of the result, in order. */
+export function lookUpVisiting(
   tree: DecisionTree,
   components: Components,
   state: Int32Array,
@@ -92,7 +92,7 @@ export function decideVisiting(
     visit(componentIn(read), fieldIn(read));
     node = childOf(tree, node, idOfRead(components, state, read));
   }
-  return UNDECIDED;
+  return MISS;
 }
 
 /** The id that a read returns, or a negative number if the field has not been interned yet. */
@@ -103,7 +103,7 @@ export function idOfRead(components: Components, state: Int32Array, read: number
 }
 
 /** Whether the function has read the same values in every call. */
-export const hasOneResult = ({ nodes: { data }, wasCleared }: DecisionTree): boolean =>
+export const hasSingleEntry = ({ nodes: { data }, wasCleared }: DecisionTree): boolean =>
   !wasCleared &&
   data.subarray(1, 1 + 2 * data[0]!).filter((read, at) => at % 2 === 0 && read < 0).length === 1;
 
@@ -124,11 +124,11 @@ export const countOfComponentsReadBy = ({ reads: { data } }: DecisionTree): numb
  * repeats them, unless it caches a constant of the model and so reads less in later calls; the extra dependency is harmless.
  * @param idOf returns the id for any read
  */
-export function growTree(
+export function addEntry(
   tree: DecisionTree,
   reads: readonly number[],
   idOf: (read: number) => number,
-  answer: number,
+  result: number,
 ): void {
   const { nodes } = tree;
   const knownReads: number[] = [];
@@ -147,7 +147,7 @@ export function growTree(
     node = addChild(tree, node, id, read);
     id = idOf(read);
   }
-  addChild(tree, node, id, -1 - answer);
+  addChild(tree, node, id, -1 - result);
 }
 
 /** Records the components that a call has read, without adding an entry. */

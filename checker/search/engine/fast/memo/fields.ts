@@ -3,7 +3,7 @@ import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
 import { REAL } from '../../../../language/values/state-value.ts';
 import { currentCopier } from './call-context.ts';
-import { MOST_FIELDS } from './decision-tree.ts';
+import { MAX_FIELDS } from './decision-tree.ts';
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import { Interner } from './interner.ts';
 
@@ -23,7 +23,7 @@ export class FieldIds {
   numberOf(name: string): number | undefined {
     const index = this.#names.indexOf(name);
     if (index >= 0) return index + 1;
-    if (this.#names.length === MOST_FIELDS) return undefined;
+    if (this.#names.length === MAX_FIELDS) return undefined;
     this.#values.push(new Interner());
     this.#tables.push(growingInts(1 << 5));
     return this.#names.push(name);
@@ -69,7 +69,7 @@ const hasField = (value: unknown, name: string): value is object =>
   (Record.isRecord(value) ? value.has(name) : Object.hasOwn(value, name));
 
 /** Whether equal values are always the same object. Models compare these with `===`, so they must not be proxied. */
-const isOne = (value: object): boolean => value instanceof ProcessId || isRising(value);
+const isSingleton = (value: object): boolean => value instanceof ProcessId || isRising(value);
 
 /**
  * Wraps a value in a proxy that calls `note` with the name of each field that is read. Any other use, such as a method call, reads the
@@ -78,7 +78,7 @@ const isOne = (value: object): boolean => value instanceof ProcessId || isRising
 export function trackFields(value: unknown, note: (field?: string) => void): unknown {
   if (currentCopier() !== undefined) return value;
   note(SHAPE);
-  if (typeof value !== 'object' || value === null || Array.isArray(value) || isOne(value)) {
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || isSingleton(value)) {
     note();
     return value;
   }

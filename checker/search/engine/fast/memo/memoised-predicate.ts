@@ -6,33 +6,33 @@ import { Memo, type Note } from './memo.ts';
  * The components of a state relative to some processes: their local states, then their indices, then all components of the state. One entry
  * therefore serves all processes with equal local states, unless the predicate reads their identities.
  */
-export class ComponentsFrom implements Components {
+export class RelativeComponents implements Components {
   /** The components that hold the local states of the processes. Set this before each use. */
-  places: readonly number[];
+  tuple: readonly number[];
   readonly keyCounter: Components['keyCounter'];
   readonly #components: Components;
   readonly #processes: number;
 
-  constructor(components: Components, places: readonly number[]) {
+  constructor(components: Components, tuple: readonly number[]) {
     this.#components = components;
     this.keyCounter = components.keyCounter;
-    this.places = places;
-    this.#processes = places.length;
+    this.tuple = tuple;
+    this.#processes = tuple.length;
   }
 
   idOf(vectors: Int32Array, at: number, component: number): number {
     const processes = this.#processes;
     if (component >= 2 * processes)
       return this.#components.idOf(vectors, at, component - 2 * processes);
-    if (component >= processes) return this.places[component - processes]!;
-    return this.#components.idOf(vectors, at, this.places[component]!);
+    if (component >= processes) return this.tuple[component - processes]!;
+    return this.#components.idOf(vectors, at, this.tuple[component]!);
   }
 
   /** Translates a relative component to a component of the state. Returns undefined for the index of a process. */
-  wholeFact(component: number): number | undefined {
+  absoluteComponent(component: number): number | undefined {
     const processes = this.#processes;
     if (component >= 2 * processes) return component - 2 * processes;
-    return component < processes ? this.places[component] : undefined;
+    return component < processes ? this.tuple[component] : undefined;
   }
 
   fieldOf(id: number, field: number): number {
@@ -45,7 +45,7 @@ export class ComponentsFrom implements Components {
 }
 
 /** The readers with which a predicate accesses its processes and the whole state. */
-export class Reading {
+export class PredicateReaders {
   /** Reads local states by the position of the process among the predicate's arguments. */
   readonly local: Reader;
   /** Reads the components of the whole state. */
@@ -59,29 +59,31 @@ export class Reading {
   }
 
   /** Returns the index of the process at an argument position, and records the read. */
-  who(index: number): number {
+  processAt(index: number): number {
     return this.local.whole(this.#processes + index);
   }
 }
 
 /** A predicate over one or two processes, with a single memo table for all choices of processes. */
 export class MemoisedPredicate {
-  readonly #components: ComponentsFrom;
+  readonly #components: RelativeComponents;
   readonly #memo: Memo;
 
-  /** @param places any choice of processes; later calls must pass the same number of them */
+  /** @param tuple any choice of processes; later calls must pass the same number of them */
   constructor(
     components: Components,
-    places: readonly number[],
-    run: (reading: Reading) => number,
+    tuple: readonly number[],
+    run: (readers: PredicateReaders) => number,
   ) {
-    this.#components = new ComponentsFrom(components, places);
-    this.#memo = new Memo(this.#components, (reader) => run(new Reading(reader, places.length)));
+    this.#components = new RelativeComponents(components, tuple);
+    this.#memo = new Memo(this.#components, (reader) =>
+      run(new PredicateReaders(reader, tuple.length)),
+    );
   }
 
-  /** Like `Memo.ask`, for the processes whose local states are the components `places`. */
-  ask(state: Int32Array, places: readonly number[], isStored = true): number {
-    this.#components.places = places;
+  /** Like `Memo.ask`, for the processes whose local states are the components `tuple`. */
+  ask(state: Int32Array, tuple: readonly number[], isStored = true): number {
+    this.#components.tuple = tuple;
     return this.#memo.ask(state, isStored);
   }
 
@@ -90,11 +92,11 @@ export class MemoisedPredicate {
   }
 
   /** Like `ask`, but also reports the read set to `note`, as components of the state. */
-  askNoting(state: Int32Array, places: readonly number[], note: Note): number {
+  askWithReads(state: Int32Array, tuple: readonly number[], note: Note): number {
     const components = this.#components;
-    components.places = places;
-    return this.#memo.askNoting(state, (component, field) => {
-      const whole = components.wholeFact(component);
+    components.tuple = tuple;
+    return this.#memo.askWithReads(state, (component, field) => {
+      const whole = components.absoluteComponent(component);
       if (whole !== undefined) note(whole, field);
     });
   }

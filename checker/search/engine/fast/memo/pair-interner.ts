@@ -7,26 +7,22 @@ const { findPair, pairTable, setPair } = pairTables;
 /** Assigns consecutive ids to pairs of ids. */
 export interface PairInterner {
   /** Maps each pair to its id. */
-  readonly numbers: pairTables.PairTable;
+  readonly ids: pairTables.PairTable;
   /** The two halves of each pair, indexed by its id. */
   readonly pairs: GrowingInts;
 }
 
 export const pairInterner = (): PairInterner => ({
-  numbers: pairTable(),
+  ids: pairTable(),
   pairs: growingInts(1 << 5),
 });
 
 /** The id of a pair, a new one if it has none. */
-export function internPair(
-  { numbers, pairs }: PairInterner,
-  first: number,
-  second: number,
-): number {
-  const known = findPair(numbers, first, second);
+export function internPair({ ids, pairs }: PairInterner, first: number, second: number): number {
+  const known = findPair(ids, first, second);
   if (known >= 0) return known;
-  const id = numbers.size;
-  setPair(numbers, first, second, id);
+  const id = ids.size;
+  setPair(ids, first, second, id);
   widen(pairs, 2 * id + 2);
   pairs.data[2 * id] = first;
   pairs.data[2 * id + 1] = second;
@@ -37,4 +33,4 @@ export const firstOf = ({ pairs }: PairInterner, id: number): number => pairs.da
 
 export const secondOf = ({ pairs }: PairInterner, id: number): number => pairs.data[2 * id + 1]!;
 
-export const countOfPairs = ({ numbers }: PairInterner): number => numbers.size;
+export const countOfPairs = ({ ids }: PairInterner): number => ids.size;

@@ -1,7 +1,7 @@
 import type { GrowingInts } from './growing-ints.ts';
 import { internCounter } from './intern-counter.ts';
 
-const FIRST_CAPACITY = 1 << 5;
+const INITIAL_CAPACITY = 1 << 5;
 
 /**
  * A hash map from pairs of non-negative ids to ids, with open addressing. A row is (first, second, result, unused): the padding keeps it
@@ -12,7 +12,10 @@ export interface PairTable {
   readonly rows: GrowingInts;
 }
 
-export const pairTable = (): PairTable => ({ size: 0, rows: { data: emptyRows(FIRST_CAPACITY) } });
+export const pairTable = (): PairTable => ({
+  size: 0,
+  rows: { data: emptyRows(INITIAL_CAPACITY) },
+});
 
 /** Returns -1 if the pair is absent. */
 export function findPair(

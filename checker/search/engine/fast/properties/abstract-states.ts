@@ -11,7 +11,7 @@ export class AbstractStates {
   readonly #states = new Interner();
   /** Maps each interned state to the first one with the same canonical form. */
   readonly #firsts: number[] = [];
-  readonly #byText = new Map<string, number>();
+  readonly #byKey = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
     next
       .map((one) => this.textOf(one))
@@ -31,9 +31,9 @@ export class AbstractStates {
     const id = this.#states.idOf(state);
     const known = this.#firsts[id];
     if (known !== undefined) return known;
-    const text = this.textOf(id);
-    const first = this.#byText.get(text) ?? id;
-    this.#byText.set(text, first);
+    const key = this.textOf(id);
+    const first = this.#byKey.get(key) ?? id;
+    this.#byKey.set(key, first);
     this.#firsts[id] = first;
     return first;
   }
@@ -48,7 +48,7 @@ export class AbstractStates {
   }
 
   /** Whether one action, or a stuttering step, leads from one state to another. */
-  canGo(from: number, to: number): boolean {
+  hasStep(from: number, to: number): boolean {
     return from === to || this.#successorsOf(from).has(to);
   }
 

@@ -4,7 +4,7 @@ import { type Formula, predicatesIn } from '../../../../language/property/formul
 import type { Property } from '../../../../language/property/property.ts';
 import type { Components } from '../memo/components.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import type { RenamedStates } from '../reduction/symmetry-check.ts';
+import type { TransformedStates } from '../reduction/symmetry-check.ts';
 import { evaluationOf } from './liveness-predicates.ts';
 import { memoisedPredicate, type PredicateView } from './predicate-view.ts';
 
@@ -29,7 +29,7 @@ export const formulaPredicatesOf = (
   properties: readonly Property<Subject>[],
   view: PredicateView,
   calls: ModelCalls,
-  renamed: readonly RenamedStates[],
+  transformed: readonly TransformedStates[],
   both: Components,
 ): readonly FormulaPredicates[] =>
   properties.flatMap(({ name, predicate }, property): readonly FormulaPredicates[] => {
@@ -38,10 +38,10 @@ export const formulaPredicatesOf = (
     const { formula } = predicate;
     const predicates = predicatesIn(formula).map((one) => {
       if (one.over === 'state') {
-        const isTrue = evaluationOf(place, one, view, calls, renamed);
+        const isTrue = evaluationOf(place, one, view, calls, transformed);
         return { over: one.over, isTrue: (state: Int32Array) => isTrue(state, []) };
       }
-      if (renamed.length > 0)
+      if (transformed.length > 0)
         throw new ModelError(
           `${place} is about steps, which cannot be told apart where states differ only by a shift of rising numbers. Check it with --set rising=false.`,
         );

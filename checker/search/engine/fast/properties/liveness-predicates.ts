@@ -6,12 +6,12 @@ import {
   type Property,
 } from '../../../../language/property/property.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import type { RenamedStates } from '../reduction/symmetry-check.ts';
+import type { TransformedStates } from '../reduction/symmetry-check.ts';
 import {
   memoisedPredicate,
   type PredicateView,
-  placesOf,
   predicateCheck,
+  processTuplesOf,
 } from './predicate-view.ts';
 
 /** The predicates of a liveness property, for one process, one pair of processes, or the whole state. */
@@ -24,7 +24,7 @@ export interface LivenessPredicate {
 }
 
 /** Evaluates a predicate for a process or pair. */
-type Evaluate = (state: Int32Array, places: readonly number[]) => boolean;
+type Evaluate = (state: Int32Array, tuple: readonly number[]) => boolean;
 
 /** Memoises a state predicate, and checks that it is invariant under the transformations by which states are reduced. */
 export function evaluationOf(
@@ -32,14 +32,14 @@ export function evaluationOf(
   predicate: Predicate,
   view: PredicateView,
   calls: ModelCalls,
-  renamed: readonly RenamedStates[],
+  transformed: readonly TransformedStates[],
 ): Evaluate {
   const memo = memoisedPredicate(place, predicate, true, view, calls);
-  const all = placesOf(predicate, view);
-  const checks = renamed.map((states) => predicateCheck(place, memo, all, states, String));
-  return (state, places) => {
+  const all = processTuplesOf(predicate, view);
+  const checks = transformed.map((states) => predicateCheck(place, memo, all, states, String));
+  return (state, tuple) => {
     for (const check of checks) check.ask(state);
-    return memo.ask(state, predicate.over === 'state' ? [] : places) === 1;
+    return memo.ask(state, predicate.over === 'state' ? [] : tuple) === 1;
   };
 }
 
@@ -49,19 +49,19 @@ export const livenessPredicatesOf = (
   properties: readonly Property<Subject>[],
   view: PredicateView,
   calls: ModelCalls,
-  renamed: readonly RenamedStates[],
+  transformed: readonly TransformedStates[],
 ): readonly LivenessPredicate[] =>
   properties.flatMap(
     ({ kind, name, predicate, trigger }, property): readonly LivenessPredicate[] => {
       if (!isLiveness(kind) || kind === 'formula') return [];
       const place = `${model}: property "${name}"`;
-      const evaluated = (one: Predicate) => evaluationOf(place, one, view, calls, renamed);
+      const evaluated = (one: Predicate) => evaluationOf(place, one, view, calls, transformed);
       const met = evaluated(predicate);
       const raised = trigger === undefined ? () => true : evaluated(trigger);
-      return subjectsOf(place, predicate, trigger ?? predicate, view).map((places) => ({
+      return subjectsOf(place, predicate, trigger ?? predicate, view).map((tuple) => ({
         property,
-        isMet: (state) => met(state, places),
-        isRaised: (state) => raised(state, places),
+        isMet: (state) => met(state, tuple),
+        isRaised: (state) => raised(state, tuple),
       }));
     },
   );
@@ -82,7 +82,7 @@ function subjectsOf(
     throw new ModelError(
       `${place} leads from ${subjectText(trigger)} to ${subjectText(goal)}; both must be about the same processes.`,
     );
-  return placesOf(one, view);
+  return processTuplesOf(one, view);
 }
 
 const roleOf = (predicate: Predicate): string | undefined =>

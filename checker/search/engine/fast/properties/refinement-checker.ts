@@ -53,7 +53,7 @@ export class RefinementChecker {
   violatesStep(before: Int32Array, after: Int32Array): boolean {
     const from = this.#idOfParent(before);
     if (this.#hasEqualReads(after)) return false;
-    return !this.#states.canGo(from, this.#map.ask(after));
+    return !this.#states.hasStep(from, this.#map.ask(after));
   }
 
   /** The abstract state of a step's source, which is cached because consecutive steps usually share their source. */

@@ -22,22 +22,22 @@ export class Conditions {
   readonly #idsByIdentity = new Map<Condition, number>();
 
   idOf(condition: Condition): number {
-    return this.#idsByIdentity.get(condition) ?? this.#idByText(condition);
+    return this.#idsByIdentity.get(condition) ?? this.#idByKey(condition);
   }
 
   of(id: number): Condition {
     return this.#conditions[id]!;
   }
 
-  #idByText({ is, timers, ahead, clock }: Condition): number {
+  #idByKey({ is, timers, ahead, clock }: Condition): number {
     const names = Object.keys(timers).sort();
     const sorted = Object.fromEntries(names.map((name) => [name, timers[name] || 0]));
-    const text = `${is} ${ahead} ${clock} ${JSON.stringify(sorted)}`;
-    const known = this.#ids.get(text);
+    const key = `${is} ${ahead} ${clock} ${JSON.stringify(sorted)}`;
+    const known = this.#ids.get(key);
     if (known !== undefined) return known;
     const condition = { is, timers: Object.freeze(sorted), ahead, clock };
     const id = this.#conditions.push(condition) - 1;
-    this.#ids.set(text, id);
+    this.#ids.set(key, id);
     this.#idsByIdentity.set(condition, id);
     return id;
   }

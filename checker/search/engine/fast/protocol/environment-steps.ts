@@ -3,7 +3,7 @@ import { type Environment, FAULTS } from '../../../../language/spec/faults.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 import type { Successor } from '../steps/steps.ts';
 import type { FaultStates } from './fault-states.ts';
-import { MOST_PROCESSES } from './partitions.ts';
+import { MAX_PROCESSES } from './partitions.ts';
 import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 import type { Tick, Ticks } from './ticks.ts';
@@ -19,7 +19,7 @@ interface Parts {
 /** Generates the global steps of the environment: ticks, and the start or end of a partition. */
 export class EnvironmentSteps {
   /** Whether the environment has any such steps. */
-  readonly areThere: boolean;
+  readonly hasSteps: boolean;
   /** Whether the last state passed to `from` had a step that is not a fault. */
   isAlive = false;
   readonly #parts: Parts;
@@ -34,7 +34,7 @@ export class EnvironmentSteps {
   readonly #partitions: readonly (readonly { readonly to: number; readonly label: number }[])[];
   readonly #heal: number;
   /** The labels of the steps that are not faults. */
-  readonly #harmless: ReadonlySet<number>;
+  readonly #nonFaults: ReadonlySet<number>;
 
   /** @throws ModelError if the network is synchronous and there are too many processes */
   constructor(environment: Environment, parts: Parts) {
@@ -46,9 +46,9 @@ export class EnvironmentSteps {
     this.#parts = parts;
     this.#processes = processes.length;
     this.#isTimed = (hasClocks && drift === 0) || processes.some(({ role }) => role.timers);
-    if (this.#isTimed && synchronous && this.#processes > MOST_PROCESSES)
+    if (this.#isTimed && synchronous && this.#processes > MAX_PROCESSES)
       throw new ModelError(
-        `${values.name}: ${this.#processes} processes are too many for a synchronous network; there can be ${MOST_PROCESSES}.`,
+        `${values.name}: ${this.#processes} processes are too many for a synchronous network; there can be ${MAX_PROCESSES}.`,
       );
     this.#heal = faultStates.hasPartitions ? labels.add('heal', () => ({ kind: 'heal' })) : -1;
     this.#clocks =
@@ -61,8 +61,8 @@ export class EnvironmentSteps {
     this.#tick = this.#isTimed ? labels.add('tick', () => ({ kind: 'tick' })) : -1;
     const mayBeLate = this.#isTimed && synchronous && budget.late > 0;
     this.#late = mayBeLate ? labels.add('late', () => ({ kind: 'late' })) : -1;
-    this.#harmless = new Set([this.#tick, this.#heal, ...this.#clocks]);
-    this.areThere = this.#isTimed || this.#clocks.length > 0 || faultStates.hasPartitions;
+    this.#nonFaults = new Set([this.#tick, this.#heal, ...this.#clocks]);
+    this.hasSteps = this.#isTimed || this.#clocks.length > 0 || faultStates.hasPartitions;
   }
 
   #partitionSteps() {
@@ -89,7 +89,7 @@ export class EnvironmentSteps {
     if (this.#clocks.length > 0) steps.push(...this.#tickClocks(state));
     for (const { to, label } of this.#partitions[state[this.#processes]!]!)
       steps.push({ label, state: state.with(this.#processes, to) });
-    this.isAlive = steps.some(({ label }) => this.#harmless.has(label));
+    this.isAlive = steps.some(({ label }) => this.#nonFaults.has(label));
     return steps;
   }
 

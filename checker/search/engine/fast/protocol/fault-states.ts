@@ -106,13 +106,13 @@ export class FaultStates {
   }
 
   /** Whether the fault state refers to processes, through a partition or a Byzantine process. */
-  hasNames(id: number): boolean {
+  hasMembers(id: number): boolean {
     const [, partition, set] = this.#partsOf(id);
     return partition > 0 || set > 0;
   }
 
   /** The image of a fault state under the permutation `placeOf` of process indices. */
-  renamed(id: number, placeOf: (process: number) => number): number {
+  permuted(id: number, placeOf: (process: number) => number): number {
     const [counts, partition, set] = this.#partsOf(id);
     const places = Array.from({ length: this.#processes }, (_, process) => placeOf(process));
     const placed = (bits: number) =>
@@ -136,12 +136,12 @@ export class FaultStates {
       return after < 0 ? -1 : this.#idOf(after, partition, set);
     }
     if (change === drift) return id;
-    const lying = this.#byzantineSets[set]!;
+    const byzantineSet = this.#byzantineSets[set]!;
     if (change < lie) {
-      const more = this.#byzantineSets.indexOf(lying | (1 << (change - turn)));
+      const more = this.#byzantineSets.indexOf(byzantineSet | (1 << (change - turn)));
       return more < 0 ? -1 : this.#idOf(counts, partition, more);
     }
-    if (change < link) return (lying & (1 << (change - lie))) === 0 ? -1 : id;
+    if (change < link) return (byzantineSet & (1 << (change - lie))) === 0 ? -1 : id;
     const [from, to] = [
       Math.floor((change - link) / this.#processes),
       (change - link) % this.#processes,
@@ -173,10 +173,10 @@ export const byzantineCandidates = (
         return role.alphabet !== undefined && isAmong(roleName, lying);
       });
 
-/** All subsets of at most `most` elements, as bit masks, smallest first. */
-function setsOf(numbers: readonly number[], most: number): readonly number[] {
+/** All subsets of at most `maxSize` elements, as bit masks, smallest first. */
+function setsOf(numbers: readonly number[], maxSize: number): readonly number[] {
   const sets = [0];
-  for (let size = 1; size <= Math.min(most, numbers.length); size++) {
+  for (let size = 1; size <= Math.min(maxSize, numbers.length); size++) {
     for (const set of sets.filter((one) => sizeOf(one) === size - 1)) {
       for (const number of numbers) if (1 << number > set) sets.push(set | (1 << number));
     }

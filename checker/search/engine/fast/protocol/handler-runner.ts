@@ -49,7 +49,7 @@ export interface Handlers {
 type Handler = (local: unknown, message: Delivered<Message>, context: AnyContext) => unknown;
 
 /** The longest timer, in ticks. Every remaining tick multiplies the state space. */
-const MOST_TICKS = 1000;
+const MAX_TICKS = 1000;
 
 /** Resolves ids to values, calls the functions of a protocol's roles, and interns the results. */
 export class HandlerRunner implements Handlers {
@@ -73,7 +73,7 @@ export class HandlerRunner implements Handlers {
       timer,
       ticks,
     }));
-    this.#refuseTimerChanges(this.#place(process, 'initialTimers'), process, changes);
+    this.#validateTimerChanges(this.#place(process, 'initialTimers'), process, changes);
     const timers = afterTimerChanges(UP.timers, changes);
     const condition = { ...UP, timers, clock: clock?.first };
     return this.#startsOf(process).map((start) =>
@@ -204,9 +204,9 @@ export class HandlerRunner implements Handlers {
     place: string,
     process: number,
     before: number,
-    answer: unknown,
+    returned: unknown,
   ): readonly HandlerResult[] {
-    return alternativesAmong(answer).map((step) => {
+    return alternativesAmong(returned).map((step) => {
       if (!(step instanceof Step)) {
         throw new ModelError(
           `${place} returned ${describe(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
@@ -222,7 +222,7 @@ export class HandlerRunner implements Handlers {
     before: Condition,
     { next, sends, timers }: Step<unknown>,
   ): HandlerResult {
-    this.#refuseTimerChanges(place, process, timers);
+    this.#validateTimerChanges(place, process, timers);
     return {
       // An unchanged condition object is interned by identity, which is faster.
       local: this.#values.localId(
@@ -248,7 +248,7 @@ export class HandlerRunner implements Handlers {
   }
 
   /** @throws ModelError if a step uses an undeclared timer, or starts one with an invalid number of ticks */
-  #refuseTimerChanges(place: string, process: number, changes: readonly TimerChange[]): void {
+  #validateTimerChanges(place: string, process: number, changes: readonly TimerChange[]): void {
     const { timers = {} } = this.#role(process);
     for (const { timer, ticks } of changes) {
       if (!Object.hasOwn(timers, timer)) {
@@ -257,9 +257,9 @@ export class HandlerRunner implements Handlers {
           `${place} starts or stops timer "${timer}", which its role does not declare in "timers"; there are: ${known}.`,
         );
       }
-      if (ticks !== null && !(Number.isInteger(ticks) && ticks >= 0 && ticks <= MOST_TICKS))
+      if (ticks !== null && !(Number.isInteger(ticks) && ticks >= 0 && ticks <= MAX_TICKS))
         throw new ModelError(
-          `${place} starts timer "${timer}" with ${ticks} ticks; give a whole number from 0 to ${MOST_TICKS}.`,
+          `${place} starts timer "${timer}" with ${ticks} ticks; give a whole number from 0 to ${MAX_TICKS}.`,
         );
     }
   }

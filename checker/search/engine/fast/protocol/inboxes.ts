@@ -34,7 +34,7 @@ export class Inboxes {
   /** The positions of the messages that may be delivered next. */
   deliverable(inbox: number): readonly number[] {
     if (this.#network.network === 'unordered') return this.distinct(inbox);
-    return places(
+    return positions(
       this.envelopesOf(inbox),
       (one, before) => this.#senderOf(one) !== this.#senderOf(before),
     );
@@ -59,19 +59,19 @@ export class Inboxes {
 
   /** The positions of the messages that may be lost or duplicated: the first in each group of equal messages. */
   distinct(inbox: number): readonly number[] {
-    return places(this.envelopesOf(inbox), (one, before) => one !== before);
+    return positions(this.envelopesOf(inbox), (one, before) => one !== before);
   }
 
-  without(inbox: number, place: number): number {
-    return this.#tuples.idOf(this.envelopesOf(inbox).toSpliced(place, 1));
+  without(inbox: number, position: number): number {
+    return this.#tuples.idOf(this.envelopesOf(inbox).toSpliced(position, 1));
   }
 
   /** Duplicates the message at a position, unless its channel is full. */
-  duplicated(inbox: number, place: number): number {
+  duplicated(inbox: number, position: number): number {
     const envelopes = this.envelopesOf(inbox);
-    if (this.#isFull(inbox, envelopes[place]!)) return inbox;
-    if (this.#network.network === 'unordered') return this.#with(inbox, envelopes[place]!);
-    return this.#tuples.idOf(envelopes.toSpliced(place, 0, envelopes[place]!));
+    if (this.#isFull(inbox, envelopes[position]!)) return inbox;
+    if (this.#network.network === 'unordered') return this.#with(inbox, envelopes[position]!);
+    return this.#tuples.idOf(envelopes.toSpliced(position, 0, envelopes[position]!));
   }
 
   /** Applies a `MessageBatch` to an inbox. It must drop the same messages as `withSent` in `semantics/inbox.ts`. */
@@ -81,14 +81,14 @@ export class Inboxes {
     if (equalMessages === 'kept' && capacity === Infinity) return this.with(inbox, sent);
     return sent.reduce(
       (before, one) =>
-        this.#isOnItsWay(before, one) || this.#isFull(before, one)
+        this.#isAlreadyInFlight(before, one) || this.#isFull(before, one)
           ? before
           : this.#with(before, one),
       inbox,
     );
   }
 
-  #isOnItsWay(inbox: number, one: number): boolean {
+  #isAlreadyInFlight(inbox: number, one: number): boolean {
     const { network, equalMessages } = this.#network;
     if (equalMessages === 'kept') return false;
     return network === 'fifo'
@@ -115,8 +115,8 @@ export class Inboxes {
   #with(inbox: number, one: number): number {
     const envelopes = this.envelopesOf(inbox);
     const rank = this.#rankOf(one);
-    const place = envelopes.findLastIndex((other) => this.#rankOf(other) <= rank) + 1;
-    return this.#tuples.idOf(envelopes.toSpliced(place, 0, one));
+    const position = envelopes.findLastIndex((other) => this.#rankOf(other) <= rank) + 1;
+    return this.#tuples.idOf(envelopes.toSpliced(position, 0, one));
   }
 
   #rankOf(envelope: number): number {
@@ -125,12 +125,13 @@ export class Inboxes {
 }
 
 /** The positions at which a group starts. `starts` compares each envelope with its predecessor. */
-function places(
+function positions(
   envelopes: readonly number[],
   starts: (one: number, before: number) => boolean,
 ): readonly number[] {
   const found: number[] = [];
-  for (let place = 0; place < envelopes.length; place++)
-    if (place === 0 || starts(envelopes[place]!, envelopes[place - 1]!)) found.push(place);
+  for (let position = 0; position < envelopes.length; position++)
+    if (position === 0 || starts(envelopes[position]!, envelopes[position - 1]!))
+      found.push(position);
   return found;
 }

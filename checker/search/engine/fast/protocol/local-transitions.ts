@@ -8,8 +8,8 @@ import { nameOfAction } from '../../../semantics/transition-text.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import { secondOf } from '../memo/pair-interner.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
-import type { ProtocolChanges } from '../reduction/changes.ts';
 import { CheckedHandlers } from '../reduction/checked-handlers.ts';
+import type { ProtocolTransformations } from '../reduction/transformations.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 import { CheckedEvaluator } from './checked-evaluator.ts';
 import { type HandlerResult, HandlerRunner, type Handlers } from './handler-runner.ts';
@@ -61,24 +61,24 @@ export class LocalTransitions {
   readonly #hasActions: readonly boolean[];
   readonly #hasTimers: readonly boolean[];
 
-  /** @param changes the transformations under which handlers and evaluations must be equivariant */
+  /** @param transforms the transformations under which handlers and evaluations must be equivariant */
   constructor(
     configuration: Configuration,
     { history }: ProtocolInstance,
     { values, calls, labels }: Parts,
     components: ProtocolComponents,
-    changes: readonly ProtocolChanges[],
+    transforms: readonly ProtocolTransformations[],
   ) {
     this.#configuration = configuration;
     this.#values = values;
     this.#hasActions = values.processes.map(({ role }) => role.actions !== undefined);
     this.#hasTimers = values.processes.map(({ role }) => role.timers !== undefined);
     this.#labels = labels;
-    this.#handlers = changes.reduce<Handlers>(
+    this.#handlers = transforms.reduce<Handlers>(
       (handlers, one) => new CheckedHandlers(handlers, values, one),
       new HandlerRunner(values, calls),
     );
-    this.#evaluator = changes.reduce<EvaluatesSteps>(
+    this.#evaluator = transforms.reduce<EvaluatesSteps>(
       (evaluator, one) => new CheckedEvaluator(evaluator, values, one, configuration),
       new StepEvaluator(configuration, values, components, calls, history),
     );
@@ -101,7 +101,7 @@ export class LocalTransitions {
 
   actions(process: number, local: number): readonly LocalTransition[] {
     if (!this.#hasActions[process]) return NONE;
-    return this.#once('act', process, local, 0, () =>
+    return this.#memoised('act', process, local, 0, () =>
       Object.keys(this.#values.process(process).role.actions ?? {}).flatMap((action) =>
         this.#handlers.act(process, local, action).map((result) =>
           this.#step(process, local, result, 'act', nameOfAction(action), () => ({
@@ -116,7 +116,7 @@ export class LocalTransitions {
 
   timers(process: number, local: number): readonly LocalTransition[] {
     if (!this.#hasTimers[process]) return NONE;
-    return this.#once('timer', process, local, 0, () => {
+    return this.#memoised('timer', process, local, 0, () => {
       const { timers } = this.#values.conditionOf(local);
       return Object.keys(this.#values.process(process).role.timers ?? {})
         .filter((timer) => timers[timer] === 0)
@@ -134,7 +134,7 @@ export class LocalTransitions {
 
   /** Returns no transitions if the process ignores the message and the environment keeps ignored messages. */
   deliveries(process: number, local: number, envelope: number): readonly LocalTransition[] {
-    return this.#once('receive', process, local, envelope, () =>
+    return this.#memoised('receive', process, local, envelope, () =>
       this.#deliver(process, local, envelope),
     );
   }
@@ -156,7 +156,7 @@ export class LocalTransitions {
 
   /** Returns one transition for each initial local state. */
   crashes(process: number, local: number): readonly LocalTransition[] {
-    return this.#once('crash', process, local, 0, () =>
+    return this.#memoised('crash', process, local, 0, () =>
       this.#handlers.crash(process, local).map((result) => ({
         ...this.#step(process, local, result, 'crash', 'crash', () => ({
           kind: 'crash',
@@ -168,7 +168,7 @@ export class LocalTransitions {
   }
 
   restarts(process: number, local: number): readonly LocalTransition[] {
-    return this.#once('restart', process, local, 0, () =>
+    return this.#memoised('restart', process, local, 0, () =>
       this.#handlers.restart(process, local).map((result) =>
         this.#step(process, local, result, 'restart', 'restart', () => ({
           kind: 'restart',
@@ -269,7 +269,7 @@ export class LocalTransitions {
     describe: () => Transition,
     message = -1,
   ): LocalTransition {
-    const [fault] = this.#once(kind, process, local, detail, () => {
+    const [fault] = this.#memoised(kind, process, local, detail, () => {
       const next = after();
       const { roleName: role } = this.#values.process(process);
       const label = this.#labels.add(kind, describe, { message, taken: { role, sent: [] } });
@@ -325,7 +325,7 @@ export class LocalTransitions {
    * Memoises the transitions of a kind.
    * @param detail an envelope or a number of ticks if the kind depends on one, and otherwise 0
    */
-  #once(
+  #memoised(
     kind: string,
     process: number,
     local: number,

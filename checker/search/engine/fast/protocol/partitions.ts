@@ -12,10 +12,10 @@ export interface Partition extends Cut {
 }
 
 /** Sets of processes are stored as bit masks in one integer. */
-export const MOST_PROCESSES = 31;
+export const MAX_PROCESSES = 31;
 
 /** The limit on processes that may be partitioned off, since all their subsets are enumerated. */
-const MOST_CHOSEN = 10;
+const MAX_PARTITIONED = 10;
 
 /**
  * The distinct partitions, in the order given in docs/semantics.md.
@@ -29,9 +29,9 @@ export function partitionsOf(
   const { budget, partitioning } = environment;
   if (budget.partition === 0) return [];
   const chosen = processes.filter(({ roleName }) => isAmong(roleName, partitioning)).length;
-  if (processes.length > MOST_PROCESSES || chosen > MOST_CHOSEN) {
+  if (processes.length > MAX_PROCESSES || chosen > MAX_PARTITIONED) {
     throw new ModelError(
-      `${name}: ${chosen} of ${processes.length} processes may be cut off; that is more than ${MOST_CHOSEN} of ${MOST_PROCESSES}. Name fewer roles in "partitioning".`,
+      `${name}: ${chosen} of ${processes.length} processes may be cut off; that is more than ${MAX_PARTITIONED} of ${MAX_PROCESSES}. Name fewer roles in "partitioning".`,
     );
   }
   return cutsOf(protocol, environment).map((cut) => ({

@@ -6,7 +6,7 @@ import { REAL } from '../../../../language/values/state-value.ts';
 import { numberOfProcess } from '../../../semantics/protocol-state.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import { type Components, type Reader, Renumbered } from '../memo/components.ts';
-import { MOST_FIELDS } from '../memo/decision-tree.ts';
+import { MAX_FIELDS } from '../memo/decision-tree.ts';
 import { type FieldIds, trackFields } from '../memo/fields.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { Condition } from './conditions.ts';
@@ -16,7 +16,7 @@ import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
 /** The only field of an inbox: whether it is empty. */
-const EMPTINESS = MOST_FIELDS + 1;
+const EMPTINESS = MAX_FIELDS + 1;
 
 /**
  * The components of a protocol's state, as ids and as read-tracking values. The local states come first, followed by the fault state, the

@@ -8,7 +8,7 @@ import type { ProtocolComponents } from './protocol-components.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
 /** The parts of a compiled protocol that are needed to decode a state vector. */
-interface StateMeaning {
+interface Decoders {
   readonly instance: ProtocolInstance;
   readonly environment: Environment;
   readonly values: ProtocolValues;
@@ -18,7 +18,7 @@ interface StateMeaning {
 }
 
 /** Decodes a state vector into canonical plain data, for error messages and traces. */
-export function protocolFormOf(parts: StateMeaning, state: Int32Array): StateForm {
+export function protocolFormOf(parts: Decoders, state: Int32Array): StateForm {
   const { values, components, faultStates, instance, environment } = parts;
   const processes = instance.processes.length;
   const id = (component: number) => components.idOf(state, 0, component);

@@ -1,5 +1,5 @@
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
-import type { RecordTest } from '../reduction/record-test.ts';
+import type { HistoryCheck } from '../reduction/history-check.ts';
 import { StepTable } from '../steps/step-answers.ts';
 import type { StepConditions } from '../steps/step-conditions.ts';
 import type { Steps } from '../steps/steps.ts';
@@ -18,7 +18,7 @@ interface Parts {
   readonly conditions: StepConditions;
   readonly transitionLists: TransitionLists;
   /** The checks that reducing states does not affect the history. */
-  readonly recordTests: readonly RecordTest[];
+  readonly recordTests: readonly HistoryCheck[];
   /** The most messages in flight. */
   readonly mostInFlight: number;
 }

@@ -56,7 +56,7 @@ export class ProtocolValues {
   readonly #isOrdered: boolean;
   readonly #hasConnections: boolean;
   readonly #numbers: ReadonlyMap<ProcessId, number>;
-  readonly #surroundings: readonly ProcessContext[];
+  readonly #baseContexts: readonly ProcessContext[];
   /** Indexed by process and condition id. */
   readonly #contexts: readonly AnyContext[][];
   /** The cache of `delivered`, indexed by envelope. */
@@ -77,7 +77,7 @@ export class ProtocolValues {
     this.#hasConnections = environment.connections.length > 0;
     this.#numbers = new Map(processes.map(({ id }, number) => [id, number]));
     const all = (roleName: string) => idsOfRole(this, roleName);
-    this.#surroundings = processes.map(({ id, roleName }) => ({
+    this.#baseContexts = processes.map(({ id, roleName }) => ({
       self: id,
       peers: Object.freeze(all(roleName).filter((other) => other !== id)),
       all,
@@ -98,7 +98,7 @@ export class ProtocolValues {
     const { timers, clock } = condition;
     const remaining = (timer: string) => ticksOf(this, timers, timer);
     const readable = {
-      ...this.#surroundings[number]!,
+      ...this.#baseContexts[number]!,
       remaining,
       isRunning: (timer: string) => (remaining(timer) ?? 0) > 0,
     };

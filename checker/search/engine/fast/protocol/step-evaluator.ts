@@ -29,8 +29,8 @@ export class StepEvaluator implements EvaluatesSteps {
   readonly #calls: ModelCalls;
   readonly #history: HistoryVariable | undefined;
   readonly #steps: StepPredicate;
-  /** The cache of `#cutOf`, keyed by role and local state. */
-  readonly #cuts = new Map<string, number>();
+  /** The cache of `#exceededBound`, keyed by role and local state. */
+  readonly #exceededBounds = new Map<string, number>();
 
   constructor(
     configuration: Configuration,
@@ -47,7 +47,7 @@ export class StepEvaluator implements EvaluatesSteps {
   }
 
   of(process: number, before: number, after: number, kind: StepKind): Evaluation {
-    const cut = this.#cutOf(process, after);
+    const cut = this.#exceededBound(process, after);
     if (this.#values.stateOf(before) === this.#values.stateOf(after))
       return { decides: [], event: -1, cut };
     const { roleName } = this.#values.process(process);
@@ -61,17 +61,17 @@ export class StepEvaluator implements EvaluatesSteps {
   }
 
   /** The first per-process bound that a local state exceeds, or -1. */
-  #cutOf(process: number, local: number): number {
+  #exceededBound(process: number, local: number): number {
     const { roleName } = this.#values.process(process);
     const key = `${roleName} ${this.#values.stateOf(local)}`;
-    const known = this.#cuts.get(key);
+    const known = this.#exceededBounds.get(key);
     if (known !== undefined) return known;
     const cut = this.#configuration.bounds.findIndex(({ name, limit, measure }) => {
       if (measure.over !== 'each' || measure.role !== roleName) return false;
       const size = this.#call(`bound "${name}"`, [local], ([value]) => measure.of(value), String);
       return size > limit;
     });
-    this.#cuts.set(key, cut);
+    this.#exceededBounds.set(key, cut);
     return cut;
   }
 
@@ -89,12 +89,12 @@ export class StepEvaluator implements EvaluatesSteps {
   }
 
   /** Calls a function of the spec with local states. */
-  #call<Answer>(
+  #call<Result>(
     what: string,
     locals: readonly number[],
-    run: (values: readonly unknown[]) => Answer,
-    keyOf: (answer: Answer) => string,
-  ): Answer {
+    run: (values: readonly unknown[]) => Result,
+    keyOf: (result: Result) => string,
+  ): Result {
     return this.#calls.call(
       { place: `${this.#values.name}: ${what}`, keyOf },
       () => run(locals.map((local) => this.#values.localInput(local))),

@@ -38,7 +38,7 @@ export class StepPredicate {
       if (predicate.over !== 'step') return [];
       const place = `${spec}: property "${name}"`;
       const decides = new Memo(stepComponents(components), (read) => {
-        const answer = calls.call(
+        const result = calls.call(
           { place, keyOf: String },
           () => holds(predicate, values, components, read),
           () =>
@@ -46,7 +46,7 @@ export class StepPredicate {
               .map((component) => canonicalKey(values.local(read.peek(component))))
               .join(' then '),
         );
-        return answer === isWitness(kind) ? 1 : 0;
+        return result === isWitness(kind) ? 1 : 0;
       });
       return [{ property, role: predicate.role, decides }];
     });

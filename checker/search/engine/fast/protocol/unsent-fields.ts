@@ -4,7 +4,7 @@ import { suggestion } from '../../../../language/nearest.ts';
 import { watchingFields } from '../../../../language/values/watched.ts';
 
 /** A handler's read of a field that its message lacks. */
-interface Reading {
+interface MissingRead {
   readonly place: string;
   readonly kind: string;
   readonly field: string;
@@ -15,26 +15,26 @@ interface Reading {
  * `message.amount > 3` false in every state. TypeScript would reject it, but models also run without type checking.
  */
 export class UnsentFields {
-  readonly #readings = new Map<string, Reading>();
+  readonly #missingReads = new Map<string, MissingRead>();
 
   /** Wraps a message so that reads of missing fields are recorded. */
   watched(place: string, message: Delivered<Message>): Delivered<Message> {
     const { kind } = message;
     return watchingFields(message, ({ name }) =>
-      this.#readings.set(`${place} ${name}`, { place, kind, field: name }),
+      this.#missingReads.set(`${place} ${name}`, { place, kind, field: name }),
     );
   }
 
   /** Describes each read of a field that no message of its kind has, given all messages of a search. */
   among(messages: Iterable<Message>): readonly string[] {
-    if (this.#readings.size === 0) return [];
+    if (this.#missingReads.size === 0) return [];
     const fields = new Map<string, Set<string>>();
     for (const message of messages) {
       const known = fields.get(message.kind) ?? new Set();
       fields.set(message.kind, known);
       for (const name of Object.keys(message)) known.add(name);
     }
-    return [...this.#readings.values()].flatMap(({ place, kind, field }) => {
+    return [...this.#missingReads.values()].flatMap(({ place, kind, field }) => {
       const known = fields.get(kind) ?? new Set();
       if (known.has(field)) return [];
       return `${place} reads "${field}", which no such message has.${suggestion(field, [...known])}`;

@@ -12,14 +12,14 @@ export function whyUnreduced(
   { model, properties }: Configuration,
   { symmetry = false, strategy }: SearchOptions,
 ): string | undefined {
-  const obstacles: readonly (readonly [isThere: boolean, text: string])[] = [
+  const obstacles: readonly (readonly [applies: boolean, reason: string])[] = [
     [!symmetry, 'it is turned off'],
     [strategy === 'random', 'random walks do not use it'],
     [hasNamedTimers(model), 'timers are named after processes'],
     [properties.some(({ kind }) => isLiveness(kind)), 'a property is about infinite runs'],
     [properties.some(({ kind }) => kind === 'refinement'), 'a property is a refinement'],
   ];
-  return obstacles.find(([isThere]) => isThere)?.[1];
+  return obstacles.find(([applies]) => applies)?.[1];
 }
 
 /**

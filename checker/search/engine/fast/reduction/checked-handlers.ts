@@ -1,8 +1,8 @@
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { HandlerResult, Handlers } from '../protocol/handler-runner.ts';
 import type { ProtocolValues } from '../protocol/protocol-values.ts';
-import type { ProtocolChanges } from './changes.ts';
 import { CheckedFunction } from './equivariance.ts';
+import type { ProtocolTransformations } from './transformations.ts';
 
 type Results = readonly HandlerResult[] | undefined;
 
@@ -24,32 +24,32 @@ export class CheckedHandlers implements Handlers {
   readonly #keepsInitial: boolean;
   readonly #checked: CheckedFunction<Call, Results>;
 
-  constructor(handlers: Handlers, values: ProtocolValues, changes: ProtocolChanges) {
+  constructor(handlers: Handlers, values: ProtocolValues, transforms: ProtocolTransformations) {
     this.#handlers = handlers;
     this.#values = values;
-    this.#keepsInitial = changes.keepsInitial;
-    const { images } = changes;
+    this.#keepsInitial = transforms.keepsInitial;
+    const { images } = transforms;
     this.#checked = new CheckedFunction(
-      changes,
+      transforms,
       {
-        answerTo: ({ run, process, local, envelope }) => run(process, local, envelope),
-        changedInput: (call, change) => ({
+        evaluate: ({ run, process, local, envelope }) => run(process, local, envelope),
+        transformInput: (call, transform) => ({
           ...call,
-          process: images.process(call.process, change),
-          local: call.local < 0 ? NONE : images.local(call.local, change),
-          envelope: call.envelope < 0 ? NONE : images.envelope(call.envelope, change),
+          process: images.process(call.process, transform),
+          local: call.local < 0 ? NONE : images.local(call.local, transform),
+          envelope: call.envelope < 0 ? NONE : images.envelope(call.envelope, transform),
         }),
-        changedAnswer: (results, change) =>
+        transformResult: (results, transform) =>
           results?.map((result) => ({
             ...result,
-            local: images.local(result.local, change),
-            batches: images.batches(result.batches, change),
+            local: images.local(result.local, transform),
+            batches: images.batches(result.batches, transform),
           })),
         keyOf,
         placeOf: ({ what, process }) =>
           `${values.name}: ${what} of role ${values.process(process).roleName}`,
         inputText: (call) => this.#inputText(call),
-        answerText: (results = []) =>
+        resultText: (results = []) =>
           results.map((one) => this.#resultText(one)).join(' or ') || 'nothing',
       },
       ({ what, process, local, envelope }) => `${what} ${process} ${local} ${envelope}`,
@@ -74,7 +74,7 @@ export class CheckedHandlers implements Handlers {
   receive(process: number, local: number, envelope: number): Results {
     const what = `handler "${this.#values.message(envelope).kind}"`;
     const run: Call['run'] = (...call) => this.#handlers.receive(...call);
-    return this.#checked.answerTo({ what, process, local, envelope, run });
+    return this.#checked.evaluate({ what, process, local, envelope, run });
   }
 
   crash(process: number, local: number): readonly HandlerResult[] {
@@ -113,7 +113,7 @@ export class CheckedHandlers implements Handlers {
     process: number,
     local: number,
   ): readonly HandlerResult[] {
-    return this.#checked.answerTo({ what, process, local, envelope: NONE, run }) ?? [];
+    return this.#checked.evaluate({ what, process, local, envelope: NONE, run }) ?? [];
   }
 
   #inputText({ process, local, envelope }: Call): string {

@@ -1,17 +1,17 @@
 import { onImage } from '../memo/call-context.ts';
-import type { Changes } from './changes.ts';
+import type { Transformations } from './transformations.ts';
 
 /** A model function that must be equivariant: transforming its input must transform its result in the same way. */
-export interface Equivariant<Input, Answer> {
-  answerTo(input: Input): Answer;
-  changedInput(input: Input, change: number): Input;
-  changedAnswer(answer: Answer, change: number): Answer;
+export interface Equivariant<Input, Result> {
+  evaluate(input: Input): Result;
+  transformInput(input: Input, transform: number): Input;
+  transformResult(result: Result, transform: number): Result;
   /** Returns equal keys exactly for equal results. */
-  keyOf(answer: Answer): string;
+  keyOf(result: Result): string;
   /** Names the function, or the part of it whose results differ, such as `raft: handler "vote" of role server`. */
-  placeOf(input: Input, answer: Answer, other: Answer): string;
+  placeOf(input: Input, result: Result, other: Result): string;
   inputText(input: Input): string;
-  answerText(answer: Answer, input: Input): string;
+  resultText(result: Result, input: Input): string;
 }
 
 /**
@@ -19,62 +19,62 @@ export interface Equivariant<Input, Answer> {
  * @param keep receives each transformed input with its result
  * @throws ModelError if the function does not commute with one of the transformations in `samples`
  */
-export function checkedAnswer<Input, Answer>(
-  changes: Changes,
-  tested: Equivariant<Input, Answer>,
+export function checkEquivariance<Input, Result>(
+  transforms: Transformations,
+  tested: Equivariant<Input, Result>,
   input: Input,
-  keep?: (input: Input, answer: Answer) => void,
-  samples = changes.samples,
-): Answer {
-  const answer = tested.answerTo(input);
-  const differsBy = (change: number): boolean => {
-    const image = tested.changedInput(input, change);
-    const other = onImage(() => tested.answerTo(image));
+  keep?: (input: Input, result: Result) => void,
+  samples = transforms.samples,
+): Result {
+  const result = tested.evaluate(input);
+  const differsBy = (transform: number): boolean => {
+    const image = tested.transformInput(input, transform);
+    const other = onImage(() => tested.evaluate(image));
     keep?.(image, other);
-    return tested.keyOf(tested.changedAnswer(answer, change)) !== tested.keyOf(other);
+    return tested.keyOf(tested.transformResult(result, transform)) !== tested.keyOf(other);
   };
-  const change = samples.find(differsBy);
-  if (change === undefined) return answer;
-  const image = tested.changedInput(input, change);
-  const other = onImage(() => tested.answerTo(image));
-  const { fault, how, remedy, ErrorClass } = changes.faultOf(change, differsBy);
+  const transform = samples.find(differsBy);
+  if (transform === undefined) return result;
+  const image = tested.transformInput(input, transform);
+  const other = onImage(() => tested.evaluate(image));
+  const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, differsBy);
   throw new ErrorClass(
-    `${tested.placeOf(input, answer, other)} ${fault}.\n` +
-      `  input: ${tested.inputText(input)}\n  its answer: ${tested.answerText(answer, input)}\n` +
-      `  ${how}: ${tested.inputText(image)}\n  its answer: ${tested.answerText(other, image)}\n${remedy}`,
+    `${tested.placeOf(input, result, other)} ${fault}.\n` +
+      `  input: ${tested.inputText(input)}\n  its answer: ${tested.resultText(result, input)}\n` +
+      `  ${how}: ${tested.inputText(image)}\n  its answer: ${tested.resultText(other, image)}\n${remedy}`,
   );
 }
 
 /** Memoises a function, and tests its equivariance on each new input. */
-export class CheckedFunction<Input, Answer> {
-  readonly #changes: Changes;
-  readonly #tested: Equivariant<Input, Answer>;
+export class CheckedFunction<Input, Result> {
+  readonly #transforms: Transformations;
+  readonly #tested: Equivariant<Input, Result>;
   readonly #inputKey: (input: Input) => string;
-  readonly #known = new Map<string, { readonly answer: Answer }>();
+  readonly #known = new Map<string, { readonly result: Result }>();
 
   constructor(
-    changes: Changes,
-    tested: Equivariant<Input, Answer>,
+    transforms: Transformations,
+    tested: Equivariant<Input, Result>,
     inputKey: (input: Input) => string,
   ) {
-    this.#changes = changes;
+    this.#transforms = transforms;
     this.#tested = tested;
     this.#inputKey = inputKey;
   }
 
-  answerTo(input: Input): Answer {
+  evaluate(input: Input): Result {
     const key = this.#inputKey(input);
     const known = this.#known.get(key);
-    if (known !== undefined) return known.answer;
-    const keep = (image: Input, answer: Answer) =>
-      void this.#known.set(this.#inputKey(image), { answer });
-    const answer = checkedAnswer(
-      this.#changes,
+    if (known !== undefined) return known.result;
+    const keep = (image: Input, result: Result) =>
+      void this.#known.set(this.#inputKey(image), { result });
+    const result = checkEquivariance(
+      this.#transforms,
       this.#tested,
       input,
-      this.#changes.isExhaustive ? keep : undefined,
+      this.#transforms.isExhaustive ? keep : undefined,
     );
-    this.#known.set(key, { answer });
-    return answer;
+    this.#known.set(key, { result });
+    return result;
   }
 }

@@ -21,7 +21,11 @@ export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly numbe
   });
 
 /** @throws LayoutChange if a field's keys include only part of a symmetry class, so that a permutation would change its key set */
-export function refuseHalf(model: string, fields: readonly Field[], members: Members): void {
+export function requireWholeClasses(
+  model: string,
+  fields: readonly Field[],
+  members: Members,
+): void {
   for (const { name, keys = [] } of fields)
     for (const { start, end } of members.ranges) {
       const all = members.ids.slice(start, end);

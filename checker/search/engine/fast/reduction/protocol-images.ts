@@ -6,7 +6,7 @@ import type { MessageBatch, ProtocolValues } from '../protocol/protocol-values.t
 
 /** Interned values with their memoised images under transformations. */
 interface Images {
-  image(id: number, change: number): number;
+  image(id: number, transform: number): number;
 }
 
 /** Maps the id of each kind of value in a protocol to the id of its image under a transformation. */
@@ -26,50 +26,50 @@ export abstract class ProtocolImages<Values extends Images = Images> {
   }
 
   /** The index of the process that a transformation maps this one to. */
-  abstract process(process: number, change: number): number;
+  abstract process(process: number, transform: number): number;
 
   protected abstract readonly inboxes: Values;
 
-  local(local: number, change: number): number {
+  local(local: number, transform: number): number {
     const { values } = this;
-    return values.withState(local, this.locals.image(values.stateOf(local), change));
+    return values.withState(local, this.locals.image(values.stateOf(local), transform));
   }
 
-  envelope(envelope: number, change: number): number {
+  envelope(envelope: number, transform: number): number {
     const { envelopes } = this.values;
     return internPair(
       envelopes,
-      this.process(this.values.senderOf(envelope), change),
-      this.messages.image(secondOf(envelopes, envelope), change),
+      this.process(this.values.senderOf(envelope), transform),
+      this.messages.image(secondOf(envelopes, envelope), transform),
     );
   }
 
   /** The image of the messages sent in one step, sorted by receiver. */
-  batches(batches: readonly MessageBatch[], change: number): readonly MessageBatch[] {
+  batches(batches: readonly MessageBatch[], transform: number): readonly MessageBatch[] {
     const { batches: tuples } = this.values;
     return batches
       .map(({ to, envelopes }) => {
-        const images = tuples.tupleOf(envelopes).map((one) => this.envelope(one, change));
+        const images = tuples.tupleOf(envelopes).map((one) => this.envelope(one, transform));
         if (this.order !== 'fifo') images.sort((a, b) => a - b);
-        return { to: this.process(to, change), envelopes: tuples.idOf(images) };
+        return { to: this.process(to, transform), envelopes: tuples.idOf(images) };
       })
       .sort((a, b) => a.to - b.to);
   }
 
   /** Computes the image of an inbox, which `inboxes` memoises. */
-  protected inbox(inbox: number, change: number): number {
+  protected inbox(inbox: number, transform: number): number {
     const { inboxes } = this.values;
     return inboxes.with(
       inboxes.empty,
-      inboxes.envelopesOf(inbox).map((envelope) => this.envelope(envelope, change)),
+      inboxes.envelopesOf(inbox).map((envelope) => this.envelope(envelope, transform)),
     );
   }
 
   /** Computes the image of a process state. */
-  protected processState(states: ProcessStates, id: number, change: number): number {
+  protected processState(states: ProcessStates, id: number, transform: number): number {
     return states.idOf(
-      this.local(states.localOf(id), change),
-      this.inboxes.image(states.inboxOf(id), change),
+      this.local(states.localOf(id), transform),
+      this.inboxes.image(states.inboxOf(id), transform),
     );
   }
 }

@@ -1,66 +1,66 @@
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
 import { Memo, type Note } from '../memo/memo.ts';
-import type { Changes } from './changes.ts';
-import { checkedAnswer, type Equivariant } from './equivariance.ts';
+import { checkEquivariance, type Equivariant } from './equivariance.ts';
 import type { Normaliser } from './rising/normaliser.ts';
 import type { Canonicalizer } from './symmetry/canonicalizer.ts';
-import type { RenamingSample } from './symmetry/renaming-sample.ts';
+import type { PermutationSample } from './symmetry/permutation-sample.ts';
+import type { Transformations } from './transformations.ts';
 
 /** Applies transformations to state vectors, in order to test functions of the whole state. */
-export interface RenamedStates {
-  readonly changes: Changes;
+export interface TransformedStates {
+  readonly transforms: Transformations;
   readonly components: Components;
   /** The length of a state vector. */
   readonly width: number;
   /** Writes the transformed state into `into`. */
-  imageOf(state: Int32Array, change: number, into: Int32Array): void;
+  imageOf(state: Int32Array, transform: number, into: Int32Array): void;
   /** The component whose value a transformation moves to `component`. */
-  sourceOf(change: number, component: number): number;
+  sourceOf(transform: number, component: number): number;
   describe(state: Int32Array): string;
   /** Chooses the states in which a function is tested. By default, it is tested in all of them. */
-  readonly sampleOf?: ((place: string) => RenamingSample) | undefined;
+  readonly sampleOf?: ((place: string) => PermutationSample) | undefined;
 }
 
 /** Applies the permutations of a declared symmetry. Inboxes, the components after the slots, move with their process's slot. */
-export function renamedStates(
-  symmetry: Changes & { readonly states: Canonicalizer },
+export function permutedStates(
+  symmetry: Transformations & { readonly states: Canonicalizer },
   components: Components,
-  describe: RenamedStates['describe'],
-): RenamedStates {
+  describe: TransformedStates['describe'],
+): TransformedStates {
   const { states } = symmetry;
   const { width } = states.layout;
   return {
-    ...{ changes: symmetry, components, width, describe },
-    imageOf: (state, change, into) => states.imageOf(state, change, into),
-    sourceOf: (change, component) =>
+    ...{ transforms: symmetry, components, width, describe },
+    imageOf: (state, transform, into) => states.imageOf(state, transform, into),
+    sourceOf: (transform, component) =>
       component < width
-        ? states.sourceOf(change, component)
-        : width + states.sourceOf(change, component - width),
+        ? states.sourceOf(transform, component)
+        : width + states.sourceOf(transform, component - width),
   };
 }
 
 /** Applies shifts of rising numbers, which leave every component in place. */
 export const shiftedStates = (
-  shift: Changes & { readonly states: Normaliser },
+  shift: Transformations & { readonly states: Normaliser },
   components: Components,
-  describe: RenamedStates['describe'],
-): RenamedStates => ({
-  ...{ changes: shift, components, width: shift.states.width, describe },
-  imageOf: (state, change, into) => shift.states.imageOf(state, change, into),
+  describe: TransformedStates['describe'],
+): TransformedStates => ({
+  ...{ transforms: shift, components, width: shift.states.width, describe },
+  imageOf: (state, transform, into) => shift.states.imageOf(state, transform, into),
   sourceOf: (_, component) => component,
 });
 
 /** A function of the whole state whose result must be invariant under transformations. */
-export interface CheckedAnswer {
+export interface StateFunction {
   /** Names the function, such as `raft: property "terms never fall"`. */
   readonly place: string;
   /** The name under which its calls are counted, if that differs from `place`. */
   readonly counted?: string | undefined;
   /** Whether its result in a state is non-empty. */
-  readonly isSomething?: (state: Int32Array) => boolean;
+  readonly isNonEmpty?: (state: Int32Array) => boolean;
   /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
-  answer(image: Int32Array, change: number, note: Note): string;
+  result(image: Int32Array, transform: number, note: Note): string;
   /** The number for `ask` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
 }
@@ -68,41 +68,41 @@ export interface CheckedAnswer {
 /** Checks that a function of the whole state is invariant under transformations. The check is memoised by the union of the read sets. */
 export class SymmetryCheck {
   readonly #passed: Memo;
-  readonly #sample: RenamingSample | undefined;
-  readonly #isSomething: CheckedAnswer['isSomething'];
-  readonly #resultOf: NonNullable<CheckedAnswer['resultOf']>;
+  readonly #sample: PermutationSample | undefined;
+  readonly #isNonEmpty: StateFunction['isNonEmpty'];
+  readonly #resultOf: NonNullable<StateFunction['resultOf']>;
   #state: Int32Array = new Int32Array(0);
 
   constructor(
-    states: RenamedStates,
-    { place, counted, isSomething, answer, resultOf = () => 0 }: CheckedAnswer,
+    states: TransformedStates,
+    { place, counted, isNonEmpty, result, resultOf = () => 0 }: StateFunction,
   ) {
     this.#resultOf = resultOf;
     this.#sample = states.sampleOf?.(counted ?? place);
-    this.#isSomething = isSomething;
-    const { changes } = states;
+    this.#isNonEmpty = isNonEmpty;
+    const { transforms } = states;
     const image = new Int32Array(states.width);
-    const imageBy = (change: number) => {
-      states.imageOf(this.#state, change, image);
+    const imageBy = (transform: number) => {
+      states.imageOf(this.#state, transform, image);
       return image;
     };
     let reader: Reader;
     // The input is the transformation itself, so 0 stands for the original state.
     const tested: Equivariant<number, string> = {
-      answerTo: (change) =>
-        answer(imageBy(change), change, (component, field) =>
-          reader.field(states.sourceOf(change, component), field),
+      evaluate: (transform) =>
+        result(imageBy(transform), transform, (component, field) =>
+          reader.field(states.sourceOf(transform, component), field),
         ),
-      changedInput: (_, change) => change,
-      changedAnswer: (text) => text,
+      transformInput: (_, transform) => transform,
+      transformResult: (text) => text,
       keyOf: (text) => text,
       placeOf: () => place,
-      inputText: (change) => states.describe(imageBy(change)),
-      answerText: (text, change) => (change === 0 ? text : `${text}${changes.translated}`),
+      inputText: (transform) => states.describe(imageBy(transform)),
+      resultText: (text, transform) => (transform === 0 ? text : `${text}${transforms.translated}`),
     };
     this.#passed = new Memo(states.components, (given) => {
       reader = given;
-      checkedAnswer(changes, tested, 0, undefined, this.#sample?.take());
+      checkEquivariance(transforms, tested, 0, undefined, this.#sample?.take());
       return resultOf(this.#state, true);
     });
   }
@@ -113,7 +113,7 @@ export class SymmetryCheck {
    */
   ask(state: Int32Array, isStored = true): number {
     const sample = this.#sample;
-    if (sample?.has(state, this.#isSomething) === false) {
+    if (sample?.has(state, this.#isNonEmpty) === false) {
       if (!sample.hasGaps && !this.#passed.knows(state)) sample.noteGap();
       return this.#resultOf(state, isStored);
     }

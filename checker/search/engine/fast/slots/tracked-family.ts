@@ -159,14 +159,14 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     return isSame ? this.#map! : TrackedFamily.mapOf(this.#source, values);
   }
 
-  /** `update(change)`, `update(key, change)` or `update(key, otherwise, change)`, as in Immutable.js. */
+  /** `update(updater)`, `update(key, updater)` or `update(key, otherwise, updater)`, as in Immutable.js. */
   #update(...given: readonly unknown[]): unknown {
     // In these signatures, the first of several arguments is the key and the last is the updater.
     const key = given[0] as ProcessId;
     if (given.length === 1 || !this.#has(key))
       return Reflect.apply(this.#realMap().update, this.#realMap(), given);
-    const change = given.at(-1) as (value: unknown) => unknown;
-    return this.#set(key, change(this.#get(key)));
+    const updater = given.at(-1) as (value: unknown) => unknown;
+    return this.#set(key, updater(this.#get(key)));
   }
 
   #every(visit: Visit, self?: unknown): boolean {

@@ -47,10 +47,10 @@ export class MemoisedAction {
     return this.#results[this.#memo.ask(state, isStored)]!;
   }
 
-  /** See `Memo.askNoting`. */
-  askNoting(state: Int32Array, note: Note): Alternatives {
+  /** See `Memo.askWithReads`. */
+  askWithReads(state: Int32Array, note: Note): Alternatives {
     this.#isStored = true;
-    return this.#results[this.#memo.askNoting(state, note)]!;
+    return this.#results[this.#memo.askWithReads(state, note)]!;
   }
 
   #numberOf(result: Alternatives): number {

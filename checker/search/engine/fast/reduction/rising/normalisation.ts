@@ -2,24 +2,24 @@ import { ModelError } from '../../../../../language/errors.ts';
 import { shifted, spansIn } from '../../../../../language/values/risen.ts';
 import { certainNumbers } from '../../../../../language/values/rising.ts';
 import type { Interner } from '../../memo/interner.ts';
-import type { Changes, Fault } from '../changes.ts';
+import type { Transformations, Violation } from '../transformations.ts';
 import type { Normaliser } from './normaliser.ts';
-import { familyOf, riseOf, ShiftedValues, shiftOf } from './shifted-values.ts';
+import { familyOf, offsetOf, ShiftedValues, shiftOf } from './shifted-values.ts';
 
 /** The offsets that are tested. The small ones hit a constant in an `===` comparison, and the large one passes any constant in a `<`. */
-const TESTED_RISES = [1, 2, 3, 4, 5, 6, 7, 8, 1000];
+const TESTED_OFFSETS = [1, 2, 3, 4, 5, 6, 7, 8, 1000];
 
 /** The offsets that take a small number up to, or past, a constant that the model has compared with. */
-const risesToCertain = (): readonly number[] =>
+const offsetsToConstants = (): readonly number[] =>
   certainNumbers().flatMap((number) =>
     number > 8 ? [number - 2, number - 1, number, number + 1] : [],
   );
 
 /** The offsets of a thorough test. */
-const ALL_RISES = [...Array.from({ length: 128 }, (_, at) => at + 1), 1000];
+const ALL_OFFSETS = [...Array.from({ length: 128 }, (_, at) => at + 1), 1000];
 
 /** Normalises rising numbers, and supplies the shifts that test whether only their differences matter. */
-export class Normalisation implements Changes {
+export class Normalisation implements Transformations {
   readonly families: readonly string[];
   readonly states: Normaliser;
   /** There are infinitely many shifts. */
@@ -27,7 +27,7 @@ export class Normalisation implements Changes {
   /** Rising numbers start at 0, so the initial states are not invariant under shifts. */
   readonly keepsInitial = false;
   readonly translated = ' (with the old numbers)';
-  #rises: readonly number[] = TESTED_RISES;
+  #offsets: readonly number[] = TESTED_OFFSETS;
 
   constructor(families: readonly string[], states: Normaliser) {
     this.families = families;
@@ -36,22 +36,22 @@ export class Normalisation implements Changes {
 
   get samples(): readonly number[] {
     const { length } = this.families;
-    const rises = [...this.#rises, ...risesToCertain()];
-    return this.families.flatMap((_, family) => rises.map((by) => shiftOf(family, by, length)));
+    const offsets = [...this.#offsets, ...offsetsToConstants()];
+    return this.families.flatMap((_, family) => offsets.map((by) => shiftOf(family, by, length)));
   }
 
   get untested(): number {
-    return (ALL_RISES.length - this.#rises.length) * this.families.length;
+    return (ALL_OFFSETS.length - this.#offsets.length) * this.families.length;
   }
 
   testAll(): void {
-    this.#rises = ALL_RISES;
+    this.#offsets = ALL_OFFSETS;
   }
 
-  faultOf(shift: number): Fault {
+  violationOf(shift: number): Violation {
     const { length } = this.families;
     const family = this.families[familyOf(shift, length)];
-    const how = `with every ${family} ${riseOf(shift, length)} higher`;
+    const how = `with every ${family} ${offsetOf(shift, length)} higher`;
     return {
       fault: `depends on how far the numbers of ${family} have risen, which it must not`,
       how,

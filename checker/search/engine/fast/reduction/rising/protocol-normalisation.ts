@@ -4,18 +4,18 @@ import { secondOf } from '../../memo/pair-interner.ts';
 import type { HistorySlots } from '../../protocol/history-slots.ts';
 import type { ProcessStates } from '../../protocol/process-states.ts';
 import type { ProtocolValues } from '../../protocol/protocol-values.ts';
-import type { ProtocolChanges } from '../changes.ts';
+import { HistoryCheck } from '../history-check.ts';
 import { imagesBySlot } from '../keyed-fields.ts';
 import { ProtocolImages } from '../protocol-images.ts';
-import { RecordTest } from '../record-test.ts';
+import type { ProtocolTransformations } from '../transformations.ts';
 import { Normalisation, numberless, shiftedInterner } from './normalisation.ts';
 import { Normaliser } from './normaliser.ts';
-import { ABSENT, familyOf, riseOf, ShiftedValues, shiftOf } from './shifted-values.ts';
+import { ABSENT, familyOf, offsetOf, ShiftedValues, shiftOf } from './shifted-values.ts';
 
 /** Normalises a protocol's rising numbers, which occur in local states, clocks, messages and the history. */
-export class ProtocolNormalisation extends Normalisation implements ProtocolChanges {
+export class ProtocolNormalisation extends Normalisation implements ProtocolTransformations {
   readonly images: ShiftedProtocol;
-  readonly record: RecordTest;
+  readonly record: HistoryCheck;
 
   constructor(
     families: readonly string[],
@@ -40,7 +40,7 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolChan
       ]),
     );
     this.images = images;
-    this.record = new RecordTest(values, history, this);
+    this.record = new HistoryCheck(values, history, this);
   }
 }
 
@@ -71,13 +71,13 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
   }
 
   /** Also shifts the clock. */
-  override local(local: number, change: number): number {
-    const image = super.local(local, change);
+  override local(local: number, transform: number): number {
+    const image = super.local(local, transform);
     const condition = this.values.conditionOf(image);
     const { clock } = condition;
-    const family = this.#names[familyOf(change, this.#families)];
+    const family = this.#names[familyOf(transform, this.#families)];
     if (clock === undefined || clock.family !== family) return image;
-    const by = riseOf(change, this.#families);
+    const by = offsetOf(transform, this.#families);
     return this.values.withCondition(image, { ...condition, clock: shifted(clock, by) });
   }
 

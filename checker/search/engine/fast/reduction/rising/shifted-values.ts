@@ -8,7 +8,7 @@ export const shiftOf = (family: number, by: number, families: number): number =>
 export const familyOf = (shift: number, families: number): number => shift % families;
 
 /** The offset that a shift adds to the numbers of its family. */
-export function riseOf(shift: number, families: number): number {
+export function offsetOf(shift: number, families: number): number {
   const code = Math.floor(shift / families);
   return code % 2 === 1 ? (code + 1) / 2 : -code / 2;
 }
@@ -59,7 +59,7 @@ export class ShiftedValues {
     if (this.least(id, family) === ABSENT) return id;
     const known = findPair(this.#images, id, shift);
     if (known >= 0) return known;
-    const image = this.#values.shifted(id, family, riseOf(shift, this.#families));
+    const image = this.#values.shifted(id, family, offsetOf(shift, this.#families));
     setPair(this.#images, id, shift, image);
     return image;
   }

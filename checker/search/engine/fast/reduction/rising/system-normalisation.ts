@@ -3,10 +3,10 @@ import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
 import { checkedAction } from '../checked-action.ts';
 import { imagesBySlot } from '../keyed-fields.ts';
-import type { RenamedStates, SymmetryCheck } from '../symmetry-check.ts';
+import type { SymmetryCheck, TransformedStates } from '../symmetry-check.ts';
 import { Normalisation, shiftedInterner } from './normalisation.ts';
 import { Normaliser } from './normaliser.ts';
-import { familyOf, riseOf, shiftOf } from './shifted-values.ts';
+import { familyOf, offsetOf, shiftOf } from './shifted-values.ts';
 
 export const systemNormalisation = (
   families: readonly string[],
@@ -24,16 +24,16 @@ export const systemNormalisation = (
 export const shiftChecks = (
   { name, actions }: SystemInstance,
   parts: readonly (readonly MemoisedAction[])[],
-  renamed: RenamedStates,
+  transformed: TransformedStates,
   { states, families: { length } }: Normalisation,
 ): readonly SymmetryCheck[] =>
   actions.map((action, number) =>
     checkedAction(
       `${name}: action "${action.name}"`,
-      renamed,
+      transformed,
       () => parts[number]!,
       (shift, slot, id) => {
-        const [family, by] = [familyOf(shift, length), riseOf(shift, length)];
+        const [family, by] = [familyOf(shift, length), offsetOf(shift, length)];
         const values = states.valuesOf(slot);
         // A number below the offset cannot have been shifted along with the others.
         const isRaised = values.least(id, family) >= by;

@@ -1,6 +1,6 @@
 import { enlarged } from '../../memo/growing-ints.ts';
 import type { Permutations } from './permutations.ts';
-import type { RenamedSlots } from './renamed-values.ts';
+import type { PermutedSlots } from './permuted-values.ts';
 import { Ties } from './ties.ts';
 
 /**
@@ -12,7 +12,7 @@ import { Ties } from './ties.ts';
 export class Canonicalizer {
   /** The size of the stabilizer of the last canonicalized state: the number of permutations that fix it. */
   stabilizer = 1;
-  readonly layout: RenamedSlots;
+  readonly layout: PermutedSlots;
   readonly permutations: Permutations;
   /** For each member, its own slots followed by the unowned slots. */
   readonly #compared: readonly Int32Array[];
@@ -31,7 +31,7 @@ export class Canonicalizer {
   readonly #row: Int32Array;
   readonly #ties: Ties;
 
-  constructor(layout: RenamedSlots, permutations: Permutations) {
+  constructor(layout: PermutedSlots, permutations: Permutations) {
     const { width, columns } = layout;
     this.layout = layout;
     this.permutations = permutations;

@@ -3,7 +3,7 @@ import { enlarged } from '../../memo/growing-ints.ts';
 import type { Members } from './symmetric-members.ts';
 
 /** In a larger group, only a sample of the permutations is tested. */
-const MOST_TESTED = 120;
+const MAX_TESTED_GROUP = 120;
 
 /**
  * Interns permutations of symmetric ids, with 0 as the identity. A permutation is given as an order: the members that map to member 0, to
@@ -76,7 +76,7 @@ export class Permutations {
   }
 
   /** The adjacent transpositions within each class, which generate the group. */
-  get #neighbours(): readonly number[] {
+  get #generators(): readonly number[] {
     return this.members.ranges.flatMap(({ start, end }) =>
       Array.from({ length: end - start - 1 }, (_, at) => this.exchange(start + at, start + at + 1)),
     );
@@ -84,20 +84,20 @@ export class Permutations {
 
   /** The permutations to test: all but the identity in a small group, and otherwise the generators and one rotation. */
   get samples(): readonly number[] {
-    if (this.members.permutations <= MOST_TESTED) return this.numberAll().slice(1);
-    const shifted = Int32Array.from(this.members.ids.keys());
+    if (this.members.permutations <= MAX_TESTED_GROUP) return this.internAll().slice(1);
+    const rotation = Int32Array.from(this.members.ids.keys());
     for (const { start, end } of this.members.ranges)
       for (let place = start; place < end; place++)
-        shifted[place] = start + ((place - start + 2) % (end - start));
-    return [...new Set([...this.#neighbours, this.numberOf(shifted)])].filter((one) => one > 0);
+        rotation[place] = start + ((place - start + 2) % (end - start));
+    return [...new Set([...this.#generators, this.numberOf(rotation)])].filter((one) => one > 0);
   }
 
   /** Interns all permutations in an order that depends only on the classes, so all threads that call this first agree on the ids. */
-  numberAll(): readonly number[] {
+  internAll(): readonly number[] {
     const orders = this.members.ranges.reduce<readonly (readonly number[])[]>(
       (done, { start, end }) => {
         const range = Array.from({ length: end - start }, (_, at) => start + at);
-        return done.flatMap((order) => ordersOf(range).map((more) => [...order, ...more]));
+        return done.flatMap((order) => orderingsOf(range).map((more) => [...order, ...more]));
       },
       [[]],
     );
@@ -132,9 +132,9 @@ export class Permutations {
 }
 
 /** All orderings of the items, starting with the given one. */
-const ordersOf = (items: readonly number[]): readonly (readonly number[])[] =>
+const orderingsOf = (items: readonly number[]): readonly (readonly number[])[] =>
   items.length === 0
     ? [[]]
     : items.flatMap((first, at) =>
-        ordersOf(items.toSpliced(at, 1)).map((rest) => [first, ...rest]),
+        orderingsOf(items.toSpliced(at, 1)).map((rest) => [first, ...rest]),
       );

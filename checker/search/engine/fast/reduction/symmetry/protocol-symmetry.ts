@@ -4,22 +4,22 @@ import type { FaultStates } from '../../protocol/fault-states.ts';
 import type { HistorySlots } from '../../protocol/history-slots.ts';
 import type { ProcessStates } from '../../protocol/process-states.ts';
 import type { ProtocolValues } from '../../protocol/protocol-values.ts';
-import type { ProtocolChanges } from '../changes.ts';
-import { imagesBySlot, refuseHalf, slotsOf } from '../keyed-fields.ts';
-import { RecordTest } from '../record-test.ts';
+import { HistoryCheck } from '../history-check.ts';
+import { imagesBySlot, requireWholeClasses, slotsOf } from '../keyed-fields.ts';
+import type { ProtocolTransformations } from '../transformations.ts';
 import type { Permutations } from './permutations.ts';
-import type { ProtocolRenaming } from './protocol-renaming.ts';
-import { renamedInterner } from './renamed-interner.ts';
-import type { RenamedValues } from './renamed-values.ts';
+import { permutedInterner } from './permuted-interner.ts';
+import type { PermutedProtocol } from './permuted-protocol.ts';
+import type { PermutedValues } from './permuted-values.ts';
 import { permutationsOf, Symmetry } from './symmetry.ts';
 
 export const protocolPermutations = (instance: ProtocolInstance): Permutations | undefined =>
   permutationsOf(symmetricClasses(instance));
 
 /** The symmetry of a protocol. A process owns its process state and the history slots keyed by its id. The fault state is unowned. */
-export class ProtocolSymmetry extends Symmetry implements ProtocolChanges {
-  readonly images: ProtocolRenaming;
-  readonly record: RecordTest;
+export class ProtocolSymmetry extends Symmetry implements ProtocolTransformations {
+  readonly images: PermutedProtocol;
+  readonly record: HistoryCheck;
   readonly #model: string;
 
   /**
@@ -31,25 +31,25 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolChanges {
     processStates: readonly ProcessStates[],
     faultStates: FaultStates,
     history: HistorySlots,
-    renaming: ProtocolRenaming,
+    images: PermutedProtocol,
   ) {
-    const { permutations } = renaming;
+    const { permutations } = images;
     const { members } = permutations;
-    const byRole = new Map<string, RenamedValues>();
-    const renamedStates = values.processes.map(({ id, symmetric, roleName }, process) => {
+    const byRole = new Map<string, PermutedValues>();
+    const permutedStates = values.processes.map(({ id, symmetric, roleName }, process) => {
       const key = symmetric ? roleName : String(id);
-      const renamed = byRole.get(key) ?? renaming.processStates(processStates[process]!);
-      byRole.set(key, renamed);
-      return renamed;
+      const permuted = byRole.get(key) ?? images.processStates(processStates[process]!);
+      byRole.set(key, permuted);
+      return permuted;
     });
     const firstSlot = processStates.length + 1;
-    refuseHalf(values.name, history.fields, members);
+    requireWholeClasses(values.name, history.fields, members);
     super(permutations, {
       width: firstSlot + history.count,
       values: [
-        ...renamedStates,
-        renaming.faultStates(faultStates),
-        ...imagesBySlot(history.fields, (interner) => renamedInterner(interner, permutations)),
+        ...permutedStates,
+        images.faultStates(faultStates),
+        ...imagesBySlot(history.fields, (interner) => permutedInterner(interner, permutations)),
       ],
       columns: members.ids.map((id) => {
         const process = values.processes.findIndex((one) => String(one.id) === String(id));
@@ -57,8 +57,8 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolChanges {
         return [...own, ...slotsOf(id, history.fields).map((slot) => firstSlot + slot)];
       }),
     });
-    this.images = renaming;
-    this.record = new RecordTest(values, history, this);
+    this.images = images;
+    this.record = new HistoryCheck(values, history, this);
     this.#model = values.name;
   }
 
@@ -66,11 +66,12 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolChanges {
   testInitial(states: readonly Int32Array[]): void {
     const all = new Set(states.map(String));
     const image = Int32Array.from(states[0]!);
-    const isAmong = (state: Int32Array, change: number) => {
-      this.states.imageOf(state, change, image);
+    const isAmong = (state: Int32Array, transform: number) => {
+      this.states.imageOf(state, transform, image);
       return all.has(String(image));
     };
-    if (this.samples.every((change) => states.every((state) => isAmong(state, change)))) return;
+    if (this.samples.every((transform) => states.every((state) => isAmong(state, transform))))
+      return;
     throw new Asymmetry(
       `${this.#model}: the initial history treats some symmetric processes or values specially. It must not depend on their names; or declare no symmetry.`,
     );

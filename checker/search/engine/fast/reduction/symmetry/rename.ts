@@ -18,20 +18,20 @@ export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): u
  * @param form must have its fields sorted by name, as in a canonical key
  * @param newName returns undefined for an id that stays unchanged
  */
-export function renamedText(
+export function permutedKey(
   form: Json,
   newName: (id: string) => string | undefined,
   isUnordered = false,
 ): string {
   if (typeof form !== 'object' || form === null) return JSON.stringify(form);
   if (isList(form)) {
-    const items = form.map((item) => renamedText(item, newName));
+    const items = form.map((item) => permutedKey(item, newName));
     return `[${isUnordered ? items.sort() : items}]`;
   }
   const id = form['#id'];
   if (typeof id === 'string') return `<${newName(id) ?? id}>`;
   let text = '{';
   for (const name of Object.keys(form))
-    text += `${name}:${renamedText(form[name]!, newName, name === '#map' || name === '#set')},`;
+    text += `${name}:${permutedKey(form[name]!, newName, name === '#map' || name === '#set')},`;
   return `${text}}`;
 }

@@ -1,16 +1,16 @@
 import { Asymmetry } from '../../../../../language/errors.ts';
-import type { Fault } from '../changes.ts';
+import type { Violation } from '../transformations.ts';
 import type { Permutations } from './permutations.ts';
 
 /**
  * Identifies the members of a class that a function treats differently.
- * @param showsBy whether another permutation also exposes the asymmetry
+ * @param isExposedBy whether another permutation also exposes the asymmetry
  */
 export function asymmetryOf(
   permutations: Permutations,
   permutation: number,
-  showsBy: (permutation: number) => boolean,
-): Fault {
+  isExposedBy: (permutation: number) => boolean,
+): Violation {
   const { members } = permutations;
   const moved = [...members.ids.keys()].filter(
     (member) => permutations.to(permutation, member) !== member,
@@ -20,17 +20,17 @@ export function asymmetryOf(
       `${members.idOf(member)} is now ${members.idOf(permutations.to(permutation, member))}`,
   );
   const pairs = members.ranges.flatMap(({ start, end }) =>
-    pairsOf(start, end).filter((pair) => showsBy(permutations.exchange(...pair))),
+    pairsOf(start, end).filter((pair) => isExposedBy(permutations.exchange(...pair))),
   );
   const suspects = pairs.length === 0 ? moved : [...new Set(pairs.flat())];
   const common = suspects.filter((member) => pairs.every((pair) => pair.includes(member)));
   const names = suspects.map((member) => String(members.idOf(member)));
-  const whom =
+  const subject =
     pairs.length > 1 && common.length === 1
       ? `${members.idOf(common[0]!)} specially`
       : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} differently`;
   return {
-    fault: `treats ${whom}, though symmetric`,
+    fault: `treats ${subject}, though symmetric`,
     how: `renamed (${renaming.join(', ')})`,
     remedy:
       'The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry.',

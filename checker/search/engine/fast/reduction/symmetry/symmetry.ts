@@ -1,13 +1,13 @@
 import { type ModelInstance, symmetricClasses } from '../../../../../language/model/instance.ts';
-import type { Changes, Fault } from '../changes.ts';
+import type { Transformations, Violation } from '../transformations.ts';
 import { Canonicalizer } from './canonicalizer.ts';
 import { Permutations } from './permutations.ts';
-import type { RenamedSlots } from './renamed-values.ts';
+import type { PermutedSlots } from './permuted-values.ts';
 import { Members } from './symmetric-members.ts';
 import { asymmetryOf } from './symmetry-report.ts';
 
 /** The symmetry of a model: its canonicalizer, and the permutations with which the declaration is tested. */
-export class Symmetry implements Changes {
+export class Symmetry implements Transformations {
   readonly permutations: Permutations;
   readonly states: Canonicalizer;
   samples: readonly number[];
@@ -16,7 +16,7 @@ export class Symmetry implements Changes {
   readonly keepsInitial = true;
   readonly translated = ' (in the old names)';
 
-  constructor(permutations: Permutations, layout: RenamedSlots) {
+  constructor(permutations: Permutations, layout: PermutedSlots) {
     this.permutations = permutations;
     this.states = new Canonicalizer(layout, permutations);
     this.samples = permutations.samples;
@@ -32,11 +32,11 @@ export class Symmetry implements Changes {
   }
 
   testAll(): void {
-    this.samples = this.permutations.numberAll().slice(1);
+    this.samples = this.permutations.internAll().slice(1);
   }
 
-  faultOf(permutation: number, showsBy: (permutation: number) => boolean): Fault {
-    return asymmetryOf(this.permutations, permutation, showsBy);
+  violationOf(permutation: number, isExposedBy: (permutation: number) => boolean): Violation {
+    return asymmetryOf(this.permutations, permutation, isExposedBy);
   }
 
   /** The size of the orbit of the last canonicalized state. */

@@ -6,12 +6,12 @@ import { placeOf } from '../../../../semantics/plain-system.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
 import { checkedAction } from '../checked-action.ts';
-import { checkedAnswer } from '../equivariance.ts';
-import { imagesBySlot, refuseHalf, slotsOf } from '../keyed-fields.ts';
-import type { RenamedStates, SymmetryCheck } from '../symmetry-check.ts';
+import { checkEquivariance } from '../equivariance.ts';
+import { imagesBySlot, requireWholeClasses, slotsOf } from '../keyed-fields.ts';
+import type { SymmetryCheck, TransformedStates } from '../symmetry-check.ts';
+import { permutedInterner } from './permuted-interner.ts';
+import { permutedKeys } from './permuted-keys.ts';
 import { rename } from './rename.ts';
-import { renamedInterner } from './renamed-interner.ts';
-import { renamedKeys } from './renamed-keys.ts';
 import { permutationsOf, Symmetry } from './symmetry.ts';
 
 /** The symmetry of a state-machine model. A member owns the slots that are keyed by its id. */
@@ -22,12 +22,12 @@ export function systemSymmetry(
   const { fields, count } = slots;
   const permutations = permutationsOf(symmetricValues);
   if (permutations === undefined) return undefined;
-  refuseHalf(name, fields, permutations.members);
+  requireWholeClasses(name, fields, permutations.members);
   return new Symmetry(permutations, {
     width: count,
-    values: imagesBySlot(fields, (values) => renamedInterner(values, permutations)),
+    values: imagesBySlot(fields, (values) => permutedInterner(values, permutations)),
     columns: permutations.members.ids.map((id) => slotsOf(id, fields)),
-    split: renamedKeys(slots, permutations),
+    split: permutedKeys(slots, permutations),
   });
 }
 
@@ -44,25 +44,25 @@ export function testInitial(
     return image.join();
   };
   const tested = {
-    answerTo: (permutation: number) =>
+    evaluate: (permutation: number) =>
       [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' '),
-    changedInput: (_: number, permutation: number) => permutation,
-    changedAnswer: (states: string) => states,
+    transformInput: (_: number, permutation: number) => permutation,
+    transformResult: (states: string) => states,
     keyOf: (states: string) => states,
     placeOf: () => `${name}: initial`,
     inputText: (permutation: number) =>
       permutation === 0 ? 'the initial states' : 'the initial states, renamed',
-    answerText: (_: string, permutation: number) =>
+    resultText: (_: string, permutation: number) =>
       permutation === 0 ? initial.map(canonicalKey).join(' and ') : 'not among them',
   };
-  checkedAnswer(symmetry, tested, 0);
+  checkEquivariance(symmetry, tested, 0);
 }
 
 /** Builds, for each action, the check that it is equivariant. A permutation may map it to the same action for another member. */
-export function renamingChecks(
+export function permutationChecks(
   { name, actions }: SystemInstance,
   parts: readonly (readonly MemoisedAction[])[],
-  renamed: RenamedStates,
+  transformed: TransformedStates,
   { permutations, samples, states }: Symmetry,
 ): readonly SymmetryCheck[] {
   const numbers = new Map(actions.map((action, number) => [keyOf(action), number]));
@@ -78,7 +78,7 @@ export function renamingChecks(
     const images = new Map([0, ...samples].map((one) => [one, imageOf(action, one)]));
     return checkedAction(
       `${name}: action "${action.name}"`,
-      renamed,
+      transformed,
       (permutation) => parts[images.get(permutation) ?? imageOf(action, permutation)]!,
       (permutation, slot, id) => [
         states.sourceOf(permutation, slot),

@@ -1,13 +1,13 @@
 import { ModelError } from '../../../../../language/errors.ts';
 import type { Permutations } from './permutations.ts';
-import type { RenamedSlots } from './renamed-values.ts';
+import type { PermutedSlots } from './permuted-values.ts';
 import { factorial } from './symmetric-members.ts';
 
 /** The maximum number of orderings that are tried for one state. */
-const MOST_ORDERS = 50_000;
+const MAX_ORDERINGS = 50_000;
 
 interface TiedStates {
-  readonly layout: RenamedSlots;
+  readonly layout: PermutedSlots;
   readonly permutations: Permutations;
   /** The size of the stabilizer of the last settled state. */
   stabilizer: number;
@@ -43,8 +43,8 @@ export class Ties {
   /** Replaces a state with its representative, given the members sorted by signature. */
   settle(state: Int32Array, order: Int32Array): void {
     const ties = this.#tiesOf(state, order);
-    const tried = ties.reduce((product, { groups }) => product * ordersOf(groups), 1);
-    if (tried > MOST_ORDERS) throw tooMany(tried);
+    const tried = ties.reduce((product, { groups }) => product * countOrderings(groups), 1);
+    if (tried > MAX_ORDERINGS) throw tooManyOrderings(tried);
     this.#attained = 0;
     this.#try(state, order, ties, 0);
     state.set(this.#best);
@@ -125,13 +125,13 @@ export class Ties {
 }
 
 /** The number of interleavings of the groups. */
-const ordersOf = (groups: readonly (readonly number[])[]): number =>
+const countOrderings = (groups: readonly (readonly number[])[]): number =>
   groups.reduce(
     (orders, { length }) => orders / factorial(length),
     factorial(groups.reduce((sum, { length }) => sum + length, 0)),
   );
 
-const tooMany = (orders: number): ModelError =>
+const tooManyOrderings = (orders: number): ModelError =>
   new ModelError(
     `symmetry: in one state ${orders} orders of indistinguishable processes would have to be tried. Use fewer symmetric processes, or --symmetry off.`,
   );

@@ -5,10 +5,10 @@ import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { rolesNamed } from '../../../../language/spec/environment.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
 import { byzantineCandidates } from './fault-states.ts';
-import { MOST_PROCESSES } from './partitions.ts';
+import { MAX_PROCESSES } from './partitions.ts';
 
 /** @throws ModelError if a property, a bound, the history or the environment names a role that the protocol does not have. */
-export function refuseUnknownRoles(
+export function validateRoles(
   { name, roles, history }: ProtocolInstance,
   { properties, bounds, environment }: Configuration,
 ): void {
@@ -35,7 +35,7 @@ export function refuseUnknownRoles(
 }
 
 /** @throws ModelError if the environment names a message kind that no role handles */
-export function refuseUnknownKinds(
+export function validateKinds(
   { name, roles }: ProtocolInstance,
   { connections }: Environment,
 ): void {
@@ -49,13 +49,13 @@ export function refuseUnknownKinds(
 }
 
 /** @throws ModelError if Byzantine faults are enabled, but there are too many processes or no eligible role declares an alphabet */
-export function refuseByzantine(instance: ProtocolInstance, environment: Environment): void {
+export function validateByzantine(instance: ProtocolInstance, environment: Environment): void {
   const { name, processes } = instance;
   const { byzantine } = environment.budget;
   if (byzantine === 0) return;
-  if (processes.length > MOST_PROCESSES)
+  if (processes.length > MAX_PROCESSES)
     throw new ModelError(
-      `${name}: byzantine=${byzantine} is possible with up to ${MOST_PROCESSES} processes; there are ${processes.length}.`,
+      `${name}: byzantine=${byzantine} is possible with up to ${MAX_PROCESSES} processes; there are ${processes.length}.`,
     );
   if (byzantineCandidates(instance, environment).length === 0)
     throw new ModelError(

@@ -7,12 +7,12 @@ import type { Permutations } from './permutations.ts';
 // Local constants are faster in a hot loop than imported bindings, which are resolved on every use.
 const { findPair, pairTable, setPair } = pairTables;
 
-/** The computations that `RenamedValues` memoises. */
-export interface Renamable {
+/** The computations that `PermutedValues` memoises. */
+export interface Permutable {
   /** Whether the value contains any member. */
-  hasNames(id: number): boolean;
+  hasMembers(id: number): boolean;
   /** The id of the permuted value. */
-  renamed(id: number, permutation: number): number;
+  permuted(id: number, permutation: number): number;
   /** An id for the value with one member marked and all others replaced by their class. */
   signature(id: number, member: number): number;
 }
@@ -21,7 +21,7 @@ export interface Renamable {
 const DENSE = 24;
 
 /** Memoises the permuted images and the signatures of interned values. This is hot: unless a value is new, both are table lookups. */
-export class RenamedValues {
+export class PermutedValues {
   /** Whether each value contains a member: 0 if unknown, 1 if not, and 2 if so. */
   readonly #names = growingInts(1 << 8);
   /** The image plus 1, indexed by id and permutation. Groups larger than `DENSE` use `#sparse` instead. */
@@ -30,10 +30,10 @@ export class RenamedValues {
   /** The signature plus 1, indexed by id and member. */
   readonly #signatures = growingInts(1 << 8);
   readonly #members: number;
-  readonly #values: Renamable;
+  readonly #values: Permutable;
   readonly #dense: number;
 
-  constructor(permutations: Permutations, values: Renamable) {
+  constructor(permutations: Permutations, values: Permutable) {
     this.#members = permutations.members.count;
     this.#values = values;
     this.#dense =
@@ -56,8 +56,8 @@ export class RenamedValues {
   }
 
   #addImage(id: number, permutation: number): number {
-    if (!this.hasNames(id)) return id;
-    const image = this.#values.renamed(id, permutation);
+    if (!this.hasMembers(id)) return id;
+    const image = this.#values.permuted(id, permutation);
     if (this.#dense > 0) {
       const at = id * this.#dense + permutation;
       widen(this.#images, at + 1);
@@ -75,19 +75,19 @@ export class RenamedValues {
     return signature;
   }
 
-  hasNames(id: number): boolean {
+  hasMembers(id: number): boolean {
     widen(this.#names, id + 1);
     const names = this.#names.data;
-    if (names[id] === 0) names[id] = this.#values.hasNames(id) ? 2 : 1;
+    if (names[id] === 0) names[id] = this.#values.hasMembers(id) ? 2 : 1;
     return names[id] === 2;
   }
 }
 
 /** Describes how permutations act on the slots of a state vector. */
-export interface RenamedSlots {
+export interface PermutedSlots {
   readonly width: number;
   /** The image table of each slot. */
-  readonly values: readonly RenamedValues[];
+  readonly values: readonly PermutedValues[];
   /** The slots that each member owns. All members of a class own corresponding slots, in the same order. */
   readonly columns: readonly (readonly number[])[];
   readonly split?: SplitSlots | undefined;

@@ -6,20 +6,20 @@ import type { ProcessStates } from '../../protocol/process-states.ts';
 import type { ProtocolValues } from '../../protocol/protocol-values.ts';
 import { ProtocolImages } from '../protocol-images.ts';
 import type { Permutations } from './permutations.ts';
-import { renamedInterner } from './renamed-interner.ts';
-import { type Renamable, RenamedValues } from './renamed-values.ts';
+import { permutedInterner } from './permuted-interner.ts';
+import { type Permutable, PermutedValues } from './permuted-values.ts';
 
 /** The permuted images and the signatures of each kind of value in a protocol. */
-export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
+export class PermutedProtocol extends ProtocolImages<PermutedValues> {
   readonly permutations: Permutations;
-  protected readonly inboxes: RenamedValues;
+  protected readonly inboxes: PermutedValues;
   readonly #processes: ReadonlyMap<string, number>;
 
   constructor(values: ProtocolValues, permutations: Permutations, order: NetworkOrder) {
-    super(values, order, (interner) => renamedInterner(interner, permutations));
+    super(values, order, (interner) => permutedInterner(interner, permutations));
     this.permutations = permutations;
     this.#processes = new Map(values.processes.map(({ id }, process) => [String(id), process]));
-    this.inboxes = new RenamedValues(permutations, this.#renamableInboxes());
+    this.inboxes = new PermutedValues(permutations, this.#permutableInboxes());
   }
 
   process(process: number, permutation: number): number {
@@ -29,14 +29,14 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
   }
 
   /** The image table for the states of one process, or of all processes in a symmetry class. */
-  processStates(states: ProcessStates): RenamedValues {
+  processStates(states: ProcessStates): PermutedValues {
     const signatures = pairInterner();
     const { values } = this;
-    return new RenamedValues(this.permutations, {
-      hasNames: (id) =>
-        this.locals.hasNames(values.stateOf(states.localOf(id))) ||
-        this.inboxes.hasNames(states.inboxOf(id)),
-      renamed: (id, permutation) => this.processState(states, id, permutation),
+    return new PermutedValues(this.permutations, {
+      hasMembers: (id) =>
+        this.locals.hasMembers(values.stateOf(states.localOf(id))) ||
+        this.inboxes.hasMembers(states.inboxOf(id)),
+      permuted: (id, permutation) => this.processState(states, id, permutation),
       signature: (id, member) => {
         const local = states.localOf(id);
         return internPair(
@@ -50,29 +50,29 @@ export class ProtocolRenaming extends ProtocolImages<RenamedValues> {
   }
 
   /** The image table for fault states, which refer to processes through partitions and Byzantine sets. */
-  faultStates(states: FaultStates): RenamedValues {
-    return new RenamedValues(this.permutations, {
-      hasNames: (id) => states.hasNames(id),
-      renamed: (id, permutation) =>
-        states.renamed(id, (process) => this.process(process, permutation)),
+  faultStates(states: FaultStates): PermutedValues {
+    return new PermutedValues(this.permutations, {
+      hasMembers: (id) => states.hasMembers(id),
+      permuted: (id, permutation) =>
+        states.permuted(id, (process) => this.process(process, permutation)),
       // Processes that differ only by a partition are left to `Ties`, which is no slower than a signature.
       signature: () => 0,
     });
   }
 
-  #renamableInboxes(): Renamable {
+  #permutableInboxes(): Permutable {
     const { inboxes, envelopes } = this.values;
     const signatures = new TupleInterner();
     return {
-      hasNames: (inbox) =>
+      hasMembers: (inbox) =>
         inboxes
           .envelopesOf(inbox)
           .some(
             (envelope) =>
               this.#memberAt(this.values.senderOf(envelope)) !== undefined ||
-              this.messages.hasNames(secondOf(envelopes, envelope)),
+              this.messages.hasMembers(secondOf(envelopes, envelope)),
           ),
-      renamed: (inbox, permutation) => this.inbox(inbox, permutation),
+      permuted: (inbox, permutation) => this.inbox(inbox, permutation),
       // A channel's signature combines those of its sender and its messages. The channels themselves are unordered.
       signature: (inbox, member) => {
         const channels = new Map<number, number[]>();

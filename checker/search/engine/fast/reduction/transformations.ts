@@ -5,7 +5,7 @@ import type { ProtocolImages } from './protocol-images.ts';
  * The transformations under which a model must be equivariant: permutations of symmetric ids, or shifts of rising numbers. Each has an
  * integer id, and 0 is the identity.
  */
-export interface Changes {
+export interface Transformations {
   /** The transformations that are tested. */
   readonly samples: readonly number[];
   /** Whether `samples` has every transformation but the identity, so that the images of a tested input need no tests of their own. */
@@ -20,26 +20,26 @@ export interface Changes {
   readonly translated: string;
   /**
    * Describes a violation of equivariance.
-   * @param showsBy whether another transformation also exposes the violation
+   * @param isExposedBy whether another transformation also exposes the violation
    */
-  faultOf(change: number, showsBy: (change: number) => boolean): Fault;
+  violationOf(transform: number, isExposedBy: (transform: number) => boolean): Violation;
 }
 
 /** The parts of an error message that depend on the kind of transformation. */
-export interface Fault {
+export interface Violation {
   /** What the function does wrong, such as `treats a and b differently`. */
   readonly fault: string;
-  /** What was done to the input, such as `renamed (a is now b, b is now a)`. */
+  /** What was done to the input, such as `transformed (a is now b, b is now a)`. */
   readonly how: string;
   readonly remedy: string;
   readonly ErrorClass: typeof ModelError;
 }
 
 /** Transformations of a protocol's states. */
-export interface ProtocolChanges extends Changes {
+export interface ProtocolTransformations extends Transformations {
   readonly images: ProtocolImages;
   readonly states: {
     /** Writes the transformed state into `into`. */
-    imageOf(state: Int32Array, change: number, into: Int32Array): unknown;
+    imageOf(state: Int32Array, transform: number, into: Int32Array): unknown;
   };
 }

@@ -7,7 +7,7 @@ import type { Symmetry } from './symmetry.ts';
  * Chooses the states in which a function's symmetry is tested. While the guard budget lasts, every state is tested with every permutation.
  * After that, a sample of the states is tested with one permutation each, in rotation.
  */
-export class RenamingSample {
+export class PermutationSample {
   /** Whether any state or permutation was skipped. */
   hasGaps = false;
   readonly #place: string;
@@ -27,12 +27,12 @@ export class RenamingSample {
     this.#counts = calls.countsOf(place);
   }
 
-  /** Whether to test a state. `isSomething` tells whether the action is enabled in it. */
-  has(state: Int32Array, isSomething?: (state: Int32Array) => boolean): boolean {
+  /** Whether to test a state. `isNonEmpty` tells whether the action is enabled in it. */
+  has(state: Int32Array, isNonEmpty?: (state: Int32Array) => boolean): boolean {
     const budget = this.#budget;
-    const { answers, calls } = this.#counts;
-    const isRare = answers[0] > 0 && isSomething !== undefined && budget.isFull(this.#steps);
-    this.#account = isRare && isSomething(state) ? this.#steps : this.#others;
+    const { results, calls } = this.#counts;
+    const isRare = results[0] > 0 && isNonEmpty !== undefined && budget.isFull(this.#steps);
+    this.#account = isRare && isNonEmpty(state) ? this.#steps : this.#others;
     return budget.isDue(this.#account, calls);
   }
 

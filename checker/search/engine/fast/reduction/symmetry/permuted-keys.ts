@@ -1,10 +1,10 @@
 import type { Slots } from '../../slots/slots.ts';
 import type { Permutations } from './permutations.ts';
+import type { SplitSlots } from './permuted-values.ts';
 import { rename } from './rename.ts';
-import type { SplitSlots } from './renamed-values.ts';
 
 /** A permutation moves a key's item to the slot of the permuted key, so this makes every new key claim slots for its whole orbit. */
-export function renamedKeys(
+export function permutedKeys(
   { fields, keyCounter }: Slots,
   permutations: Permutations,
 ): SplitSlots | undefined {

@@ -2,7 +2,7 @@ import { type Runtime, Session } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
 
 /** The global property through which values are exchanged with the inspector. */
-const DESK = '#holds';
+const MAILBOX = '#holds';
 
 /** The global object that the inspector sees. Jest, and Vitest with `vmThreads`, run tests in contexts with their own global objects. */
 const mainGlobal: object = runInThisContext('globalThis');
@@ -18,14 +18,14 @@ if (IS_DENO)
 const WRAPPED = /^\[\[(Target|TargetFunction|BoundThis)\]\]$/;
 
 /** A scope with at least this many variables is assumed to belong to a module or a script. */
-const MODULE = 64;
+const MIN_MODULE_VARIABLES = 64;
 
 /** Whether a scope is the top level of a bundle, which declares `nameClass` (see `loading/one-script.mjs`). */
 export const isOfBundle = (scope: object): boolean => Object.hasOwn(scope, 'nameClass');
 
 /** Whether a scope belongs to a function call, in which case the functions in it are part of the model. */
 export const isOfCall = (scope: object): boolean =>
-  !isOfBundle(scope) && Object.keys(scope).length < MODULE;
+  !isOfBundle(scope) && Object.keys(scope).length < MIN_MODULE_VARIABLES;
 
 /**
  * Returns the closure scopes of a function or generator as objects, without the global scope. For an object it returns the private fields,
@@ -44,9 +44,9 @@ export function withScopes<Result>(
   const session = new Session();
   session.connect();
   try {
-    const program = ofProgram && insideOf(session, ofProgram).script;
+    const program = ofProgram && inspect(session, ofProgram).script;
     return run((asked) => {
-      const { script = program, scopes } = insideOf(session, asked);
+      const { script = program, scopes } = inspect(session, asked);
       return program === undefined || script === program ? scopes : [];
     });
   } finally {
@@ -60,42 +60,45 @@ interface Properties extends Runtime.GetPropertiesReturnType {
 }
 
 /** What the inspector reports about an object: its scopes and, for a function, the id of its script. */
-interface Inside {
+interface Inspection {
   readonly scopes: readonly object[];
   readonly script?: string | undefined;
 }
 
-function insideOf(session: Session, asked: object): Inside {
+function inspect(session: Session, asked: object): Inspection {
   if (IS_DENO) return { scopes: [] };
-  const desk = { asked, scopes: [] as object[], fields: {}, script: undefined };
-  Reflect.set(mainGlobal, DESK, desk);
-  session.post('Runtime.evaluate', { expression: `globalThis['${DESK}'].asked` }, (_, { result }) =>
-    session.post(
-      'Runtime.getProperties',
-      { objectId: result.objectId ?? '', ownProperties: true },
-      (__, { internalProperties = [], privateProperties = [] }: Properties) => {
-        const wrapped = internalProperties.filter(({ name }) => WRAPPED.test(name));
-        for (const { name, value } of [...privateProperties, ...wrapped]) {
-          Reflect.set(desk.fields, name, value?.value);
+  const mailbox = { asked, scopes: [] as object[], fields: {}, script: undefined };
+  Reflect.set(mainGlobal, MAILBOX, mailbox);
+  session.post(
+    'Runtime.evaluate',
+    { expression: `globalThis['${MAILBOX}'].asked` },
+    (_, { result }) =>
+      session.post(
+        'Runtime.getProperties',
+        { objectId: result.objectId ?? '', ownProperties: true },
+        (__, { internalProperties = [], privateProperties = [] }: Properties) => {
+          const wrapped = internalProperties.filter(({ name }) => WRAPPED.test(name));
+          for (const { name, value } of [...privateProperties, ...wrapped]) {
+            Reflect.set(mailbox.fields, name, value?.value);
+            session.post('Runtime.callFunctionOn', {
+              objectId: value?.objectId ?? '',
+              functionDeclaration: `function () { globalThis['${MAILBOX}'].fields['${name}'] = this; }`,
+            });
+          }
+          const location = internalProperties.find(({ name }) => name === '[[FunctionLocation]]');
+          mailbox.script = location?.value?.value.scriptId;
+          const scopes = internalProperties.find(({ name }) => name === '[[Scopes]]');
           session.post('Runtime.callFunctionOn', {
-            objectId: value?.objectId ?? '',
-            functionDeclaration: `function () { globalThis['${DESK}'].fields['${name}'] = this; }`,
-          });
-        }
-        const location = internalProperties.find(({ name }) => name === '[[FunctionLocation]]');
-        desk.script = location?.value?.value.scriptId;
-        const scopes = internalProperties.find(({ name }) => name === '[[Scopes]]');
-        session.post('Runtime.callFunctionOn', {
-          objectId: scopes?.value?.objectId ?? '',
-          // The list has no prototype, so it cannot be iterated.
-          functionDeclaration: `function () {
-            globalThis['${DESK}'].scopes = Array.from(this, ({ object }) => object);
+            objectId: scopes?.value?.objectId ?? '',
+            // The list has no prototype, so it cannot be iterated.
+            functionDeclaration: `function () {
+            globalThis['${MAILBOX}'].scopes = Array.from(this, ({ object }) => object);
           }`,
-        });
-      },
-    ),
+          });
+        },
+      ),
   );
-  Reflect.deleteProperty(mainGlobal, DESK);
-  const scopes = [...desk.scopes.filter((one) => one !== globalThis), desk.fields];
-  return { scopes, script: desk.script };
+  Reflect.deleteProperty(mainGlobal, MAILBOX);
+  const scopes = [...mailbox.scopes.filter((one) => one !== globalThis), mailbox.fields];
+  return { scopes, script: mailbox.script };
 }

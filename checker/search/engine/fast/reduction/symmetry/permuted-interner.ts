@@ -2,11 +2,11 @@ import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import type { Interner } from '../../memo/interner.ts';
 import type { Permutations } from './permutations.ts';
-import { rename, renamedText } from './rename.ts';
-import { RenamedValues } from './renamed-values.ts';
+import { PermutedValues } from './permuted-values.ts';
+import { permutedKey, rename } from './rename.ts';
 
 /** Memoises the permuted images and the signatures of an interner's values. */
-export function renamedInterner(interner: Interner, permutations: Permutations): RenamedValues {
+export function permutedInterner(interner: Interner, permutations: Permutations): PermutedValues {
   const { members } = permutations;
   const signatures = new Map<string, number>();
   /** The last parsed value is cached, because the signatures of a value are requested consecutively. */
@@ -14,21 +14,21 @@ export function renamedInterner(interner: Interner, permutations: Permutations):
   /** Serialises a value with every member replaced by the result of `nameOf`. */
   const textBy = (id: number, nameOf: (member: number) => string): string => {
     if (last?.id !== id) last = { id, form: JSON.parse(canonicalKey(interner.valueOf(id))) };
-    return renamedText(last.form, (name) => {
+    return permutedKey(last.form, (name) => {
       const member = members.numberOf(name);
       return member === undefined ? undefined : nameOf(member);
     });
   };
-  return new RenamedValues(permutations, {
-    hasNames: (id) => {
-      let hasNames = false;
+  return new PermutedValues(permutations, {
+    hasMembers: (id) => {
+      let hasMembers = false;
       textBy(id, () => {
-        hasNames = true;
+        hasMembers = true;
         return '';
       });
-      return hasNames;
+      return hasMembers;
     },
-    renamed: (id, permutation) =>
+    permuted: (id, permutation) =>
       interner.idOf(rename(interner.valueOf(id), (one) => permutations.newName(permutation, one))),
     signature: (id, member) => {
       const text = textBy(id, (other) => (other === member ? '=' : `~${members.classOf(other)}`));
