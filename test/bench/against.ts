@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '../../checker/language/errors.ts';
+import { SHARED_FILES } from './cases.ts';
 import { HERE, type Run, run, type Usage } from './run.ts';
 
 /** What a case takes at an earlier commit and in this checkout: the medians. */
@@ -116,8 +117,8 @@ export function checkOut(revision: string): string {
   const archive = join(folder, 'commit.tar');
   git('archive', '--output', archive, commit);
   execFileSync('tar', ['-xf', archive, '-C', folder]);
-  const models = 'test/bench/models';
-  cpSync(join(HERE, models), join(folder, models), { recursive: true });
+  for (const path of SHARED_FILES)
+    cpSync(join(HERE, path), join(folder, path), { recursive: true });
   const lockOf = (place: string) => readFileSync(join(place, 'package-lock.json'), 'utf8');
   if (lockOf(folder) === lockOf(HERE))
     symlinkSync(join(HERE, 'node_modules'), join(folder, 'node_modules'));

@@ -1,5 +1,12 @@
 const MODELS = 'test/bench/models';
 
+/** The files that are copied into the checkout of an earlier commit, so that both measure the same models. */
+export const SHARED_FILES: readonly string[] = [
+  MODELS,
+  'models/mongo-reconfig.ts',
+  'specs/mongo-reconfig-safety.ts',
+];
+
 /** What is measured: the arguments of `npm run check`, by the name of the case. */
 export const CASES: Readonly<Record<string, string>> = {
   'two-phase commit, 9 managers': `${MODELS}/two-phase-commit.ts --set managers=9 --symmetry off`,
@@ -14,4 +21,6 @@ export const CASES: Readonly<Record<string, string>> = {
   'Paxos, one set of messages, symmetry': `${MODELS}/paxos-tla.ts`,
   'eight puzzle': `${MODELS}/eight-puzzle.ts`,
   'Paxos Commit, one set of messages': `${MODELS}/paxos-commit.ts`,
+  'MongoDB reconfiguration, 3 servers': `${MODELS}/mongo-reconfig.ts`,
+  'MongoDB reconfiguration, 4 servers': `${MODELS}/mongo-reconfig.ts --set servers=4 --set oplog=false`,
 };
