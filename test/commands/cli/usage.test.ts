@@ -104,7 +104,7 @@ test.each([
     'check room --strategy dfss',
     '--strategy dfss is invalid: expected bfs or dfs or random. Did you mean dfs?',
   ],
-  ['check room --symmetry yes', '--symmetry yes is invalid: expected on or off.'],
+  ['check room --symmetry yes', '--symmetry yes is invalid: expected on, off or prove.'],
   ['check room --format xml', '--format xml is invalid: expected text or json.'],
   ['check room --disk ', '--disk is empty: expected a folder name.'],
   ['check room --formt json', "Unknown option '--formt'. Did you mean --format?"],
