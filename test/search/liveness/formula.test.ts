@@ -119,7 +119,7 @@ test('a formula is undecided if a run that a bound cuts could make it false', as
     });
   const [open] = await decided(bounded(({ always }) => always(({ turns }) => turns < 2)));
   expect(open).toContain(
-    'undecided: before it is settled, a run can reach a state in which a bound',
+    'undecided: before it is settled, an execution can reach a state in which a bound',
   );
   expect(await decided(bounded(({ eventually }) => eventually(({ turns }) => turns < 2)))).toEqual([
     'holds',

@@ -140,7 +140,7 @@ describe('under a bound', () => {
     const is = (to: number) => (state: At) => state.at === to;
     expect(await decided(counter, gets(9, weak('up')), 2)).toMatchObject({
       status: 'undecided',
-      reason: expect.stringMatching(/a bound \(most\) cuts a transition.*A guard in the action/),
+      reason: expect.stringMatching(/a bound \(most\) prunes a transition.*a guard in the action/),
     });
     for (const property of [
       alwaysEventually<SystemSubject<At>>('again', is(2), never),
@@ -187,7 +187,7 @@ test('a property whose trigger never occurs is undecided if transitions were cut
     );
   expect(await decided(counter, leading(4), 2)).toMatchObject({
     status: 'undecided',
-    reason: expect.stringContaining('no state within the bounds raises it'),
+    reason: expect.stringContaining('no state within the bounds triggers it'),
   });
   expect((await decided(counter, leading(5))).status).toBe('holds');
   // Also if the goal is true in all states: after an unexplored trigger it may be false.
@@ -241,7 +241,7 @@ test('a trigger of one process does not count for another', async () => {
   expect((await asked({ count: 1 }))?.status).toBe('holds');
   expect(await asked({})).toMatchObject({
     status: 'undecided',
-    reason: expect.stringContaining('no state within the bounds raises it'),
+    reason: expect.stringContaining('no state within the bounds triggers it'),
   });
 });
 

@@ -14,62 +14,58 @@ import type { Layout, Slots } from './slots/slots.ts';
 import type { StepLabels } from './steps/step-labels.ts';
 import type { Steps } from './steps/steps.ts';
 
-/** The identity of a message, for fairness. */
+/** The identity of a message, which fairness classes need. */
 interface MentionedMessage {
   readonly id: number;
-  /** The normalised families that the message has rising numbers of, as bits. */
+  /** A bit mask of the normalised families of rising numbers that occur in the message. */
   readonly families: number;
 }
 
 /** A configuration with the choices that the engine has made for it. */
 export interface EngineConfiguration extends Configuration {
   readonly layout?: Layout;
-  /** Whether symmetry is tested in every state, beyond the budget of the guards. */
+  /** Whether symmetry is tested in every state, regardless of the guards' budget. */
   readonly provesSymmetry?: boolean;
-  /** As in `SearchOptions`. */
   readonly covers?: Covers | undefined;
 }
 
 /**
- * A configured model, ready to be searched, with the way back from integers to values. States are vectors of small integers, the numbers of their
- * values; no value of the model passes to the search.
+ * A model that is ready to be searched. The search never sees the model's values: a state is a state vector, an array of the ids of interned
+ * values, and `formOf` converts it back.
  */
 export interface CompiledModel {
-  /** The number of integers in a vector, and that of slots in a row, see `kernel/source/rows.ts`. */
+  /** The length of a state vector, and the number of slots in a row (defined in `kernel/source/rows.ts`). */
   readonly width: number;
   readonly slots: number;
-  /** The number of bounds, with one for functions that throw exceptions. */
+  /** The number of bounds, plus one pseudo-bound that prunes the steps in which a model function throws. */
   readonly bounds: number;
-  /** The initial states, which are not reduced. */
+  /** The initial states, before any reduction. */
   readonly initial: readonly Int32Array[];
-  /** What the steps ask for values, see `disk/calls.ts`. */
-  readonly asked: readonly object[];
-  /** The steps of the model, for the loops in a memory. */
+  /** The objects through which steps call the model and intern values. `disk/call-log.ts` records the calls of their methods. */
+  readonly logged: readonly object[];
   stepsIn(memory: KernelMemory): Steps;
-  /** Undefined if time never passes and there are no partitions. */
+  /** Clock ticks and network partitions; undefined if the model has neither. */
   readonly environment?: EnvironmentSteps | undefined;
   readonly stateBounds: StateBounds;
-  /** Tests the declarations by which states are merged, in a state that is to be expanded; undefined if steps test them. */
+  /** Tests the declared reductions in a state that is about to be expanded; undefined if the steps test them instead. */
   readonly test?: ((state: Int32Array) => void) | undefined;
   readonly propertyChecker: MemoisedPropertyChecker;
-  /** Undefined if states are not reduced by symmetry. */
   readonly symmetry: Symmetry | undefined;
-  /** The changes of states (renamings and shifts) by which the search merges states. They must make no difference to the model. */
+  /** The transformations (permutations and shifts) under which states are merged. The model must be equivariant under them. */
   readonly changes: readonly Transformations[];
-  /** Undefined without symmetry and without bounds on rising numbers. */
+  /** Undefined if there is neither symmetry nor a bound on rising numbers. */
   readonly orbits: Representatives | undefined;
-  /** Runs and counts the calls of model functions. */
   readonly calls: ModelCalls;
   readonly labels: StepLabels;
-  /** The message that the transitions of a label are about, if any. */
+  /** The message that the transitions with this label concern, if any. */
   messageOf(label: number): MentionedMessage | undefined;
   formOf(state: Int32Array): StateForm;
-  /** Whether the canonical key of a value in a state or of a message has all these parts. */
+  /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */
   hasInKey(parts: readonly string[]): boolean;
-  /** See `Exploration`. */
+  /** See `Exploration.sent`. */
   readonly sent?: Receivers;
-  /** The slots of a state-machine model; undefined for a protocol. */
+  /** The slot layout of a state-machine model; undefined for a protocol. */
   readonly slotLayout?: Slots;
-  /** See `Figures`. */
+  /** See `Figures.unsentFields`. */
   unsentFields(): readonly string[];
 }

@@ -13,7 +13,7 @@ import { compile } from './compile.ts';
 import type { EngineConfiguration } from './compiled-model.ts';
 import type { DiskSearch } from './disk/disk-search.ts';
 import { checkLiveness, reservingForLiveness } from './liveness/check-liveness.ts';
-import { examiner } from './liveness/walked-runs.ts';
+import { walkChecker } from './liveness/check-walks.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { breadthFirst } from './search/breadth-first.ts';
 import { retryWithWiderSlots } from './search/new-search.ts';
@@ -60,7 +60,7 @@ export async function runSearch(
     ...(shiftsFor(configuration, options) && { rising: true }),
     ...{ workers: 1, complete: complete && !failure, stopped: search.stopped },
     ...{ states, transitions, depth, hashBits: FINGERPRINT_BITS },
-    cuts: search.expander.cuts,
+    cuts: search.expander.pruned,
     bytesPerState: search.bytes / Math.max(1, search.size),
     actions: compiled.labels.coverage(actionNames(configuration), (label) => taken[label] ?? 0),
     ...modelRuns,
@@ -91,7 +91,7 @@ export async function runSearch(
   }));
 }
 
-/** The turns of the strategy. Calls `onTurn` after each. */
+/** Runs the chosen strategy, and calls `onTurn` whenever it yields. */
 function* turnsOf(
   search: Search,
   configuration: Configuration,
@@ -101,12 +101,12 @@ function* turnsOf(
 ): Generator<void, void, void> {
   const { strategy, seed, onTurn } = options;
   const open = strategyNamed(strategy).open?.();
-  const examine = examiner(configuration, options, search, results);
+  const onWalk = walkChecker(configuration, options, search, results);
   const turns =
     open !== undefined
       ? oneByOne(open)(search)
       : strategy === 'random'
-        ? randomWalk(seed, examine)(search)
+        ? randomWalk(seed, onWalk)(search)
         : breadthFirst(search, disk);
   const review = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
   for (const _ of turns) {
@@ -116,7 +116,7 @@ function* turnsOf(
   }
 }
 
-/** The paths on which the search first met what it was to cover. */
+/** For each coverage target, the path on which the search first reached it. */
 function coveredPaths(search: Search): Exploration['covered'] {
   const { covered } = search.compiled.labels;
   if (covered === undefined) return undefined;
@@ -129,52 +129,53 @@ function coveredPaths(search: Search): Exploration['covered'] {
   );
 }
 
-/** The number of runs of the model, and the function that ran for most states of a large search, so that memoising it did not help. */
+/** Counts the calls of model functions, and names a function that ran in most states of a large search despite memoisation. */
 function modelRunsOf({ compiled: { calls }, states }: Search) {
   const { runs, busiest, sampled: sampledCalls } = calls;
   const isBusy = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
   return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.place }) };
 }
 
-/** The path to the state in which a function of the model failed. @throws the error of the function, if it does not fail again */
+/** The path to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */
 function failingPath(search: Search, error: FunctionFailed): Path {
   const indexPath = search.indexPathToFailure();
   if (indexPath === undefined) throw error;
   return pathAlong(search, indexPath);
 }
 
-/** The most sampled states. */
-const SAMPLES = 16;
-/** The most steps of the paths to all sampled states together, unless the first one is longer. */
-const SAMPLE_STEPS = 64;
-/** The most steps of the first path, which is to lead to one of the deepest states. */
-const DEEPEST = 1024;
+const MAX_SAMPLES = 16;
+/** The limit on the total length of the paths to the sampled states. Only the first path may exceed it. */
+const MAX_SAMPLE_STEPS = 64;
+/** The limit on the length of the first path, which should reach one of the deepest states. */
+const MAX_FIRST_PATH = 1024;
 
-/** Paths to a sample of states, evenly spread over the search, the last state first. */
+/** The paths to a sample of states that is spread evenly over the search, starting with the last state. */
 function samplesOf(search: Search): readonly Path[] {
-  // Without memory for their check nothing would be reported.
+  // Checking the samples needs memory, and running out of it would lose the whole report.
   if (search.stopped === 'memory') return [];
   const { size } = search;
   const paths: Path[] = [];
   for (
-    let left = SAMPLE_STEPS, at = size - 1;
+    let left = MAX_SAMPLE_STEPS, at = size - 1;
     left > 0 && at >= 0;
-    at -= Math.ceil(size / SAMPLES)
+    at -= Math.ceil(size / MAX_SAMPLES)
   ) {
-    const indexPath = search.indexPathTo(at).slice(0, (paths.length === 0 ? DEEPEST : left) + 1);
+    const indexPath = search
+      .indexPathTo(at)
+      .slice(0, (paths.length === 0 ? MAX_FIRST_PATH : left) + 1);
     left -= indexPath.length;
     paths.push(pathAlong(search, indexPath));
   }
   return paths;
 }
 
-/** The most tests of a state with a change that `completeProof` makes. */
-const MOST_TESTS = 1 << 18;
+/** The limit on the number of pairs of a state and a transformation that `completeProof` tests. */
+const MAX_TESTS = 1 << 18;
 
 /**
- * Searches once more, and tests each function with every renaming and shift that it was not tested with before.
- * @returns false if there are too many changes to test
- * @throws ModelError if a function treats symmetric processes differently, or depends on how far numbers have risen
+ * Repeats the search, and tests every function with each permutation and shift that the first search left out.
+ * @returns false if that would take too many tests
+ * @throws ModelError if a function is not equivariant
  */
 async function completeProof(
   configuration: EngineConfiguration,
@@ -184,7 +185,7 @@ async function completeProof(
 ): Promise<boolean> {
   const untested = compiled.changes.reduce((sum, one) => sum + one.untested, 0);
   if (untested === 0) return true;
-  if (states * untested > MOST_TESTS) return false;
+  if (states * untested > MAX_TESTS) return false;
   const again = compile({ ...configuration, provesSymmetry: true }, options);
   for (const one of again.changes) one.testAll();
   return retryWithWiderSlots(again, configuration, options, async (search) => {
@@ -193,7 +194,7 @@ async function completeProof(
   });
 }
 
-/** The size of the symmetry group, and the number of states without reduction: the sum of the sizes of all orbits. */
+/** The size of the symmetry group, and the number of states without reduction, which is the sum of all orbit sizes. */
 function reductionOf(
   { compiled: { symmetry }, expander }: Search,
   isProven: boolean,

@@ -3,15 +3,15 @@ import { compile } from '../../../../checker/search/engine/fast/compile.ts';
 import { breadthFirst } from '../../../../checker/search/engine/fast/search/breadth-first.ts';
 import { Search } from '../../../../checker/search/engine/fast/search/search.ts';
 
-/** Searches at least `mostStates` states, if there are as many. Returns the model and the search, which has all states. */
-export function searched(configuration: Configuration, mostStates: number, symmetric = false) {
+/** Searches at least `maxStates` states, if there are as many. Returns the model and the search, which has all states. */
+export function searched(configuration: Configuration, maxStates: number, symmetric = false) {
   const compiled = compile(configuration, {
     strategy: 'bfs',
     seed: 1,
     limits: {},
     symmetry: symmetric,
   });
-  const goal = { mostStates, mostDepth: Number.POSITIVE_INFINITY, isEnough: () => false };
+  const goal = { maxStates, maxDepth: Number.POSITIVE_INFINITY, isEnough: () => false };
   const search = new Search(compiled, goal, { slotSize: 4, isOrdered: true, keepsRows: true });
   for (const _ of breadthFirst(search));
   return { symmetry: compiled.symmetry, search };

@@ -3,17 +3,17 @@ import type { CompiledModel } from '../compiled-model.ts';
 import { internCounter } from '../memo/intern-counter.ts';
 import type { GrowingFile } from './growing-file.ts';
 
-type Given = readonly unknown[];
-type Callable = (...given: unknown[]) => unknown;
+type Args = readonly unknown[];
+type Callable = (...args: unknown[]) => unknown;
 
-/** A call: the number of the function, a checksum of its answer, and what it was given. */
+/** A logged call: the index of the function, a checksum of its result, and its arguments. */
 interface Call {
-  readonly number: number;
+  readonly index: number;
   readonly sum: number;
-  readonly given: Given;
+  readonly args: Args;
 }
 
-/** All functions of these objects that may run those of the model, or give numbers to values. */
+/** The names of all methods of the logged objects that may call the model or intern values. */
 const WATCHED = new Set([
   ...['boundOn', 'test', 'of', 'withSent', 'record', 'idOf', 'ask', 'from'],
   ...['begin', 'canonicalize', 'representativeOf', 'beyond'],
@@ -21,24 +21,24 @@ const WATCHED = new Set([
 ]);
 
 /**
- * Records the calls that ran functions of the model, or gave numbers to values. The values are not stored, since only the model can make them. But the
- * same calls in the same order give them the same numbers again, so rows and keys keep their meaning.
+ * Logs the calls that ran model functions or interned values. Values cannot be stored, because only the model can construct them. Replaying
+ * the same calls in the same order assigns the same ids, however, so stored rows and fingerprints keep their meaning.
  */
 export class CallLog {
   readonly #compiled: CompiledModel;
-  /** The functions as they were. */
+  /** The original, unwrapped methods. */
   readonly #functions: Callable[] = [];
   #new: Call[] = [];
-  /** The successors of the state that is being expanded, if properties of steps will look at them. */
+  /** The calls that canonicalised the current state's successors. They are logged only if a later call does something new. */
   #successors: Call[] = [];
   #isInside = false;
-  #told: Given[] = [];
+  #callbackArgs: Args[] = [];
 
   constructor(compiled: CompiledModel) {
     this.#compiled = compiled;
-    const { stateBounds, environment, orbits, propertyChecker, asked } = compiled;
-    // All take numbers, lists of them and states, and no other values.
-    for (const one of [compiled, stateBounds, environment, orbits, propertyChecker, ...asked])
+    const { stateBounds, environment, orbits, propertyChecker, logged } = compiled;
+    // The cast is safe because these methods take only numbers, arrays of numbers, state vectors and callbacks.
+    for (const one of [compiled, stateBounds, environment, orbits, propertyChecker, ...logged])
       for (const name of WATCHED) this.#watch(one as unknown as Record<string, Callable>, name);
   }
 
@@ -46,74 +46,71 @@ export class CallLog {
     const original = of?.[name]?.bind(of);
     if (of === undefined || original === undefined) return;
     const { calls, orbits, propertyChecker } = this.#compiled;
-    const number = this.#functions.push(original) - 1;
+    const index = this.#functions.push(original) - 1;
     const isOfSuccessors = orbits !== undefined && /^(begin|canonicalize)$/.test(name);
     const isChanged = name === 'canonicalize';
-    of[name] = (...given) => {
-      if (this.#isInside) return original(...given);
-      const before = isChanged ? given.map(copied) : given;
+    of[name] = (...args) => {
+      if (this.#isInside) return original(...args);
+      const before = isChanged ? args.map(copied) : args;
       const known = calls.runs + internCounter.count;
-      const answer = this.#ask(original, given);
+      const result = this.#invoke(original, args);
       const isNew = calls.runs + internCounter.count > known || name === 'drop';
       if (name === 'begin') this.#successors = [];
-      if (!isNew && !(isOfSuccessors && propertyChecker.checksTransitions)) return answer;
-      const sum = this.#sumOf(answer, given);
-      this.#successors.push({ number, sum, given: before.map(copied) });
+      if (!isNew && !(isOfSuccessors && propertyChecker.checksTransitions)) return result;
+      const sum = this.#sumOf(result, args);
+      this.#successors.push({ index, sum, args: before.map(copied) });
       if (isNew) this.#new.push(...this.#successors.splice(0));
-      return answer;
+      return result;
     };
   }
 
-  /** Calls a function, and notes what it tells one that it was given. */
-  #ask(run: Callable, given: Given): unknown {
+  /** Calls a function. If its last argument is a callback, records the arguments that the callback receives. */
+  #invoke(run: Callable, args: Args): unknown {
     this.#isInside = true;
-    this.#told = [];
+    this.#callbackArgs = [];
     internCounter.sum = 0;
-    const last = given.at(-1);
+    const last = args.at(-1);
     try {
-      if (typeof last !== 'function') return run(...given);
-      return run(...given.slice(0, -1), (...told: unknown[]) => {
-        this.#told.push(told);
-        return last(...told);
+      if (typeof last !== 'function') return run(...args);
+      return run(...args.slice(0, -1), (...received: unknown[]) => {
+        this.#callbackArgs.push(received);
+        return last(...received);
       });
     } finally {
       this.#isInside = false;
     }
   }
 
-  /** A checksum of an answer, of a state that was changed in place, and of new values. */
-  #sumOf(answer: unknown, given: Given): number {
-    // Addresses differ from run to run, but not what was written there.
-    const said = this.#told.length > 0 ? this.#told : answer;
-    return crc32(JSON.stringify([said, given]), internCounter.sum);
+  /** A checksum of the result, of any state that was changed in place, and of the newly interned values. */
+  #sumOf(result: unknown, args: Args): number {
+    // A function with a callback returns addresses, which differ between runs. The callback's arguments do not.
+    const output = this.#callbackArgs.length > 0 ? this.#callbackArgs : result;
+    return crc32(JSON.stringify([output, args]), internCounter.sum);
   }
 
-  /** Adds what is new to the file. */
   store(file: GrowingFile): void {
-    const lines = this.#new.map(({ number, sum, given }) =>
-      JSON.stringify([number, sum, ...given]),
-    );
+    const lines = this.#new.map(({ index, sum, args }) => JSON.stringify([index, sum, ...args]));
     file.add(Buffer.from(lines.map((line) => `${line}\n`).join('')));
     this.#new = [];
   }
 
-  /** Does all calls again that an earlier run has stored. Yields which part is done; undefined if an answer is another one. */
-  *repeat(file: GrowingFile): Generator<number | undefined, void, void> {
+  /** Replays the calls that an earlier run stored. Yields the fraction that is done, or undefined if a result differs. */
+  *replay(file: GrowingFile): Generator<number | undefined, void, void> {
     const text = Buffer.alloc(file.written.bytes);
     file.read(0, text);
     for (let at = 0, end = 0; at < text.length; at = end + 1) {
       end = text.indexOf('\n', at);
-      const [number, sum, ...stored] = JSON.parse(text.toString('utf8', at, end));
-      const given = stored.map(restored);
-      const answer = this.#ask(this.#functions[number]!, given);
-      yield this.#sumOf(answer, given) === sum ? end / text.length : undefined;
+      const [index, sum, ...stored] = JSON.parse(text.toString('utf8', at, end));
+      const args = stored.map(restored);
+      const result = this.#invoke(this.#functions[index]!, args);
+      yield this.#sumOf(result, args) === sum ? end / text.length : undefined;
     }
   }
 }
 
 const copied = (one: unknown): unknown => (one instanceof Int32Array ? one.slice() : one);
 
-/** JSON has states as objects, other lists as lists, and null in place of functions, which take what a step does. */
+/** In JSON, a state vector appears as an object, any other list as an array, and a callback as null. */
 function restored(one: unknown): unknown {
   if (one === null) return () => 0;
   return typeof one === 'object' && !Array.isArray(one) ? Int32Array.from(Object.values(one)) : one;

@@ -1,11 +1,11 @@
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { GrowingFile } from './growing-file.ts';
 
-/** An origin is one number: that of the state before, and that of the step from there; of an initial state only its own, below 0. */
+/** A parent pointer is one number: parent * STEPS + step index, or -1 - index for an initial state. */
 const STEPS = 2 ** 21;
 export const PARENT_BYTES = 8;
 
-/** How each state was found: in a file, but for the new ones. */
+/** The parent pointers of a search on disk. All but the newest are in a file. */
 export class DiskParentPointers {
   readonly #file: GrowingFile;
   #new: number[] = [];
@@ -22,7 +22,7 @@ export class DiskParentPointers {
     this.#new.push(-1 - number);
   }
 
-  /** Adds the next state. `expanded` says later from which one it was found. */
+  /** Adds a state whose parent a later call of `expanded` supplies. */
   add(step: number): void {
     this.#new.push(step);
   }
@@ -32,7 +32,7 @@ export class DiskParentPointers {
       this.#new[at]! += state * STEPS;
   }
 
-  /** Puts those of the new ones that are kept into the file. */
+  /** Appends the new pointers that are kept to the file. */
   store(isKept: (index: number) => boolean): void {
     this.#file.add(Float64Array.from(this.#new.filter((_, index) => isKept(index))));
     this.#new = [];
@@ -40,23 +40,23 @@ export class DiskParentPointers {
 
   indexPathTo(state: number): IndexPath {
     return this.statesTo(state).map((one) => {
-      const origin = this.#of(one);
-      return origin < 0 ? -1 - origin : origin % STEPS;
+      const pointer = this.#of(one);
+      return pointer < 0 ? -1 - pointer : pointer % STEPS;
     });
   }
 
   statesTo(state: number): readonly number[] {
-    const indexPath = [state];
-    for (let origin = this.#of(state); origin >= 0; origin = this.#of(indexPath.at(-1)!))
-      indexPath.push(Math.floor(origin / STEPS));
-    return indexPath.reverse();
+    const states = [state];
+    for (let pointer = this.#of(state); pointer >= 0; pointer = this.#of(states.at(-1)!))
+      states.push(Math.floor(pointer / STEPS));
+    return states.reverse();
   }
 
   #of(state: number): number {
     const stored = this.#file.written.bytes / PARENT_BYTES;
     if (state >= stored) return this.#new[state - stored]!;
-    const origin = new Float64Array(1);
-    this.#file.read(PARENT_BYTES * state, origin);
-    return origin[0]!;
+    const pointer = new Float64Array(1);
+    this.#file.read(PARENT_BYTES * state, pointer);
+    return pointer[0]!;
   }
 }

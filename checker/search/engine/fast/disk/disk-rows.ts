@@ -3,34 +3,34 @@ import { Rows } from '../search/rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
 import type { GrowingFile } from './growing-file.ts';
 
-/** So many rows are written at once. */
-const ROOM = 2 ** 10;
+/** The number of rows that are written at once. */
+const BUFFERED_ROWS = 2 ** 10;
 
-/** The rows of the states at one depth, the first of which has a number. */
+/** The rows of the states at one depth. `first` is the number of the first state. */
 interface Level {
   readonly name: string;
   readonly file: GrowingFile;
   readonly first: number;
 }
 
-/** The rows of states, by number: in a file for each depth, but for the new ones. */
+/** The rows of a search on disk, indexed by state number. All but the newest are in files, one for each depth. */
 export class DiskRows {
   readonly #memory: KernelMemory;
   readonly #folder: Folder;
   #new: Rows;
-  /** The number of the first new one. */
+  /** The number of the first state that is not yet in a file. */
   #stored = 0;
   #levels: Level[] = [];
-  readonly #room: number;
+  readonly #buffer: number;
 
   constructor(memory: KernelMemory, folder: Folder) {
     this.#memory = memory;
     this.#folder = folder;
     this.#new = new Rows(memory);
-    this.#room = memory.reserve(ROOM * memory.rowSize);
+    this.#buffer = memory.reserve(BUFFERED_ROWS * memory.rowSize);
   }
 
-  /** Takes over the files of an earlier run. */
+  /** Adopts the files of a checkpoint. */
   resume({ states, at, end, depth }: Checkpoint): void {
     this.#stored = states;
     const { file } = at < end ? this.#level(depth, 0) : {};
@@ -45,10 +45,10 @@ export class DiskRows {
     return this.#new.bytes;
   }
 
-  /** The files that are needed from the state number `at` on. */
+  /** Drops the levels before the one that contains state `at`, and returns the file names of the rest. */
   filesFrom(at: number): readonly string[] {
-    const needless = this.#levels.findLastIndex(({ first }) => first <= at);
-    this.#levels = this.#levels.slice(Math.max(0, needless));
+    const current = this.#levels.findLastIndex(({ first }) => first <= at);
+    this.#levels = this.#levels.slice(Math.max(0, current));
     return this.#levels.map(({ name }) => name);
   }
 
@@ -67,24 +67,24 @@ export class DiskRows {
     level.file.read((first - level.first) * rowSize, rows);
   }
 
-  keyOf(number: number): Int32Array {
-    return this.#new.keyOf(number - this.#stored);
+  fingerprintOf(number: number): Int32Array {
+    return this.#new.fingerprintOf(number - this.#stored);
   }
 
-  /** A checkpoint deletes files that are not needed. */
+  /** There is nothing to do, because a checkpoint deletes the files that are no longer needed. */
   forget(): void {}
 
-  /** Puts the new rows that are kept into the file of a depth. */
+  /** Appends the new rows that are kept to the file for a depth. */
   store(depth: number, isKept: (index: number) => boolean): void {
     const { bytes, rowSize } = this.#memory;
     const { file, first } = this.#level(depth, this.#stored);
-    const start = this.#room;
+    const start = this.#buffer;
     let to = start;
     for (let index = 0; index < this.#new.count; index++) {
       if (!isKept(index)) continue;
       this.#new.copy(index, 1, to);
       to += rowSize;
-      if (to < start + ROOM * rowSize) continue;
+      if (to < start + BUFFERED_ROWS * rowSize) continue;
       file.add(bytes.subarray(start, to));
       to = start;
     }
@@ -93,7 +93,7 @@ export class DiskRows {
     this.#stored = first + file.written.bytes / rowSize;
   }
 
-  /** The level at a depth: the last one, or a new one after it. */
+  /** The level for a depth, which is either the last one or a new one. */
   #level(depth: number, first: number): Level {
     const name = `rows-${depth}`;
     const last = this.#levels.at(-1);

@@ -12,24 +12,24 @@ import { DiskRows } from './disk-rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
 import { FINGERPRINT_BYTES, NewFingerprints } from './new-fingerprints.ts';
 
-/** The least time between two checkpoints, in seconds, and as a multiple of the time for the last one. */
+/** The minimum time between checkpoints, in seconds and as a multiple of the time that the last one took. */
 const INTERVAL = 1;
 const SHARE = 20;
 
-/** The fewest checkpoints within a time limit, so that a search advances even if it is always stopped soon. */
+/** The minimum number of checkpoints within a time limit, so that even a series of short runs makes progress. */
 const CHECKPOINTS = 4;
 
-/** With more states than this, the size of a round does not depend on their number, see `breadthFirst`. */
+/** Above this number of states, rounds have a fixed size; see `breadthFirst`. */
 const FIXED_ROUNDS = 2 ** 21;
 
-/** So many new states and keys may always be in memory. */
-const FEWEST_NEW = 2 ** 18;
-const FEWEST_KEYS = 2 ** 20;
+/** The numbers of new states and of fingerprints that may always stay in memory. */
+const MIN_NEW = 2 ** 18;
+const MIN_HELD = 2 ** 20;
 
 /**
- * What a breadth-first search on disk does besides. In files are the keys and origins of all states, and the rows of two depths; in memory are the
- * states that are not stored yet, and a set of keys, which is emptied when memory is full. From then on the search finds some states again as if
- * they were new: `#store` leaves these copies out.
+ * The disk storage of a breadth-first search. Files hold the fingerprints and parent pointers of all states, and the rows of two levels.
+ * Memory holds the states that are not yet stored, and a visited set that is emptied when memory is full. After that, the search takes some
+ * old states for new ones, and `#store` removes these duplicates (delayed duplicate detection).
  */
 export class DiskSearch {
   readonly #compiled: CompiledModel;
@@ -38,31 +38,31 @@ export class DiskSearch {
   readonly #folder: Folder;
   readonly #seconds: () => number;
   readonly #calls: CallLog;
-  readonly #keys = new VisitedSet();
+  readonly #visited = new VisitedSet();
   readonly #parents: DiskParentPointers;
   readonly #rows: DiskRows;
   readonly search: Search;
   /** The number of states in the last checkpoint. */
   savedStates: number;
-  /** The number of stored states, and for how many they stand without symmetry. */
+  /** The number of stored states, and the number that they represent under symmetry. */
   #stored = 0;
   #unreduced = 0;
-  /** So many of the first keys in the file are not in the set. */
-  #forgotten = 0;
-  /** How many keys are in the set; and the size of the search when they were counted. */
+  /** The number of fingerprints at the start of the file that have been evicted from the visited set. */
+  #evicted = 0;
+  /** The number of fingerprints in the visited set, and the size of the search when they were last counted. */
   #held = 0;
   #size = 0;
-  /** The most new states and keys that were in memory while there was room. */
-  #mostNew = FEWEST_NEW;
-  #mostKeys = FEWEST_KEYS;
-  /** How many decided properties have a way that depends on no number. */
-  #fixed = 0;
+  /** The largest numbers of new states and of fingerprints that have fitted into memory. */
+  #maxNew = MIN_NEW;
+  #maxHeld = MIN_HELD;
+  /** The number of findings whose index paths have been computed, and so survive a renumbering of states. */
+  #pinned = 0;
   #savedAt = 0;
   #saving = 0;
-  /** The level being expanded, from when it was first looked at. */
+  /** The level being expanded, with the position and time at which it was first seen. */
   #level = { at: 0, end: 0, seconds: 0 };
 
-  /** @param searchIn makes the search, with its states here */
+  /** @param searchIn creates the search, given a factory for its store */
   constructor(
     compiled: CompiledModel,
     { layout = DEFAULT_LAYOUT }: EngineConfiguration,
@@ -82,14 +82,13 @@ export class DiskSearch {
     let rows: DiskRows | undefined;
     this.search = searchIn((memory) => {
       rows = new DiskRows(memory, folder);
-      return { keys: this.#keys, rows, parents: this.#parents };
+      return { visited: this.#visited, rows, parents: this.#parents };
     });
-    if (rows === undefined) throw new Error('a search on disk has its rows there');
+    if (rows === undefined) throw new Error('the search did not create its store on disk');
     this.#rows = rows;
     this.search.mustAdvance = true;
   }
 
-  /** Begins the search, or goes on with it. */
   *start(): Generator<void, { readonly at: number; readonly end: number }, void> {
     const { search } = this;
     const { saved } = this.#folder;
@@ -104,23 +103,23 @@ export class DiskSearch {
 
   *endRound(at: number, end: number): Generator<void, void, void> {
     const { search } = this;
-    const { mostStates } = search.goal;
+    const { maxStates } = search.goal;
     const begun = this.#seconds();
-    if (search.size > mostStates && this.#forgotten > 0) {
+    if (search.size > maxStates && this.#evicted > 0) {
       yield* this.#store();
-      if (search.stopped === 'states' && search.size <= mostStates) search.stopped = undefined;
+      if (search.stopped === 'states' && search.size <= maxStates) search.stopped = undefined;
     }
     yield* search.checkNewStates();
     if (search.isAborted) return;
     const isDue = this.#isDue();
     const { isFull, isCrowded } = this.#memoryLeft();
-    const isUncertain = this.#forgotten > 0 && (search.isOver || search.size < FIXED_ROUNDS);
+    const isUncertain = this.#evicted > 0 && (search.isOver || search.size < FIXED_ROUNDS);
     if (at === end || isDue || isFull || isCrowded || isUncertain) yield* this.#store();
     if (search.isAborted) return;
     if (isFull) {
-      this.#keys.clear();
+      this.#visited.clear();
       this.#held = 0;
-      this.#forgotten = this.#stored;
+      this.#evicted = this.#stored;
     }
     if ((isDue || at === search.size) && !search.isOver) {
       this.#save(at, end);
@@ -133,11 +132,11 @@ export class DiskSearch {
   #isDue(): boolean {
     const { limits, disk: { interval = INTERVAL } = {} } = this.#options;
     const pause = Math.max(interval, interval * SHARE * this.#saving);
-    const most = (limits.seconds ?? Infinity) / CHECKPOINTS;
-    return this.#seconds() - this.#savedAt >= Math.min(pause, most);
+    const max = (limits.seconds ?? Infinity) / CHECKPOINTS;
+    return this.#seconds() - this.#savedAt >= Math.min(pause, max);
   }
 
-  /** Whether the set of keys is to be emptied, and whether new states are to be stored. Then others can take their memory. */
+  /** Decides whether to free memory by emptying the visited set (`isFull`) or by storing the new states (`isCrowded`). */
   #memoryLeft(): { readonly isFull: boolean; readonly isCrowded: boolean } {
     const { search } = this;
     const added = search.size - this.#stored;
@@ -146,49 +145,49 @@ export class DiskSearch {
     const { mostKeys } = this.#options.disk ?? {};
     if (mostKeys !== undefined) return { isFull: this.#held >= mostKeys, isCrowded: false };
     if (!hasRoomFor(this.#options, 0))
-      return { isFull: this.#held >= this.#mostKeys, isCrowded: added >= this.#mostNew };
-    this.#mostNew = Math.max(this.#mostNew, added);
-    this.#mostKeys = Math.max(this.#mostKeys, this.#held);
+      return { isFull: this.#held >= this.#maxHeld, isCrowded: added >= this.#maxNew };
+    this.#maxNew = Math.max(this.#maxNew, added);
+    this.#maxHeld = Math.max(this.#maxHeld, this.#held);
     return { isFull: false, isCrowded: false };
   }
 
-  /** Puts the new states into the files, but for copies of those that the set has forgotten. @param depth that of the new states */
+  /** Writes the new states to the files, except duplicates of evicted states. @param depth the depth of the new states */
   *#store(depth = this.search.depth + 1): Generator<void, void, void> {
     const { search } = this;
     const { found, samples, expander } = search;
     const { symmetry } = this.#compiled;
     const first = this.#stored;
-    const keys = new NewFingerprints(search.size - first, (index) =>
-      this.#rows.keyOf(first + index),
+    const fingerprints = new NewFingerprints(search.size - first, (index) =>
+      this.#rows.fingerprintOf(first + index),
     );
     const file = this.#folder.file('keys');
-    for (const _ of keys.compare(file, this.#forgotten)) {
+    for (const _ of fingerprints.compare(file, this.#evicted)) {
       yield;
       if (search.isAborted) return;
     }
-    this.#folder.refuseSuccessor();
-    // These ways are found by numbers that will change.
-    for (; this.#fixed < found.length; this.#fixed++) {
-      const one = found[this.#fixed]!;
+    this.#folder.requireLock();
+    // These paths depend on state numbers, which are about to change.
+    for (; this.#pinned < found.length; this.#pinned++) {
+      const one = found[this.#pinned]!;
       const indexPath = one.indexPath();
-      found[this.#fixed] = { ...one, indexPath: () => indexPath };
+      found[this.#pinned] = { ...one, indexPath: () => indexPath };
     }
     const numbers = new Set(search.undecided);
     search.undecided = [];
     let number = first;
     for (let old = first; old < search.size; old++) {
-      if (keys.isKnown(old - first)) {
+      if (fingerprints.isKnown(old - first)) {
         symmetry?.states.canonicalize(search.stateAt(old));
         expander.unreduced -= symmetry?.orbit ?? 0;
         continue;
       }
       if (numbers.has(old)) search.undecided.push(number);
       // The initial states were sampled when they were added.
-      if (depth > 0 && number % samples.apart === 0) samples.add(number, search.stateAt(old));
+      if (depth > 0 && number % samples.stride === 0) samples.add(number, search.stateAt(old));
       number++;
     }
-    const isKept = (index: number) => !keys.isKnown(index);
-    keys.store(file);
+    const isKept = (index: number) => !fingerprints.isKnown(index);
+    fingerprints.store(file);
     this.#rows.store(depth, isKept);
     this.#parents.store(isKept);
     this.#stored = number;
@@ -204,13 +203,13 @@ export class DiskSearch {
       ...{ states: this.#stored, at, end, depth, levels, layout: this.#layout },
       ...{ unreduced: expander.unreduced, transitions: expander.transitions },
       taken: Array.from(expander.taken(), (times) => times ?? 0),
-      cuts: [...expander.cuts],
+      cuts: [...expander.pruned],
       found: found.map(({ property, indexPath, step }) => ({
         property,
         indexPath: indexPath(),
         step,
       })),
-      apart: samples.apart,
+      apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
     };
     this.#folder.save(checkpoint, ['keys', 'origins', 'calls', ...this.#rows.filesFrom(at)]);
@@ -225,8 +224,8 @@ export class DiskSearch {
     search.size = states;
     search.disk = { megabytes, share: 0, secondsLeft: 0, isRestoring: true };
     try {
-      for (const share of this.#calls.repeat(this.#folder.file('calls'))) {
-        if (share === undefined) throw this.#folder.otherAnswers;
+      for (const share of this.#calls.replay(this.#folder.file('calls'))) {
+        if (share === undefined) throw this.#folder.replayMismatch;
         const seconds = this.#seconds();
         const secondsLeft = (seconds * (1 - share)) / share;
         search.restored = { states, seconds };
@@ -235,8 +234,8 @@ export class DiskSearch {
         if (search.isOver) break;
       }
     } finally {
-      // If the model is another one now, any error is a consequence.
-      this.#folder.refuseOtherReadings();
+      // If the model's inputs have changed, any other error is only a consequence of that.
+      this.#folder.requireSameReadings();
     }
     if (search.isOver) search.restored = undefined;
     else this.#resume(saved);
@@ -256,7 +255,7 @@ export class DiskSearch {
         indexPath: () => indexPath,
       })),
     );
-    search.samples.apart = apart;
+    search.samples.stride = apart;
     search.samples.states = sampled.map((state) => Int32Array.from(state));
     search.expander.resume(saved.transitions, saved.taken, saved.cuts);
     search.expander.unreduced = unreduced;
@@ -264,11 +263,10 @@ export class DiskSearch {
     this.#stored = states;
     this.#size = states;
     this.#unreduced = unreduced;
-    this.#forgotten = states;
-    this.#fixed = found.length;
+    this.#evicted = states;
+    this.#pinned = found.length;
   }
 
-  /** What a report says of a search on disk. */
   get figures(): Pick<Exploration, 'bytesPerState' | 'restored' | 'lacking' | 'isOutdated'> {
     const { restored, stopped } = this.search;
     return {
@@ -289,15 +287,12 @@ export class DiskSearch {
     this.search.disk = { megabytes: this.#folder.bytes / 2 ** 20, share, secondsLeft };
   }
 
-  /**
-   * Completes the counts of a search that was stopped.
-   * @throws UsageError if another process has taken over the folder
-   */
+  /** Finalises the counts of a search that was stopped. @throws UsageError if another process has taken over the folder */
   finish(): void {
-    this.#folder.refuseSuccessor();
+    this.#folder.requireLock();
     const { search } = this;
-    if (this.#forgotten === 0 || search.disk?.isRestoring) return;
-    // Some of the others may be copies.
+    if (this.#evicted === 0 || search.disk?.isRestoring) return;
+    // The states that are not yet stored may include duplicates.
     search.size = this.#stored;
     search.expander.unreduced = this.#unreduced;
   }

@@ -3,32 +3,30 @@ import { UsageError } from '../../../../language/errors.ts';
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { SearchOptions } from '../../result.ts';
-import { Folder, PROGRAM, type Question } from './folder.ts';
+import { Folder, PROGRAM, type SearchInputs } from './folder.ts';
 
-/**
- * The folder of a search on disk; undefined for one in memory.
- * @throws UsageError if the search cannot be on disk, or not in this folder
- */
+/** Opens the folder of a search on disk. @throws UsageError if the search cannot run on disk, or not in this folder */
 export async function folderOf(
   configuration: Configuration,
   options: SearchOptions,
 ): Promise<Folder | undefined> {
   const { disk, strategy } = options;
   if (disk === undefined) return undefined;
-  if (strategy !== 'bfs') throw new UsageError(`--disk does not go with --strategy ${strategy}.`);
+  if (strategy !== 'bfs')
+    throw new UsageError(`--disk cannot be combined with --strategy ${strategy}.`);
   const liveness = configuration.properties.find(({ kind }) => isLiveness(kind));
   if (liveness !== undefined)
     throw new UsageError(
-      `--disk does not go with "${liveness.name}", which needs the graph of all states in memory.`,
+      `--disk cannot be combined with "${liveness.name}", which needs the graph of all states in memory.`,
     );
-  return Folder.open(join(disk.folder, disk.part ?? ''), questionOf(configuration, options), disk);
+  return Folder.open(join(disk.folder, disk.part ?? ''), inputsOf(configuration, options), disk);
 }
 
 /** All inputs that determine which states are found, in which order, and when the search ends. */
-function questionOf(
+function inputsOf(
   configuration: Configuration,
   { symmetry = false, keepGoing = false, limits, disk }: SearchOptions,
-): Question {
+): SearchInputs {
   const { spec, scope, variant, parameters } = configuration;
   return {
     spec,

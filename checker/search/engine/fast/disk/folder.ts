@@ -20,21 +20,21 @@ import type { Layout } from '../slots/slots.ts';
 import { GrowingFile, type Written, writing } from './growing-file.ts';
 import { Lock } from './lock.ts';
 
-/** The version of the file format. Increase it when the form or the meaning of the files changes. */
+/** The version of the file format. Increase it whenever the layout or the meaning of the files changes. */
 const FORMAT = 6;
-/** Earlier formats whose searches begin anew by themselves. */
+/** A search in one of these earlier formats restarts automatically. */
 const OUTDATED = [3, 4, 5];
 const CHECKPOINT = 'checkpoint';
 /** In format 5, the only file of a search that kept its states in memory. */
 const DEPTH = 'depth';
 
-/** The name of the digest of the program with its models, in a `Question`. */
+/** The name under which `SearchInputs` holds the digest of the bundled program, which includes the models. */
 export const PROGRAM = 'version of the models or of Holds';
 
-/** The inputs of a search, by name. A search can only be continued with equal inputs. */
-export type Question = Readonly<Record<string, string>>;
+/** The inputs of a search, by name. A search can be resumed only with the same inputs. */
+export type SearchInputs = Readonly<Record<string, string>>;
 
-/** All to go on with a search, besides what is in the other files. */
+/** Everything that is needed to resume a search, apart from the data files. The field names are part of the file format. */
 export interface Checkpoint {
   readonly states: number;
   /** The number of the next state to expand, and the end of its level. */
@@ -44,7 +44,7 @@ export interface Checkpoint {
   readonly levels: readonly number[];
   readonly unreduced: number;
   readonly transitions: number;
-  /** How often the steps with each label were taken, and how many each bound has cut. */
+  /** The numbers of steps taken, by label, and pruned, by bound. */
   readonly taken: readonly number[];
   readonly cuts: readonly number[];
   readonly found: readonly {
@@ -52,16 +52,16 @@ export interface Checkpoint {
     readonly indexPath: IndexPath;
     readonly step?: number | undefined;
   }[];
-  /** See `Samples`. */
+  /** The stride and the states of `Samples`. */
   readonly apart: number;
   readonly sampled: readonly (readonly number[])[];
   readonly layout: Layout;
 }
 
-/** The content of the file that names all others. */
+/** The contents of the checkpoint file, which lists all other files. */
 interface Manifest {
-  readonly question: Question;
-  /** The version of Holds. Another one may number values differently. */
+  readonly question: SearchInputs;
+  /** The version of Holds. Another version may intern values in a different order. */
   readonly holds?: string;
   /** See `readingsSoFar`. */
   readonly readings: Readonly<Record<string, string>>;
@@ -69,38 +69,38 @@ interface Manifest {
   readonly files: Readonly<Record<string, Written>>;
 }
 
-/** The folder of one search. A checkpoint replaces the one before atomically, so the folder is valid at any moment. */
+/** The folder of one search. Each checkpoint replaces the previous one atomically, so the folder is valid at all times. */
 export class Folder {
   readonly #path: string;
-  readonly #question: Question;
+  readonly #inputs: SearchInputs;
   readonly #holds: string;
   readonly #lock: Lock;
-  /** The last checkpoint; undefined if there is none. */
+  /** The checkpoint that the folder held when it was opened, if any. */
   saved: Checkpoint | undefined;
-  /** Whether the search begins anew, since another version of Holds has begun it. */
+  /** Whether the search restarts because another version of Holds wrote the folder. */
   isOutdated: true | undefined;
   readonly #files = new Map<string, GrowingFile>();
   #readings: Manifest['readings'] = {};
 
-  private constructor(path: string, question: Question, holds: string, lock: Lock) {
+  private constructor(path: string, inputs: SearchInputs, holds: string, lock: Lock) {
     this.#path = path;
-    this.#question = question;
+    this.#inputs = inputs;
     this.#holds = holds;
     this.#lock = lock;
   }
 
   /**
-   * Opens a folder for this process alone, until it calls `close`.
+   * Opens a folder and locks it until `close` is called.
    * @param holds the version of Holds
-   * @param isAlone whether the caller knows that no other process uses the folder, which is not visible for one on another machine
-   * @throws UsageError if the folder cannot be written, is damaged, or has other files, another search or another process
+   * @param isAlone whether the caller knows that no other process uses the folder, so that there is no need to wait for a heartbeat
+   * @throws UsageError if the folder is unwritable, damaged or in use, or contains unrelated files or a different search
    */
   static async open(
     path: string,
-    question: Question,
+    inputs: SearchInputs,
     { holds = '', isAlone = false }: { holds?: string | undefined; isAlone?: boolean } = {},
   ): Promise<Folder> {
-    const folder = new Folder(path, question, holds, await lockOf(path, isAlone));
+    const folder = new Folder(path, inputs, holds, await lockOf(path, isAlone));
     try {
       folder.#read();
       return folder;
@@ -110,7 +110,6 @@ export class Folder {
     }
   }
 
-  /** Lets other processes use the folder. */
   close(): void {
     for (const file of this.#files.values()) file.close();
     this.#files.clear();
@@ -121,13 +120,13 @@ export class Folder {
     return this.#names().reduce((sum, name) => sum + statSync(join(this.#path, name)).size, 0);
   }
 
-  /** Deletes the search. */
+  /** Deletes the saved search. */
   clear(): void {
     this.saved = undefined;
     this.#keepOnly([]);
   }
 
-  /** A file with a part of the search: that of the last checkpoint, or a new one. */
+  /** Returns the data file of this name from the last checkpoint, or creates it. */
   file(name: string): GrowingFile {
     const known = this.#files.get(name);
     if (known !== undefined) return known;
@@ -136,39 +135,35 @@ export class Folder {
     return file;
   }
 
-  /** @throws UsageError if another process has taken over */
-  refuseSuccessor(): void {
-    if (!this.#lock.isHeld) throw this.#refusal('another process has taken over its search');
+  /** @throws UsageError if another process has taken over the folder */
+  requireLock(): void {
+    if (!this.#lock.isHeld) throw this.#unusable('another process has taken over its search');
   }
 
-  /** @throws UsageError if a variable or a file that the model reads has changed since the checkpoint */
-  refuseOtherReadings(): void {
+  /** @throws UsageError if an environment variable or file that the model reads has changed since the checkpoint */
+  requireSameReadings(): void {
     const now = readingsSoFar();
     const other = Object.entries(this.#readings).find(
       ([name, found]) => (now[name] ?? found) !== found,
     );
     if (other !== undefined)
-      throw this.#refusal(
-        `the model reads ${other[0]}, which has changed since the search was begun. Change it back, name another folder, or delete this one`,
+      throw this.#unusable(
+        `the model reads ${other[0]}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
       );
   }
 
-  /** The error if the functions of the model do not answer as before. */
-  get otherAnswers(): UsageError {
-    return this.#refusal(
-      'the functions of the model give other answers than when its search was begun: they depend on something outside of the program. Name another folder, or delete this one',
+  get replayMismatch(): UsageError {
+    return this.#unusable(
+      'the functions of the model return different results than when the search started, so they depend on something outside the program. Choose another folder, or delete this one',
     );
   }
 
-  /**
-   * Stores a checkpoint, and deletes all files but these.
-   * @throws UsageError as `refuseSuccessor`
-   */
+  /** Writes a checkpoint, and deletes all data files except `names`. @throws UsageError if another process has taken over */
   save(progress: Checkpoint, names: readonly string[]): void {
-    this.refuseSuccessor();
+    this.requireLock();
     for (const name of names) this.file(name).sync();
     const manifest: Manifest = {
-      ...{ question: this.#question, holds: this.#holds, readings: readingsSoFar(), progress },
+      ...{ question: this.#inputs, holds: this.#holds, readings: readingsSoFar(), progress },
       files: Object.fromEntries(names.map((name) => [name, this.file(name).written])),
     };
     const text = JSON.stringify(manifest);
@@ -189,26 +184,26 @@ export class Folder {
     }
     const { format, manifest } = this.#manifest(readFileSync(path, 'utf8'));
     if (format !== FORMAT || manifest.holds !== this.#holds) this.isOutdated = true;
-    const other = Object.entries(this.#question).find(
-      // The program contains Holds.
+    const other = Object.entries(this.#inputs).find(
+      // The program's digest covers Holds itself, so it always differs in an outdated folder.
       ([part, text]) => manifest.question[part] !== text && !(this.isOutdated && part === PROGRAM),
     );
     if (other !== undefined)
-      throw this.#refusal(
-        `it has a search of another ${other[0]}. Name another folder, or delete this one`,
+      throw this.#unusable(
+        `it holds a search with a different ${other[0]}. Choose another folder, or delete this one`,
       );
     if (this.isOutdated) {
       this.clear();
       return;
     }
     this.#readings = manifest.readings;
-    this.refuseOtherReadings();
+    this.requireSameReadings();
     this.#keepOnly([CHECKPOINT, ...Object.keys(manifest.files)]);
     for (const [name, written] of Object.entries(manifest.files)) {
       const place = join(this.#path, name);
       const file = existsSync(place) ? new GrowingFile(place, written) : undefined;
       if (file !== undefined) this.#files.set(name, file);
-      if (!file?.isWhole) throw this.#damaged(name);
+      if (!file?.isIntact) throw this.#damaged(name);
     }
     this.saved = manifest.progress;
   }
@@ -216,7 +211,7 @@ export class Folder {
   #manifest(text: string): { readonly format: number; readonly manifest: Manifest } {
     const [, format = FORMAT, sum, manifest = ''] = /^(\d+) (\d+)\n(.*)$/s.exec(text) ?? [];
     if (![FORMAT, ...OUTDATED].includes(Number(format)))
-      throw this.#refusal('its search was begun by another version of Holds');
+      throw this.#unusable('it was written by another version of Holds');
     if (Number(sum) !== crc32(manifest)) throw this.#damaged(CHECKPOINT);
     return { format: Number(format), manifest: JSON.parse(manifest) };
   }
@@ -235,49 +230,49 @@ export class Folder {
   }
 
   #damaged(name: string): UsageError {
-    return this.#refusal(`its file ${name} is damaged. Delete it to begin anew`);
+    return this.#unusable(`its file ${name} is damaged. Delete the folder to start over`);
   }
 
-  #refusal(why: string): UsageError {
-    return refusal(this.#path, why);
+  #unusable(reason: string): UsageError {
+    return unusable(this.#path, reason);
   }
 }
 
-const refusal = (path: string, why: string): UsageError =>
-  new UsageError(`--disk ${path} cannot be used: ${why}.`);
+const unusable = (path: string, reason: string): UsageError =>
+  new UsageError(`--disk ${path} cannot be used: ${reason}.`);
 
-/** Creates a folder if need be, and locks it. @throws UsageError if it has other files, is in use or cannot be written */
+/** Creates a folder if necessary, and locks it. @throws UsageError if it contains unrelated files, is in use or is unwritable */
 async function lockOf(path: string, isAlone: boolean): Promise<Lock> {
   let lock: Awaited<ReturnType<typeof Lock.of>>;
   try {
     create(path);
     const other = readdirSync(path).find((name) => !OWN_FILE.test(name));
     if (other !== undefined)
-      throw refusal(
+      throw unusable(
         path,
-        `it has other files, such as ${other}. Name an empty folder, or a new one`,
+        `it contains unrelated files, such as ${other}. Choose a new or empty folder`,
       );
     lock = await Lock.of(path, isAlone);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw refusal(path, `it cannot be written: ${error instanceof Error ? error.message : error}`);
+    throw unusable(path, `it cannot be written: ${error instanceof Error ? error.message : error}`);
   }
   if (lock instanceof Lock) return lock;
-  throw refusal(path, `process ${lock.pid} of ${lock.host} uses it`);
+  throw unusable(path, `process ${lock.pid} on ${lock.host} is using it`);
 }
 
-/** Also the files of earlier formats. */
+/** Matches the file names of the current format and of earlier ones. */
 const OWN_FILE =
   /^(keys|origins|calls|rows-\d+|(keys|tables)-\d+-\d+|checkpoint(\.next)?|depth|process(-\d+|\.next)?)$/;
 
-/** Creates a folder. Its parents come first: where a folder cannot be, as in /proc, Node.js never returns if it is to create them. */
+/** Creates a folder and its parents. Node.js's recursive `mkdirSync` hangs where no folder can be created, as in /proc. */
 function create(path: string): void {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return;
   if (!existsSync(dirname(path))) create(dirname(path));
   mkdirSync(path);
 }
 
-/** Waits until the names of the files in a folder have reached the disk. */
+/** Waits until a folder's directory entries have reached the disk. */
 function syncFolder(path: string): void {
   // Windows cannot open folders.
   if (process.platform === 'win32') return;

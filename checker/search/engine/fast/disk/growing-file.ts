@@ -2,7 +2,7 @@ import { closeSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { DiskFull } from '../../../../language/errors.ts';
 
-/** How much was written to a file, and the checksum of it. */
+/** The length and checksum of a file's contents. */
 export interface Written {
   readonly bytes: number;
   readonly sum: number;
@@ -10,22 +10,21 @@ export interface Written {
 
 const NOTHING: Written = { bytes: 0, sum: 0 };
 
-/** The bytes that are read together when a file is compared with its checksum. */
+/** The number of bytes that are read at once to verify the checksum. */
 const CHUNK = 2 ** 22;
 
-/** A file to which a search only adds. So a checkpoint needs nothing of it but how much was written by then. */
+/** An append-only file. A checkpoint only needs to record its length and checksum. */
 export class GrowingFile {
   written: Written;
   readonly #file: number;
 
-  /** @param written what an earlier run has written, of which nothing is lost; the rest is written over */
+  /** @param written the prefix that an earlier run wrote. Anything after it is overwritten */
   constructor(path: string, written?: Written) {
     this.written = written ?? NOTHING;
     this.#file = writing(() => openSync(path, written === undefined ? 'w+' : 'r+'));
   }
 
-  /** Whether the file still has what was written. */
-  get isWhole(): boolean {
+  get isIntact(): boolean {
     const { bytes, sum } = this.written;
     const chunk = new Uint8Array(Math.min(CHUNK, bytes));
     let found = 0;
@@ -46,7 +45,7 @@ export class GrowingFile {
     if (more.length > 0) this.written = { bytes: bytes + more.length, sum: crc32(more, sum) };
   }
 
-  /** Fills an array with what stands from a place on. Returns false if the file is too short. */
+  /** Fills an array from a byte offset. Returns false if the file is too short. */
   read(from: number, into: ArrayBufferView): boolean {
     const bytes = bytesOf(into);
     for (let at = 0; at < bytes.length; ) {
@@ -57,7 +56,7 @@ export class GrowingFile {
     return true;
   }
 
-  /** Waits until all has reached the disk. @throws DiskFull, which some file systems notice only now */
+  /** Waits until all data has reached the disk. @throws DiskFull, which some file systems report only at this point */
   sync(): void {
     writing(() => fsyncSync(this.#file));
   }

@@ -1,4 +1,4 @@
-// Sets the time of a file again and again, in a thread of its own, since the search may not return for minutes.
+// Touches a file periodically. It runs in its own thread, because the search may block the main thread for minutes.
 import { utimesSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
 

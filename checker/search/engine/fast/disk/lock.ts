@@ -12,24 +12,24 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 
-/** The time between two signs of life of an owner, in milliseconds. */
-const BEAT = 1000;
-/** An owner that gives no sign of life in this time has ended. Each of them may come late. */
-const PATIENCE = 10 * BEAT;
+/** The interval between an owner's heartbeats, in milliseconds. */
+const HEARTBEAT = 1000;
+/** An owner without a heartbeat for this long is presumed dead. The margin allows for late heartbeats. */
+const TIMEOUT = 10 * HEARTBEAT;
 
 /** The process that owns a folder. */
 interface Owner {
   readonly host: string;
   readonly pid: number;
-  /** What process ids belong to: equal only if `pid` means the same to both processes. Before format 4 the host stood for it. */
+  /** The PID namespace: `pid` means the same to two processes only if this is equal. Before format 4, the host served this purpose. */
   readonly pids?: string;
-  /** Tells owners apart that had the same number. */
+  /** Distinguishes owners that had the same process id. */
   readonly since?: number;
 }
 
 /**
- * The exclusive right of a process to write in a folder: a file `process-NUMBER`, which is removed when the process ends, but remains if it is
- * killed. It is written once a second, so that others see whether its owner is alive, also from another machine or container.
+ * A process's exclusive right to write to a folder. The lock is a file `process-NUMBER`, which is left behind if the process is killed. The
+ * owner touches it every second, so that others can tell whether it is alive, even from another machine or container.
  */
 export class Lock {
   readonly name: string;
@@ -44,21 +44,20 @@ export class Lock {
     this.#text = text;
     for (const name of readdirSync(folder))
       if (isLock(name) && name !== this.name) rmSync(join(folder, name), { force: true });
-    // A short search needs none.
-    this.#start = setTimeout(() => this.#startHeartbeat(), BEAT).unref();
+    // A short search needs no heartbeat thread.
+    this.#start = setTimeout(() => this.#startHeartbeat(), HEARTBEAT).unref();
   }
 
   #startHeartbeat(): void {
     this.#heartbeat = new Worker(new URL('../disk/heartbeat.mjs', import.meta.url), {
-      workerData: { file: join(this.#folder, this.name), interval: BEAT },
+      workerData: { file: join(this.#folder, this.name), interval: HEARTBEAT },
     });
     this.#heartbeat.unref();
   }
 
   /**
-   * Makes this process the owner of a folder. Waits for a sign of life if the last owner may be alive.
+   * Locks a folder, or returns the process that is using it. Waits for a heartbeat if the previous owner may be alive.
    * @param isAlone whether the caller knows that no other process uses the folder
-   * @returns the other process, if one uses the folder
    * @throws Error if the folder cannot be written
    */
   static async of(folder: string, isAlone: boolean): Promise<Lock | Owner> {
@@ -67,31 +66,30 @@ export class Lock {
       const owner = ownerIn(folder, names);
       if (owner !== undefined && !hasEnded(owner) && !isAlone) {
         process.stderr.write(
-          `Process ${owner.pid} of ${owner.host} has searched in ${folder}, and may still do so: waiting ${PATIENCE / 1000} seconds for a sign of it.\n`,
+          `Process ${owner.pid} on ${owner.host} may still be using ${folder}. Waiting up to ${TIMEOUT / 1000} seconds for its heartbeat.\n`,
         );
         if (await changes(folder)) return ownerIn(folder) ?? owner;
       }
       const name = `process-${1 + Math.max(0, ...names.map(numberIn))}`;
       const text = JSON.stringify({
-        ...{ host: hostname(), pid: process.pid, pids: pidsHere(), since: Date.now() },
+        ...{ host: hostname(), pid: process.pid, pids: pidNamespace(), since: Date.now() },
       } satisfies Owner);
-      // Of several processes that take over at the same time, one creates the file.
+      // If several processes take over at once, only one of them succeeds in creating the file.
       if (isCreated(join(folder, name), text)) return new Lock(folder, name, text);
     }
   }
 
-  /** Whether no other process has taken over, while this one was paused. */
+  /** False if another process took over while this one was suspended. */
   get isHeld(): boolean {
     return readdirSync(this.#folder).filter(isLock).join() === this.name && this.#isOwn;
   }
 
-  /** A later owner may have the same number. */
+  /** Compares the contents, because a later owner may reuse the file name. */
   get #isOwn(): boolean {
     const path = join(this.#folder, this.name);
     return existsSync(path) && readFileSync(path, 'utf8') === this.#text;
   }
 
-  /** Gives the folder free. */
   release(): void {
     clearTimeout(this.#start);
     void this.#heartbeat?.terminate();
@@ -99,7 +97,7 @@ export class Lock {
   }
 }
 
-/** Holds before format 4 wrote a file `process`, once. */
+/** Before format 4, the lock was a file `process` without a heartbeat. */
 const isLock = (name: string): boolean => /^process(-\d+)?$/.test(name);
 
 const numberIn = (name: string): number => Number(/^process-(\d+)$/.exec(name)?.[1] ?? 0);
@@ -110,12 +108,12 @@ function ownerIn(folder: string, names = readdirSync(folder)): Owner | undefined
   try {
     return JSON.parse(readFileSync(join(folder, lock), 'utf8'));
   } catch {
-    // It is being written, or was removed.
+    // The file is being written, or has just been removed.
     return { host: 'an unknown machine', pid: 0 };
   }
 }
 
-/** Creates a lock; false if there is one. */
+/** Creates a lock file. Returns false if it already exists. */
 function isCreated(path: string, text: string): boolean {
   try {
     writeFileSync(path, text, { flag: 'wx' });
@@ -126,7 +124,7 @@ function isCreated(path: string, text: string): boolean {
   }
 }
 
-/** Whether any file in a folder changes while `PATIENCE` lasts. */
+/** Whether any file in a folder changes within `TIMEOUT`. */
 async function changes(folder: string): Promise<boolean> {
   const state = () =>
     readdirSync(folder)
@@ -136,16 +134,16 @@ async function changes(folder: string): Promise<boolean> {
       })
       .join();
   const before = state();
-  for (let waited = 0; waited < PATIENCE; waited += BEAT / 4) {
-    await sleep(BEAT / 4);
+  for (let waited = 0; waited < TIMEOUT; waited += HEARTBEAT / 4) {
+    await sleep(HEARTBEAT / 4);
     if (state() !== before) return true;
   }
   return false;
 }
 
-/** Whether a process has certainly ended: only visible where process ids mean the same. An earlier search of this process has ended, too. */
+/** Whether an owner has certainly ended, which is knowable only in the same PID namespace. A lock of this very process is stale. */
 function hasEnded({ host, pid, pids }: Owner): boolean {
-  if (pids === undefined ? host !== hostname() : pids !== pidsHere()) return false;
+  if (pids === undefined ? host !== hostname() : pids !== pidNamespace()) return false;
   try {
     // Signal 0 only tests whether the process exists.
     return pid === process.pid || !process.kill(pid, 0);
@@ -154,8 +152,8 @@ function hasEnded({ host, pid, pids }: Owner): boolean {
   }
 }
 
-/** Containers may share the name of their host and even process ids; the kernel names what these ids belong to. */
-function pidsHere(): string {
+/** Containers may share a host name and even process ids, so on Linux the boot id and the PID namespace are used instead. */
+function pidNamespace(): string {
   if (process.platform !== 'linux') return hostname();
   const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   return `${boot} ${readlinkSync('/proc/self/ns/pid')}`;

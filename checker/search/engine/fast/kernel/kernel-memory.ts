@@ -1,15 +1,15 @@
 import { type Kernel, type KernelHost, kernelIn, newMemory } from './kernel.ts';
 
-/** The bytes of a key, and those of an integer. */
+/** Sizes in bytes. */
 export const FINGERPRINT = 16;
 export const WORD = 4;
 
-/** The keys that are remembered as found last, see `recent` in `source/expand.ts`. */
+/** The size of the cache of recent fingerprints; see `recent` in `source/expand.ts`. */
 const RECENT = 2 ** 15;
 
-const FIRST_PLACES = 2 ** 12;
+const INITIAL_BUCKETS = 2 ** 12;
 
-/** The bytes of a slot. */
+/** The size of a slot in bytes. */
 export type SlotSize = 1 | 2 | 4;
 
 type Slots = Uint8Array | Uint16Array | Int32Array;
@@ -20,77 +20,71 @@ const ARRAYS: Readonly<Record<SlotSize, new (memory: SharedArrayBuffer) => Slots
   4: Int32Array,
 };
 
-/** The number of a value does not fit into a slot. The search begins again with larger ones; the model has remembered all answers. */
-export class TooNarrow extends Error {}
+/** An id does not fit into a slot. The search restarts with wider slots, and reuses the model's memoised results. */
+export class SlotOverflow extends Error {}
 
-/**
- * The memory in which the loops of a search work, and what they read there: rows, readers, and remembered answers. Addresses are in bytes, and nothing
- * ever moves.
- */
+/** An allocator for the kernel's memory, which holds rows, read sets and memo entries. Addresses are in bytes, and nothing moves. */
 export class KernelMemory {
   readonly kernel: Kernel;
-  /** What the loops ask if they do not know an answer. */
+  /** The kernel calls this on a memo miss. */
   model: KernelHost | undefined;
-  /** The whole memory, in three forms. */
+  /** Three views of the whole memory. */
   readonly bytes: Uint8Array;
   readonly ints: Int32Array;
   readonly slots: Slots;
   readonly slotSize: SlotSize;
   readonly rowSize: number;
-  readonly #mostId: number;
-  /** Lasting data grows up to `#end`; answers, which can be cleared, grow down from the top to `#answers`. */
+  readonly #maxId: number;
+  /** Permanent data grows upwards to `#end`. Results, which can be cleared, grow downwards from the top to `#results`. */
   #end = 64;
-  #answers: number;
-  #readers = 0;
-  #mostReaders = 0;
+  #results: number;
+  #tableCount = 0;
+  #tableCapacity = 0;
   #entries = 0;
 
-  /** @param slots how many a row has */
+  /** @param slots the number of slots in a row */
   constructor(slots: number, slotSize: SlotSize) {
     const memory = newMemory();
     this.bytes = new Uint8Array(memory.buffer);
     this.ints = new Int32Array(memory.buffer);
     this.slots = new ARRAYS[slotSize](memory.buffer);
     this.slotSize = slotSize;
-    this.#answers = this.#top;
-    this.#mostId = slotSize === 4 ? 2 ** 31 - 1 : 2 ** (8 * slotSize) - 1;
+    this.#results = this.#top;
+    this.#maxId = slotSize === 4 ? 2 ** 31 - 1 : 2 ** (8 * slotSize) - 1;
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
-    // Free places in the table of answers lead to address 0, where no reader has an entry.
+    // Empty buckets point to address 0, which must not look like an entry of any memo table.
     this.ints[0] = -1;
     this.kernel = kernelIn(memory, {
-      learn: (reader, row) => this.model!.learn(reader, row),
-      enable: (faults, room) => this.model!.enable(faults, room),
+      computeResult: (table, row) => this.model!.computeResult(table, row),
+      evaluateConditions: (faults, headroom) => this.model!.evaluateConditions(faults, headroom),
     });
     this.kernel.slotSize.value = slotSize;
     this.kernel.rowSize.value = this.rowSize;
-    this.kernel.slotsEnd.value = this.place(slots);
+    this.kernel.slotsEnd.value = this.offsetOf(slots);
     this.kernel.recent.value = this.reserve(8 * RECENT);
-    this.#renewTable(FIRST_PLACES);
+    this.#rehash(INITIAL_BUCKETS);
   }
 
-  /** The kernel may read a vector beyond the end of an entry. */
+  /** Leaves a margin, because the kernel may read a SIMD vector past the end of an entry. */
   get #top(): number {
     return this.bytes.length - 4 * FINGERPRINT;
   }
 
-  get answerBytes(): number {
-    return this.#top - this.#answers;
+  get resultBytes(): number {
+    return this.#top - this.#results;
   }
 
-  /**
-   * The address of so many bytes, all 0.
-   * @throws RangeError if there is no memory left
-   */
+  /** Allocates permanent, zeroed and aligned memory. @throws RangeError if there is none left */
   reserve(bytes: number): number {
     const address = FINGERPRINT * Math.ceil(this.#end / FINGERPRINT);
     return this.#take(address, bytes);
   }
 
-  /** The address of some uninitialised integers, which are valid until `clearAnswers`. */
-  allocateAnswer(integers: number): number {
+  /** Allocates uninitialised integers that stay valid until `clearResults`. */
+  allocateResult(integers: number): number {
     this.#requireSpace(this.#end + WORD * integers);
-    this.#answers -= WORD * integers;
-    return this.#answers;
+    this.#results -= WORD * integers;
+    return this.#results;
   }
 
   #take(address: number, bytes: number): number {
@@ -100,115 +94,113 @@ export class KernelMemory {
   }
 
   #requireSpace(end: number): void {
-    if (end > this.#answers)
+    if (end > this.#results)
       throw new RangeError('Array buffer allocation failed: no memory is left for memo tables');
   }
 
-  /** The address of some integers, which stay. */
-  keep(integers: ArrayLike<number>): number {
+  /** Copies integers into permanent memory, and returns their address. */
+  storeInts(integers: ArrayLike<number>): number {
     const address = this.#take(this.#end, WORD * integers.length);
     this.ints.set(integers, address / WORD);
     return address;
   }
 
-  /** Forgets all answers, and reuses their memory. */
-  clearAnswers(): void {
-    const first = (this.kernel.memo.value >>> 0) / WORD;
-    this.ints.fill(0, first, first + this.kernel.memoMask.value + 1);
+  /** Empties all memo tables, so that the memory of their results can be reused. */
+  clearResults(): void {
+    const first = (this.kernel.buckets.value >>> 0) / WORD;
+    this.ints.fill(0, first, first + this.kernel.bucketMask.value + 1);
     this.#entries = 0;
-    this.#answers = this.#top;
+    this.#results = this.#top;
   }
 
-  /** The address that stands at an address. */
+  /** Dereferences a pointer. */
   addressAt(address: number): number {
     return this.ints[address / WORD]! >>> 0;
   }
 
-  /** The place of a slot in a row. */
-  place(slot: number): number {
+  /** The byte offset of a slot within a row. */
+  offsetOf(slot: number): number {
     return FINGERPRINT + this.slotSize * slot;
   }
 
-  /** The index of the first slot of a row in `slots`. */
+  /** The index in `slots` of a row's first slot. */
   firstSlot(row: number): number {
     return (row + FINGERPRINT) / this.slotSize;
   }
 
-  /** The number of a value. @throws TooNarrow if it does not fit into a slot */
-  fitting(id: number): number {
-    if (id > this.#mostId) throw new TooNarrow();
+  /** @throws SlotOverflow if the id does not fit into a slot */
+  checkedId(id: number): number {
+    if (id > this.#maxId) throw new SlotOverflow();
     return id;
   }
 
-  /** The number of a new reader of some slots. */
-  newReader(slots: Iterable<number>): number {
-    const { readers } = this.kernel;
-    if (this.#readers === this.#mostReaders) {
-      this.#mostReaders = Math.max(64, 2 * this.#mostReaders);
-      const wider = this.reserve(WORD * this.#mostReaders);
-      const old = readers.value >>> 0;
-      this.bytes.copyWithin(wider, old, old + WORD * this.#readers);
-      readers.value = wider;
+  /** Creates a memo table with the given read set, and returns its number. */
+  newMemoTable(slots: Iterable<number>): number {
+    const { readSets } = this.kernel;
+    if (this.#tableCount === this.#tableCapacity) {
+      this.#tableCapacity = Math.max(64, 2 * this.#tableCapacity);
+      const wider = this.reserve(WORD * this.#tableCapacity);
+      const old = readSets.value >>> 0;
+      this.bytes.copyWithin(wider, old, old + WORD * this.#tableCount);
+      readSets.value = wider;
     }
-    this.setReader(this.#readers, slots);
-    return this.#readers++;
+    this.setReadSet(this.#tableCount, slots);
+    return this.#tableCount++;
   }
 
-  /** Sets what a reader reads. It must have no answers, see `forget`. */
-  setReader(reader: number, slots: Iterable<number>): void {
+  /** Replaces the read set of a memo table, which must be empty; see `clearTables`. */
+  setReadSet(table: number, slots: Iterable<number>): void {
     const read = [...slots];
     const first = Math.min(...read);
-    const from = read.length === 0 ? FINGERPRINT : this.place(first);
-    const end = read.length === 0 ? FINGERPRINT : this.place(Math.max(...read) + 1);
+    const from = read.length === 0 ? FINGERPRINT : this.offsetOf(first);
+    const end = read.length === 0 ? FINGERPRINT : this.offsetOf(Math.max(...read) + 1);
     const mask = new Uint8Array(FINGERPRINT * Math.ceil((end - from) / FINGERPRINT));
     for (const slot of read) {
-      const at = this.place(slot) - from;
+      const at = this.offsetOf(slot) - from;
       mask.fill(255, at, at + this.slotSize);
     }
-    this.ints[(this.kernel.readers.value >>> 0) / WORD + reader] = this.keep([
+    this.ints[(this.kernel.readSets.value >>> 0) / WORD + table] = this.storeInts([
       ...[from, mask.length],
       ...new Int32Array(mask.buffer),
     ]);
   }
 
   /**
-   * Writes an answer to a reader for a row.
-   * @param isKept whether it is remembered for rows that agree in what the reader reads
-   * @returns its address
+   * Writes a memo table's result for a row, and returns the address of the result.
+   * @param isKept whether to memoise it for all rows that agree with this one on the table's read set
    */
-  answer(reader: number, row: number, answer: ArrayLike<number>, isKept = true): number {
+  addResult(table: number, row: number, result: ArrayLike<number>, isKept = true): number {
     if (!isKept) {
-      const address = this.allocateAnswer(answer.length);
-      this.ints.set(answer, address / WORD);
+      const address = this.allocateResult(result.length);
+      this.ints.set(result, address / WORD);
       return address;
     }
-    const mask = this.addressAt((this.kernel.readers.value >>> 0) + WORD * reader);
+    const mask = this.addressAt((this.kernel.readSets.value >>> 0) + WORD * table);
     const size = this.ints[mask / WORD + 1]!;
-    const entry = this.allocateAnswer(1 + size / WORD + answer.length);
-    this.ints[entry / WORD] = reader;
-    this.ints.set(answer, (entry + WORD + size) / WORD);
-    if (4 * this.#entries++ > this.kernel.memoMask.value)
-      this.#renewTable(2 * (this.kernel.memoMask.value + 1));
-    return this.kernel.remember(entry, row) >>> 0;
+    const entry = this.allocateResult(1 + size / WORD + result.length);
+    this.ints[entry / WORD] = table;
+    this.ints.set(result, (entry + WORD + size) / WORD);
+    if (4 * this.#entries++ > this.kernel.bucketMask.value)
+      this.#rehash(2 * (this.kernel.bucketMask.value + 1));
+    return this.kernel.storeEntry(entry, row) >>> 0;
   }
 
-  /** Forgets all answers to some readers. */
-  forget(isForgotten: (reader: number) => boolean): void {
-    this.#renewTable(this.kernel.memoMask.value + 1, isForgotten);
+  clearTables(isCleared: (table: number) => boolean): void {
+    this.#rehash(this.kernel.bucketMask.value + 1, isCleared);
   }
 
-  #renewTable(places: number, isForgotten: (reader: number) => boolean = () => false): void {
-    const { memo, memoMask, place } = this.kernel;
-    const first = (memo.value >>> 0) / WORD;
-    const table = this.ints.subarray(first, first + (memo.value === 0 ? 0 : memoMask.value + 1));
-    const entries = table.length === places ? table.slice() : table;
-    if (table.length === places) table.fill(0);
-    else memo.value = this.reserve(WORD * places);
-    memoMask.value = places - 1;
+  #rehash(size: number, isCleared: (table: number) => boolean = () => false): void {
+    const { buckets, bucketMask, insertEntry } = this.kernel;
+    const first = (buckets.value >>> 0) / WORD;
+    const old = this.ints.subarray(first, first + (buckets.value === 0 ? 0 : bucketMask.value + 1));
+    const entries = old.length === size ? old.slice() : old;
+    if (old.length === size) old.fill(0);
+    else buckets.value = this.reserve(WORD * size);
+    bucketMask.value = size - 1;
     this.#entries = 0;
     for (const entry of entries) {
-      if (entry === 0 || isForgotten(this.ints[(entry >>> 0) / WORD]!)) continue;
-      place(entry);
+      if (entry === 0 || isCleared(this.ints[(entry >>> 0) / WORD]!)) continue;
+      insertEntry(entry);
       this.#entries++;
     }
   }

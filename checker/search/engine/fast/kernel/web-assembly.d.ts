@@ -1,4 +1,4 @@
-/** The parts of WebAssembly that the checker uses. The types of Node.js do not have them. */
+/** The parts of the WebAssembly API that the checker uses, which Node.js's type definitions lack. */
 declare namespace WebAssembly {
   class Memory {
     constructor(descriptor: {

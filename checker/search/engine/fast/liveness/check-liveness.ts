@@ -12,15 +12,15 @@ import { NEEDLESS, type SearchOptions } from '../../result.ts';
 import type { Search } from '../search/search.ts';
 import { decideLiveness, isDecided } from './decide-liveness.ts';
 
-/** The number of states that are judged first, and how many times as many in each later turn. */
-const NEAREST = 1000;
+/** The number of states that an early check covers first, and the factor by which it grows in each pass. */
+const FIRST_PREFIX = 1000;
 const GROWTH = 4;
 
-/** Whether liveness properties are decided on the state graph after the search. An incomplete graph may still show a violation. */
+/** Whether liveness is decided on the state graph after the search. Even an incomplete graph may show a violation. */
 export const needsGraph = ({ properties }: Configuration, { strategy }: SearchOptions): boolean =>
   strategy !== 'random' && properties.some(({ kind }) => isLiveness(kind));
 
-/** The options of a search that leaves time and memory for judging liveness. */
+/** Tightens the limits of a search, so that time and memory remain for checking liveness. */
 export const reservingForLiveness = (
   configuration: Configuration,
   options: SearchOptions,
@@ -30,11 +30,10 @@ export const reservingForLiveness = (
     : options;
 
 /**
- * Decides the liveness properties after a search unless it has found enough. If the search was given up, or there is no time for all
- * states, those near the initial ones are judged.
- * @param options those of the command; the search left a part of its limits
+ * Decides the liveness properties after a search, unless it has found enough. If the search was aborted, or there is no time for the whole
+ * graph, only the states near the initial ones are checked.
+ * @param options the original options, of whose limits the search has left a share
  * @param results receives the decision on each property, by number
- * @param seconds returns the time since the search began
  */
 export async function checkLiveness(
   configuration: Configuration,
@@ -44,17 +43,16 @@ export async function checkLiveness(
   seconds: () => number,
 ): Promise<void> {
   if (!needsGraph(configuration, options) || search.hasEnough) return;
-  // The model has run for these states, and need not run again.
+  // The model's results for these states are memoised, so it need not run again.
   const expanded = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {
     const turns = untilAborted(decideLiveness(configuration, search, results), search);
     await runWithin(reservingForLiveness(configuration, options), search, turns, seconds);
   }
   if (search.isAborted && expanded > 0 && options.signal?.reason !== NEEDLESS)
-    await judgeEarly(configuration, options, search, expanded, results);
+    await checkAfterAbort(configuration, options, search, expanded, results);
 }
 
-/** Ends a generator early once the search is given up. */
 function* untilAborted(turns: Generator<void, void, void>, search: Search) {
   for (const _ of turns) {
     yield;
@@ -62,11 +60,8 @@ function* untilAborted(turns: Generator<void, void, void>, search: Search) {
   }
 }
 
-/**
- * Judges liveness on the first states of a search that was given up, within the time and memory that it has left. If a signal has stopped it,
- * the next one ends the judgement.
- */
-async function judgeEarly(
+/** Checks liveness on the first states of an aborted search, within the remaining limits. A second interrupt ends this check too. */
+async function checkAfterAbort(
   configuration: Configuration,
   { limits, signal, onProgress }: SearchOptions,
   search: Search,
@@ -76,7 +71,7 @@ async function judgeEarly(
   const isInterrupted = search.stopped === 'interrupted';
   const lastWork = isInterrupted ? beginLastWork() : undefined;
   let isOver = false;
-  const judgement: Stoppable = {
+  const check: Stoppable = {
     ...{ isJudging: true, states, transitions: search.transitions },
     ...{ depth: search.depth, frontier: search.frontier },
     stop: () => {
@@ -84,7 +79,7 @@ async function judgeEarly(
     },
   };
   function* turns() {
-    for (const _ of judgeNearest(configuration, search, states, results)) {
+    for (const _ of checkPrefixes(configuration, search, states, results)) {
       yield;
       if (isOver || lastWork?.isEnded()) return;
     }
@@ -96,7 +91,7 @@ async function judgeEarly(
         ...(!isInterrupted && signal && { signal }),
         ...(onProgress && { onProgress }),
       },
-      judgement,
+      check,
       turns(),
     );
   } finally {
@@ -104,21 +99,18 @@ async function judgeEarly(
   }
 }
 
-/**
- * Judges first the states that the search found first, then more and more of them. So a violation near the initial states is found, however
- * large the search was.
- */
-function* judgeNearest(
+/** Checks ever larger prefixes of the states, so that a violation near the initial states is found however large the search was. */
+function* checkPrefixes(
   configuration: Configuration,
   search: Search,
   states: number,
   results: Map<number, Decision>,
 ): Generator<void, void, void> {
-  for (let most = NEAREST; ; most *= GROWTH) {
-    yield* decideLiveness(configuration, search, results, Math.min(most, states));
+  for (let max = FIRST_PREFIX; ; max *= GROWTH) {
+    yield* decideLiveness(configuration, search, results, Math.min(max, states));
     const isOpen = configuration.properties.some(
       ({ kind }, property) => isLiveness(kind) && !isDecided(results, property),
     );
-    if (!isOpen || most >= states) return;
+    if (!isOpen || max >= states) return;
   }
 }

@@ -14,15 +14,13 @@ import { fairClasses } from './fair-classes.ts';
 import { lettersOf } from './formula-letters.ts';
 import { stateGraph } from './state-graph.ts';
 
-/** Whether a property is decided for good. */
 export const isDecided = (results: ReadonlyMap<number, Decision>, property: number): boolean =>
   (results.get(property) ?? { kind: 'undecided' }).kind !== 'undecided';
 
 /**
- * Decides the liveness properties on the states that a search has found. Yields like a strategy, and may be abandoned there:
- * properties that are not in `results` by then are undecided.
- * @param results receives the decision on each property, by number; those that it has stay
- * @param states the number of states to look at
+ * Decides the liveness properties on the first `states` states of a search. The caller may abandon the generator at any yield, in which case
+ * the properties that are not yet in `results` are undecided.
+ * @param results receives the decision on each property, by number. Earlier decisions are kept
  */
 export function* decideLiveness(
   configuration: Configuration,
@@ -31,16 +29,16 @@ export function* decideLiveness(
   states: number = search.states,
 ): Generator<void, void, void> {
   const { compiled } = search;
-  const demands = yield* evaluateDemands(configuration, search, states);
+  const obligations = yield* evaluateObligations(configuration, search, states);
   const { formulas } = compiled.propertyChecker;
   const isWanted = (state: number) =>
-    formulas.length > 0 || demands.some((demand) => mayBeOpen(demand, state));
+    formulas.length > 0 || obligations.some((obligation) => mayBeOpen(obligation, state));
   const graph = yield* stateGraph(search, states, isWanted);
   for (const [property, { name, kind, fairness = [] }] of configuration.properties.entries()) {
     if (!isLiveness(kind) || isDecided(results, property)) continue;
     const fair = fairClasses(compiled, fairness, new FairTerms(configuration.model));
     const formula = formulas.find((one) => one.property === property);
-    const ofProperty = demands.filter((demand) => demand.property === property);
+    const ofProperty = obligations.filter((obligation) => obligation.property === property);
     const decision =
       formula === undefined
         ? yield* decideAll(graph, fair, ofProperty)
@@ -55,16 +53,16 @@ export function* decideLiveness(
   }
 }
 
-/** Decides a property by the demands for its processes or pairs. */
+/** Decides a property from its obligations, of which there is one for each process or pair of processes. */
 function* decideAll(
   graph: Graph,
   fair: Fairness,
-  demands: readonly Demand[],
+  obligations: readonly Demand[],
 ): Generator<void, Verdict, void> {
   let decision: Verdict = { verdict: 'holds' };
-  for (const demand of demands) {
-    const verdict = decide(graph, fair, demand);
-    // No yield before a violation is stored: the time limit may have been reached.
+  for (const obligation of obligations) {
+    const verdict = decide(graph, fair, obligation);
+    // Do not yield before a violation is stored, because the time limit may already have passed.
     if (verdict.verdict === 'violated') return verdict;
     if (verdict.verdict !== 'holds') decision = verdict;
     yield;
@@ -72,29 +70,27 @@ function* decideAll(
   return decision;
 }
 
-/** Evaluates the predicates of liveness properties on the first states. */
-function* evaluateDemands(
+function* evaluateObligations(
   { properties }: Configuration,
   search: Search,
   states: number,
-): Generator<void, readonly EvaluatedDemand[], void> {
-  const demands = search.compiled.propertyChecker.demands.map(
+): Generator<void, readonly EvaluatedObligation[], void> {
+  const obligations = search.compiled.propertyChecker.demands.map(
     (predicate) =>
-      new EvaluatedDemand(predicate, operatorOf(properties, predicate.property), states),
+      new EvaluatedObligation(predicate, operatorOf(properties, predicate.property), states),
   );
   for (let state = 0; state < states; state++) {
     const vector = search.moveTo(state, 2 * states - state);
-    for (const demand of demands) demand.evaluate(state, vector);
+    for (const obligation of obligations) obligation.evaluate(state, vector);
     if (state % SLICE === 0) yield;
   }
-  return demands;
+  return obligations;
 }
 
-/** States evaluated between two checks of the clock: a predicate may be slow. */
 const SLICE = 64;
 
-/** A demand whose predicates are evaluated once for each state. */
-class EvaluatedDemand implements Demand {
+/** A liveness obligation whose predicates are evaluated once per state. */
+class EvaluatedObligation implements Demand {
   readonly property: number;
   readonly operator: Demand['operator'];
   isEverRaised = false;
@@ -116,7 +112,7 @@ class EvaluatedDemand implements Demand {
   evaluate(state: number, vector: Int32Array): void {
     const isMet = this.#predicate.isMet(vector);
     if (isMet) this.#met.add(state);
-    // A demand that is met where it is raised is settled: then only `isEverRaised` matters.
+    // An obligation that is met in the state that raises it is discharged at once, so only `isEverRaised` matters.
     if ((isMet && this.isEverRaised) || !this.#predicate.isRaised(vector)) return;
     this.isEverRaised = true;
     if (!isMet) this.#raised.add(state);
@@ -129,7 +125,7 @@ function operatorOf(
 ): Demand['operator'] {
   const kind = properties[number]?.kind;
   if (kind === undefined || !isLiveness(kind) || kind === 'formula')
-    throw new Error('only liveness properties demand anything');
+    throw new Error('only liveness properties have obligations');
   return kind;
 }
 
@@ -149,24 +145,24 @@ function decisionOf(
   }
 }
 
-/** The reason why bounds leave a property undecided. None if the search ended early: the report states that once. */
+/** Explains why bounds leave a property undecided. A search that ended early needs no reason here, because the report gives it once. */
 function reasonFor(
   { bounds }: Configuration,
   { expander, stopped }: Search,
   isEverRaised: boolean,
 ): { readonly reason?: string } {
   if (stopped !== undefined) return {};
-  const { cuts } = expander;
-  const cutting = bounds.filter((_, bound) => (cuts[bound] ?? 0) > 0);
-  const names = cutting.map(({ name }) => name).join(' or ');
-  const hasGuard = cutting.some(({ measure }) => ['each', 'state'].includes(measure.over));
-  const cut = `a run can reach a state in which a bound (${names}) cuts a transition, and its continuation is not known${hasGuard ? GUARD : ''}`;
+  const { pruned } = expander;
+  const pruning = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
+  const names = pruning.map(({ name }) => name).join(' or ');
+  const hasGuard = pruning.some(({ measure }) => ['each', 'state'].includes(measure.over));
+  const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD : ''}`;
   return {
     reason: isEverRaised
-      ? `before it is settled, ${cut}`
-      : `no state within the bounds raises it, and ${cut}`,
+      ? `before it is settled, ${cause}`
+      : `no state within the bounds triggers it, and ${cause}`,
   };
 }
 
 const GUARD =
-  '. A guard in the action (next <= limit && …) in place of the bound makes it decidable: runs then end at the limit';
+  '. To make it decidable, replace the bound with a guard in the action (next <= limit && …), so that executions end at the limit';

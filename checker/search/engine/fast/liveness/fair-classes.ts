@@ -3,14 +3,11 @@ import type { Fairness as FairClasses } from '../../../liveness/graph.ts';
 import type { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 
-/**
- * The fairness classes of transitions, under the fairness that a property assumes.
- * @param labels the labels of the transitions. Default: all so far
- */
+/** Assigns transition labels (by default all of them) to fairness classes, under the fairness assumptions of a property. */
 export function fairClasses(
   compiled: CompiledModel,
   fairness: readonly Fairness[],
-  meaning: FairTerms,
+  fairTerms: FairTerms,
   labels: Iterable<number> = allLabels(compiled),
 ): FairClasses {
   const ids = new Map<string, number>();
@@ -30,11 +27,11 @@ export function fairClasses(
     const message = compiled.messageOf(label);
     classesOf[label] = fairness.flatMap(({ strength, terms }, assumption) =>
       terms.flatMap((term, number) => {
-        const found = meaning.classOf(term, transition);
+        const found = fairTerms.classOf(term, transition);
         if (found === undefined) return [];
         const isStrong = strength === 'strong';
         const name = `${assumption} ${number} ${found.key}`;
-        // Different messages may have equal texts: a rising number that is `none` may be written as 0.
+        // The id is needed because different messages can print alike: a rising number that is `none` may appear as 0.
         return found.isOfMessage && message !== undefined
           ? [idOf(`${name} ${message.id}`, isStrong, message.families)]
           : [idOf(name, isStrong, 0)];

@@ -4,10 +4,9 @@ import type { Letters } from '../../../liveness/product.ts';
 import type { FormulaPredicates } from '../properties/formula-predicates.ts';
 import type { Search } from '../search/search.ts';
 
-/** States evaluated between two checks of the clock: a predicate may be slow. */
 const SLICE = 64;
 
-/** Evaluates the predicates of a formula once for each state and each transition. Yields now and then. */
+/** Evaluates the predicates of a formula once for each state and each transition, yielding regularly. */
 export function* lettersOf(
   search: Search,
   graph: Graph,

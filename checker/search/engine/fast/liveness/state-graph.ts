@@ -1,12 +1,11 @@
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
 import { type GrowingInts, growingInts, widen } from '../memo/growing-ints.ts';
-import { INFO, MOST_EXPANDED, ORIGIN } from '../search/expander.ts';
+import { INFO, MAX_BLOCK, PARENT } from '../search/expander.ts';
 import type { Search } from '../search/search.ts';
 
 /**
- * Builds the graph of the first states that a search has found, by expanding them again. A transition leads to BEYOND if a bound
- * cut it or its target is none of them. Yields now and then.
- * @param size the number of states
+ * Builds the graph of the first `size` states of a search by expanding them again, yielding regularly. A transition leads to BEYOND if it was
+ * pruned or if its target is not among these states.
  * @param isWanted whether the graph needs the transitions from a state
  */
 export function* stateGraph(
@@ -17,7 +16,7 @@ export function* stateGraph(
   const { initial, orbits } = search.compiled;
   const index = new StateIndex(search, size);
   const roots = initial.map((state) =>
-    index.numberOf(search.keyOf(orbits?.representativeOf(state) ?? state), 0),
+    index.numberOf(search.fingerprintOf(orbits?.representativeOf(state) ?? state), 0),
   );
   const edges = new Edges(search, index);
   const starts = new Int32Array(size + 1);
@@ -25,11 +24,11 @@ export function* stateGraph(
   let block: number[] = [];
   for (let state = 0; state < size; state++) {
     if (isWanted(state)) block.push(state);
-    if (block.length < MOST_EXPANDED && state < size - 1) continue;
+    if (block.length < MAX_BLOCK && state < size - 1) continue;
     yield* edges.add(block, starts);
     block = [];
   }
-  // The other states have no transitions.
+  // The states that were skipped get empty edge ranges.
   for (let state = 0; state < size; state++)
     starts[state + 1] = Math.max(starts[state]!, starts[state + 1]!);
   return {
@@ -38,7 +37,7 @@ export function* stateGraph(
   };
 }
 
-/** The transitions so far: for each its target, its label, and the rising numbers that it raises, as bits. */
+/** The target and label of each edge, and a bit mask of the rising numbers that it increases. */
 class Edges {
   #count = 0;
   readonly #targets: GrowingInts = growingInts(1 << 12);
@@ -57,7 +56,7 @@ class Edges {
     return { targets, labels, ...(this.#search.compiled.orbits && { rises }) };
   }
 
-  /** Adds the transitions from some states, and writes the end of those of each into `ends[state + 1]`. */
+  /** Adds the edges from some states, and writes the end of each state's range to `ends[state + 1]`. */
   *add(block: readonly number[], ends: Int32Array): Generator<void, void, void> {
     const { expander } = this.#search;
     this.#search.load(block);
@@ -67,21 +66,21 @@ class Edges {
       let next = 0;
       for (; at < to; at++) {
         next = this.#addSuccessors(block[at]!, at, next);
-        if (expander.hasCut)
-          for (const label of expander.cutLabelsAt(at)) this.#push(BEYOND, label, 0);
+        if (expander.hasPruned)
+          for (const label of expander.prunedLabelsAt(at)) this.#push(BEYOND, label, 0);
         ends[block[at]! + 1] = this.#count;
       }
       yield;
     }
   }
 
-  /** Adds the successors of a state from number `next` on. Returns the number of the first one of another state. */
+  /** Adds the edges to a state's successors, which start at index `next`. Returns the index at which those of the next state start. */
   #addSuccessors(state: number, at: number, next: number): number {
     const { expander } = this.#search;
-    const { infos, keys } = expander;
+    const { infos, fingerprints } = expander;
     let successor = next;
-    for (; infos[INFO * successor + ORIGIN] === at; successor++) {
-      const target = this.#index.numberOf(keys, successor);
+    for (; infos[INFO * successor + PARENT] === at; successor++) {
+      const target = this.#index.numberOf(fingerprints, successor);
       const rises = expander.risesAt(successor);
       // Stuttering does not matter for liveness.
       if (target !== state || rises > 0)
@@ -99,38 +98,38 @@ class Edges {
   }
 }
 
-/** Finds the numbers of the first states by their keys: a hash table of state numbers. */
+/** A hash table from fingerprints to state numbers. */
 class StateIndex {
-  readonly #keys: Int32Array;
+  readonly #fingerprints: Int32Array;
   readonly #mask: number;
-  /** In each place the number of a state plus one, or 0. */
-  readonly #places: Int32Array;
+  /** Each bucket holds a state number plus one, or 0 if it is empty. */
+  readonly #buckets: Int32Array;
 
   constructor({ rows }: Search, size: number) {
-    // Between one third and two thirds full.
+    // The table is between one third and two thirds full.
     this.#mask = 2 ** Math.ceil(Math.log2(1.5 * size + 2)) - 1;
-    this.#places = new Int32Array(this.#mask + 1);
-    this.#keys = new Int32Array(4 * size);
+    this.#buckets = new Int32Array(this.#mask + 1);
+    this.#fingerprints = new Int32Array(4 * size);
     for (let number = 0; number < size; number++) {
-      this.#keys.set(rows.keyOf(number), 4 * number);
-      this.#places[this.#placeOf(this.#keys, number)] = number + 1;
+      this.#fingerprints.set(rows.fingerprintOf(number), 4 * number);
+      this.#buckets[this.#bucketOf(this.#fingerprints, number)] = number + 1;
     }
   }
 
-  /** The number of the state with a key; -1 if it is none of them. @param at which of the keys */
-  numberOf(keys: Int32Array, at: number): number {
-    return this.#places[this.#placeOf(keys, at)]! - 1;
+  /** The number of the state whose fingerprint is at index `at` of `fingerprints`, or -1 if there is none. */
+  numberOf(fingerprints: Int32Array, at: number): number {
+    return this.#buckets[this.#bucketOf(fingerprints, at)]! - 1;
   }
 
-  /** The place of a key, or the free place where it belongs. */
-  #placeOf(keys: Int32Array, at: number): number {
-    const own = this.#keys;
-    for (let place = keys[4 * at]! & this.#mask; ; place = (place + 1) & this.#mask) {
-      const number = this.#places[place]! - 1;
-      if (number < 0) return place;
+  /** The bucket that holds a fingerprint, or the empty one where it belongs. */
+  #bucketOf(fingerprints: Int32Array, at: number): number {
+    const own = this.#fingerprints;
+    for (let bucket = fingerprints[4 * at]! & this.#mask; ; bucket = (bucket + 1) & this.#mask) {
+      const number = this.#buckets[bucket]! - 1;
+      if (number < 0) return bucket;
       let lane = 0;
-      while (lane < 4 && own[4 * number + lane] === keys[4 * at + lane]) lane++;
-      if (lane === 4) return place;
+      while (lane < 4 && own[4 * number + lane] === fingerprints[4 * at + lane]) lane++;
+      if (lane === 4) return bucket;
     }
   }
 }

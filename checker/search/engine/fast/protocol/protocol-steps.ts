@@ -1,7 +1,7 @@
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { HistoryCheck } from '../reduction/history-check.ts';
-import { StepTable } from '../steps/step-answers.ts';
 import type { StepConditions } from '../steps/step-conditions.ts';
+import { StepResults } from '../steps/step-results.ts';
 import type { Steps } from '../steps/steps.ts';
 import type { FaultStates } from './fault-states.ts';
 import type { HistorySlots } from './history-slots.ts';
@@ -17,40 +17,38 @@ interface Parts {
   readonly history: HistorySlots;
   readonly conditions: StepConditions;
   readonly transitionLists: TransitionLists;
-  /** The checks that reducing states does not affect the history. */
+  /** The checks that the history is equivariant under the reductions. */
   readonly recordTests: readonly HistoryCheck[];
-  /** The most messages in flight. */
-  readonly mostInFlight: number;
+  readonly maxInFlight: number;
 }
 
-/** More messages than ever are in flight. */
 const UNLIMITED = 2 ** 30;
 
 /**
- * The steps of a protocol. A row has the faults so far, the local states of all processes, their inboxes, and the slots of the history.
+ * The steps of a protocol. A row holds the fault state, the local states of all processes, their inboxes, and the history's slots.
  *
- * The steps of a process depend on its local state and inbox; what it sends changes another inbox, and an event the history. Each of these has
- * readers of its own, so the model runs only for new combinations of the values that one of them reads.
+ * The steps of a process depend only on its local state and inbox. Sends change other inboxes, and events change the history. Each of these
+ * has its own memo tables, so the model runs only when one small read set takes a new combination of values.
  */
 export class ProtocolSteps implements Steps {
-  readonly answers: StepTable;
+  readonly results: StepResults;
   readonly #memory: KernelMemory;
   readonly #parts: Parts;
   readonly #processes: number;
   readonly #width: number;
-  /** For each reader what finds its answer, given its number and a row. */
-  readonly #finders: ((reader: number, row: number) => number)[] = [];
-  /** The reader of an inbox for each batch of messages, and that of the history for each event. */
-  readonly #sendReaders = new Map<string, number>();
-  readonly #eventReaders = new Map<number, number>();
-  /** The slots of the history that events depend on, or write. */
-  readonly #ofEvents = new Set<number>();
+  /** For each memo table, the function that computes its result on a miss. */
+  readonly #missHandlers: ((table: number, row: number) => number)[] = [];
+  /** The effect tables: one for each recipient and batch of messages, and one for each event. */
+  readonly #sendTables = new Map<string, number>();
+  readonly #eventTables = new Map<number, number>();
+  /** The history slots that events read or write. */
+  readonly #eventSlots = new Set<number>();
   #isStale = false;
-  /** The number of conditions in the rows that the loops have. */
+  /** The number of conditions that the kernel's evaluated arrays cover. */
   #conditions = -1;
 
   constructor(memory: KernelMemory, parts: Parts) {
-    this.answers = new StepTable(memory);
+    this.results = new StepResults(memory);
     this.#memory = memory;
     this.#parts = parts;
     const { kernel } = memory;
@@ -58,21 +56,20 @@ export class ProtocolSteps implements Steps {
     this.#processes = processes;
     this.#width = processes + 1 + parts.history.count;
     for (let process = 0; process < processes; process++)
-      this.#newReader([1 + process, 1 + processes + process], (reader, row) =>
-        this.#findSteps(process, reader, row),
+      this.#newMemoTable([1 + process, 1 + processes + process], (table, row) =>
+        this.#findSteps(process, table, row),
       );
-    kernel.firstReader.value = 0;
-    kernel.lastReader.value = processes;
-    kernel.mostInFlight.value = Math.min(UNLIMITED, parts.mostInFlight);
+    kernel.firstStepTable.value = 0;
+    kernel.endStepTable.value = processes;
+    kernel.maxInFlight.value = Math.min(UNLIMITED, parts.maxInFlight);
   }
 
-  #newReader(slots: Iterable<number>, find: (reader: number, row: number) => number): number {
-    const reader = this.#memory.newReader(slots);
-    this.#finders[reader] = find;
-    return reader;
+  #newMemoTable(slots: Iterable<number>, onMiss: (table: number, row: number) => number): number {
+    const table = this.#memory.newMemoTable(slots);
+    this.#missHandlers[table] = onMiss;
+    return table;
   }
 
-  /** The slot of an inbox, and the first one of the history. */
   #inbox(process: number): number {
     return 1 + this.#processes + process;
   }
@@ -103,15 +100,15 @@ export class ProtocolSteps implements Steps {
     const first = memory.firstSlot(row);
     for (let process = 0; process < count; process++) {
       const states = this.#parts.processStates[process]!;
-      slots[first + 1 + process] = memory.fitting(states.localOf(state[process]!));
-      slots[first + 1 + count + process] = memory.fitting(states.inboxOf(state[process]!));
+      slots[first + 1 + process] = memory.checkedId(states.localOf(state[process]!));
+      slots[first + 1 + count + process] = memory.checkedId(states.inboxOf(state[process]!));
     }
-    slots[first] = memory.fitting(state[count]!);
+    slots[first] = memory.checkedId(state[count]!);
     for (let slot = count + 1; slot < state.length; slot++)
-      slots[first + count + slot] = memory.fitting(state[slot]!);
+      slots[first + count + slot] = memory.checkedId(state[slot]!);
   }
 
-  /** Components are the local states, the faults, the slots of the history, and the inboxes. */
+  /** Components are numbered in this order: the local states, the fault state, the history's slots, the inboxes. */
   slotOf(component: number): number {
     const count = this.#processes;
     if (component < count) return 1 + component;
@@ -123,11 +120,11 @@ export class ProtocolSteps implements Steps {
       : this.#inbox(inHistory - history.count);
   }
 
-  learn(reader: number, row: number): number {
-    return this.#finders[reader]!(reader, row);
+  computeResult(table: number, row: number): number {
+    return this.#missHandlers[table]!(table, row);
   }
 
-  #findSteps(process: number, reader: number, row: number): number {
+  #findSteps(process: number, table: number, row: number): number {
     const memory = this.#memory;
     const { transitionLists, values } = this.#parts;
     const at = memory.firstSlot(row) + 1 + process;
@@ -136,7 +133,7 @@ export class ProtocolSteps implements Steps {
       this.#write(process, one, after),
     );
     this.#renewConditions();
-    return this.answers.steps(reader, row, runs, values.inboxes.envelopesOf(inbox).length);
+    return this.results.steps(table, row, runs, values.inboxes.envelopesOf(inbox).length);
   }
 
   #write(
@@ -144,80 +141,80 @@ export class ProtocolSteps implements Steps {
     { label, local, others, event, cut }: LocalTransition,
     inbox: number,
   ): number {
-    if (cut >= 0) return this.answers.rest(label, []);
-    const readers = others.map(({ to, envelopes }) => this.#sendReader(to, envelopes));
-    if (event >= 0) readers.push(this.#eventReader(event));
-    return this.answers.rest(
+    if (cut >= 0) return this.results.payload(label, []);
+    const tables = others.map(({ to, envelopes }) => this.#sendTable(to, envelopes));
+    if (event >= 0) tables.push(this.#eventTable(event));
+    return this.results.payload(
       label,
       [
         [1 + process, local],
         [this.#inbox(process), inbox],
       ],
-      readers,
+      tables,
     );
   }
 
-  #sendReader(to: number, batch: number): number {
+  #sendTable(to: number, batch: number): number {
     const name = `${to} ${batch}`;
-    const known = this.#sendReaders.get(name);
+    const known = this.#sendTables.get(name);
     if (known !== undefined) return known;
     const { inboxes, batches } = this.#parts.values;
     const slot = this.#inbox(to);
-    const reader = this.#newReader([slot], (own, row) => {
+    const table = this.#newMemoTable([slot], (own, row) => {
       const inbox = this.#memory.slots[this.#memory.firstSlot(row) + slot]!;
       const after = inboxes.withSent(inbox, batches.tupleOf(batch));
-      return this.answers.writes(own, row, [[slot, after]]);
+      return this.results.writes(own, row, [[slot, after]]);
     });
-    this.#sendReaders.set(name, reader);
-    return reader;
+    this.#sendTables.set(name, table);
+    return table;
   }
 
-  #eventReader(event: number): number {
-    const known = this.#eventReaders.get(event);
+  #eventTable(event: number): number {
+    const known = this.#eventTables.get(event);
     if (known !== undefined) return known;
-    const reader = this.#newReader(this.#ofEvents, (own, row) => this.#record(event, own, row));
-    this.#eventReaders.set(event, reader);
-    return reader;
+    const table = this.#newMemoTable(this.#eventSlots, (own, row) => this.#record(event, own, row));
+    this.#eventTables.set(event, table);
+    return table;
   }
 
-  #record(event: number, reader: number, row: number): number {
+  #record(event: number, table: number, row: number): number {
     const { history, recordTests } = this.#parts;
     const state = this.read(row);
     for (const one of recordTests) one.test(state, event);
     const first = this.#firstOfHistory;
     const writes = history.record(state, event).map(([slot, id]) => [first + slot, id] as const);
-    const before = this.#ofEvents.size;
-    for (const slot of history.read) this.#ofEvents.add(first + slot);
-    for (const [slot] of writes) this.#ofEvents.add(slot);
-    this.#isStale ||= this.#ofEvents.size > before;
-    return this.answers.writes(reader, row, writes, !this.#isStale);
+    const before = this.#eventSlots.size;
+    for (const slot of history.read) this.#eventSlots.add(first + slot);
+    for (const [slot] of writes) this.#eventSlots.add(slot);
+    this.#isStale ||= this.#eventSlots.size > before;
+    return this.results.writes(table, row, writes, !this.#isStale);
   }
 
   settle(): void {
     if (!this.#isStale) return;
     this.#isStale = false;
-    const readers = new Set(this.#eventReaders.values());
-    this.#memory.forget((reader) => readers.has(reader));
-    for (const reader of readers) this.#memory.setReader(reader, this.#ofEvents);
+    const tables = new Set(this.#eventTables.values());
+    this.#memory.clearTables((table) => tables.has(table));
+    for (const table of tables) this.#memory.setReadSet(table, this.#eventSlots);
   }
 
-  /** Empties the table of conditions after some were added. */
+  /** Discards the kernel's evaluated conditions if new conditions have been interned. */
   #renewConditions(): void {
     const { conditions, faultStates } = this.#parts;
     if (conditions.count === this.#conditions) return;
     this.#conditions = conditions.count;
     const { kernel } = this.#memory;
-    kernel.mostRoom.value = conditions.mostAdded;
-    const size = WORD * faultStates.size * (conditions.mostAdded + 1);
+    kernel.maxHeadroom.value = conditions.maxAdded;
+    const size = WORD * faultStates.size * (conditions.maxAdded + 1);
     kernel.conditions.value = this.#memory.reserve(size);
   }
 
-  enable(faults: number, room: number): number {
-    if (room < 0) throw new Error('a state beyond the bound on messages in flight');
+  evaluateConditions(faults: number, headroom: number): number {
+    if (headroom < 0) throw new Error('a state exceeds the bound on messages in flight');
     const memory = this.#memory;
-    const { conditions, mostRoom } = memory.kernel;
-    const row = memory.keep(this.#parts.conditions.entriesFor(faults, room));
-    const index = faults * (mostRoom.value + 1) + Math.min(room, mostRoom.value);
+    const { conditions, maxHeadroom } = memory.kernel;
+    const row = memory.storeInts(this.#parts.conditions.entriesFor(faults, headroom));
+    const index = faults * (maxHeadroom.value + 1) + Math.min(headroom, maxHeadroom.value);
     memory.ints[(conditions.value >>> 0) / WORD + index] = row;
     return row;
   }

@@ -1,28 +1,28 @@
-import { MOST_EXPANDED } from './expander.ts';
+import { MAX_BLOCK } from './expander.ts';
 import type { Search } from './search.ts';
 
-/** The fewest states that are expanded between two checks of the clock. The number is small while states are few, in case the model is slow. */
+/** The minimum number of states between two checks of the clock. Slices start small in case the model is slow. */
 const MIN_SLICE = 16;
 
-/** Bounds for the number of states in a round, at whose end new states are checked. */
+/** The limits on the size of a round. New states are checked at the end of each round. */
 const MIN_ROUND = 2 ** 9;
 const MAX_ROUND = 2 ** 17;
 
-/** What a search on disk does besides. */
+/** The hooks of a search on disk. */
 interface Disk {
-  /** Begins the search, or goes on with it: from the state number `at` on, in a level that ends before number `end`. */
+  /** Starts or resumes the search. Returns the number of the next state to expand, and the end of its level. */
   start(): Generator<void, { readonly at: number; readonly end: number }, void>;
-  /** Ends a round, with `checkNewStates`. @param at the number of the next state */
+  /** Ends a round, which includes calling `checkNewStates`. @param at the number of the next state to expand */
   endRound(at: number, end: number): Generator<void, void, void>;
 }
 
-/** Breadth-first search: the first violation found has a shortest trace. The order in which states were found is the queue. */
+/** Breadth-first search, so the first violation found has a shortest trace. The rows, in order of discovery, serve as the queue. */
 export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void, void> {
   const { goal } = search;
   if (disk === undefined) search.start();
   let { at, end } = disk ? yield* disk.start() : { at: 0, end: search.size };
   while (at < search.size && !search.isOver) {
-    if (search.depth === goal.mostDepth) {
+    if (search.depth === goal.maxDepth) {
       search.stop('depth');
       return;
     }
@@ -33,7 +33,7 @@ export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void
   }
 }
 
-/** Expands the states of one level, in rounds whose sizes depend on nothing but the number of states. */
+/** Expands one level. The size of a round depends only on the number of states, which keeps results reproducible. */
 function* level(
   search: Search,
   from: number,
@@ -42,7 +42,7 @@ function* level(
 ): Generator<void, void, void> {
   for (let at = from; at < end && !search.isOver; ) {
     const to = Math.min(end, at + Math.min(MAX_ROUND, Math.max(MIN_ROUND, search.size >>> 4)));
-    const size = Math.min(MOST_EXPANDED, Math.max(MIN_SLICE, search.size >>> 6));
+    const size = Math.min(MAX_BLOCK, Math.max(MIN_SLICE, search.size >>> 6));
     for (; at < to && !search.isAborted; at += size) {
       search.expand(at, Math.min(to, at + size));
       search.frontier = search.size - Math.min(to, at + size);

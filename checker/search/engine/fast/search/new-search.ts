@@ -2,21 +2,21 @@ import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isEnoughFor } from '../../limits/is-enough.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import { TooNarrow } from '../kernel/kernel-memory.ts';
+import { SlotOverflow } from '../kernel/kernel-memory.ts';
 import { needsGraph } from '../liveness/check-liveness.ts';
-import { type Found, Search, type SearchForm } from './search.ts';
+import { type Found, Search, type SearchStorage } from './search.ts';
 
 export function newSearch(
   compiled: CompiledModel,
   configuration: Configuration,
   options: SearchOptions,
-  storage: Pick<SearchForm, 'slotSize' | 'storeIn'>,
+  storage: Pick<SearchStorage, 'slotSize' | 'storeIn'>,
   found: readonly Found[] = [],
 ): Search {
   const { limits, strategy } = options;
   const goal = {
-    mostStates: limits.states ?? Number.MAX_SAFE_INTEGER,
-    mostDepth: limits.depth ?? Number.MAX_SAFE_INTEGER,
+    maxStates: limits.states ?? Number.MAX_SAFE_INTEGER,
+    maxDepth: limits.depth ?? Number.MAX_SAFE_INTEGER,
     isEnough: isEnoughFor(configuration, options),
   };
   const isOrdered = strategy === 'bfs';
@@ -32,14 +32,14 @@ export async function retryWithWiderSlots<Result>(
   run: (search: Search) => Promise<Result>,
 ): Promise<Result> {
   let found: readonly Found[] = [];
-  // Local states and inboxes have many values, and short rows gain nothing from narrow slots.
+  // Local states and inboxes take many values, and short rows gain nothing from narrow slots.
   const isWide = compiled.width <= 8 || compiled.slots > compiled.width + 1;
   for (const slotSize of isWide ? ([4] as const) : ([1, 2, 4] as const)) {
     const search = newSearch(compiled, configuration, options, { slotSize }, found);
     try {
       return await run(search);
     } catch (error) {
-      if (!(error instanceof TooNarrow)) throw error;
+      if (!(error instanceof SlotOverflow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
       found = search.found.map((one) => {
         const indexPath = one.indexPath();

@@ -2,10 +2,10 @@ import type { OpenStates } from '../../strategies.ts';
 import type { Search } from './search.ts';
 import { SmallNumbers } from './small-numbers.ts';
 
-/** States expanded between two checks of the clock. */
+/** The number of states expanded between two checks of the clock. */
 const SLICE = 512;
 
-/** Expands one state after the other. @param open chooses the next one */
+/** Expands states one at a time, in the order that `open` chooses. */
 export const oneByOne = (open: OpenStates) =>
   function* turns(search: Search): Generator<void, void, void> {
     const { goal } = search;
@@ -13,15 +13,15 @@ export const oneByOne = (open: OpenStates) =>
     const addNew = (depth: number) => {
       for (; depths.length < search.size; depths.push(depth)) open.push(depths.length);
     };
-    let isCut = false;
+    let isTruncated = false;
     search.start();
     addNew(0);
     for (let turn = 0; open.length > 0 && !search.isOver; turn++) {
       const state = open.pop()!;
       const depth = depths.at(state);
       search.reach(depth);
-      if (depth >= goal.mostDepth) {
-        isCut = true;
+      if (depth >= goal.maxDepth) {
+        isTruncated = true;
         continue;
       }
       const known = search.size;
@@ -31,5 +31,5 @@ export const oneByOne = (open: OpenStates) =>
       addNew(depth + 1);
       if (turn % SLICE === 0) yield;
     }
-    if (isCut && !search.isOver) search.stop('depth');
+    if (isTruncated && !search.isOver) search.stop('depth');
   };

@@ -1,18 +1,21 @@
 import { SmallNumbers } from './small-numbers.ts';
 
-/** The number of an initial state, then for each state on a path the number of the step from there, among all steps from that state. */
+/** The index of an initial state, followed by the index of each step among all steps from its source state. */
 export type IndexPath = readonly number[];
 
-/** States expanded between two entries of `#before`. */
-const PIECE = 2 ** 10;
+/** The number of expanded states per element of `#before`. */
+const CHUNK = 2 ** 10;
 
-/** How each state was found: the number of the step that led to it, and for each expanded state how many were found from it. */
+/**
+ * Parent pointers in about two bytes per state. Only each state's step index and each expanded state's number of children are stored:
+ * children are numbered consecutively, so a parent can be recovered by summing these counts.
+ */
 export class ParentPointers {
   readonly #steps = new SmallNumbers();
   readonly #found = new SmallNumbers();
-  /** How many states were found before the first state of each piece was expanded. */
+  /** For each chunk, the number of states that had been found before its first state was expanded. */
   readonly #before: number[] = [];
-  /** The numbers of the expanded states in their order, unless that is the order in which they were found. */
+  /** The states in order of expansion; undefined if that is the order of discovery. */
   readonly #order: SmallNumbers | undefined;
 
   constructor(isOrdered: boolean) {
@@ -24,14 +27,14 @@ export class ParentPointers {
     this.#steps.push(number);
   }
 
-  /** Adds the next state that was found from the state being expanded. */
+  /** Adds a child of the state being expanded. */
   add(step: number): void {
     this.#steps.push(step);
   }
 
-  /** Notes that a state was expanded, and how many were found from it. */
+  /** Records that the last `found` states are the children of `state`. */
   expanded(state: number, found: number): void {
-    if (this.#found.length % PIECE === 0) this.#before.push(this.#steps.length - found);
+    if (this.#found.length % CHUNK === 0) this.#before.push(this.#steps.length - found);
     this.#found.push(found);
     this.#order?.push(state);
   }
@@ -40,9 +43,9 @@ export class ParentPointers {
     const indexPath = [this.#steps.at(state)];
     const initial = this.#before[0] ?? Infinity;
     for (let last = state; last >= initial; ) {
-      const piece = this.#before.findLastIndex((before) => before <= last);
-      let first = this.#before[piece]!;
-      let expanded = piece * PIECE;
+      const chunk = this.#before.findLastIndex((before) => before <= last);
+      let first = this.#before[chunk]!;
+      let expanded = chunk * CHUNK;
       while (first + this.#found.at(expanded) <= last) first += this.#found.at(expanded++);
       last = this.#order?.at(expanded) ?? expanded;
       indexPath.push(this.#steps.at(last));

@@ -15,7 +15,7 @@ interface Walk {
   readonly steps: readonly Successor[];
 }
 
-/** The path on which a property is decided, in plain data. */
+/** The path on which a property was decided, as plain data. */
 export function pathOf({ compiled, expander }: Search, { property, indexPath, step }: Found): Path {
   const walk = walkAlong(compiled, expander, indexPath());
   if (step === undefined) return formOfWalk(compiled, walk);
@@ -28,13 +28,12 @@ export function pathOf({ compiled, expander }: Search, { property, indexPath, st
   return formOfWalk(compiled, { ...walk, steps: [...walk.steps, last] });
 }
 
-/** The path along a way, in plain data. */
 export const pathAlong = ({ compiled, expander }: Search, indexPath: IndexPath): Path =>
   formOfWalk(compiled, walkAlong(compiled, expander, indexPath));
 
 /**
- * The path to the source of a lasso, and along its stem and cycle. If rising numbers rise on the cycle of a reduced search, the
- * path ends in the state that the cycle starts in, but for a shift.
+ * The path to the source of a lasso, continued along its stem and cycle. If rising numbers increase on the cycle of a reduced search, the
+ * path ends in a shifted copy of the state in which the cycle starts.
  */
 export function lassoPathOf(search: Search, graph: Graph, { source, stem, cycle }: Lasso): Path {
   const { compiled, expander } = search;
@@ -63,7 +62,6 @@ export function lassoPathOf(search: Search, graph: Graph, { source, stem, cycle 
   return { ...path, loop: steps.length + stem.length };
 }
 
-/** A walk in plain data. */
 export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Path => ({
   initial: compiled.formOf(start),
   steps: steps.flatMap(({ label, state }) => {
@@ -73,8 +71,8 @@ export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Pat
 });
 
 /**
- * Takes the steps of a way again. In a reduced search they were taken from representatives. There is a concrete step to a state of each one's
- * orbit, as the states of an orbit have the same steps up to renaming and shifts.
+ * Replays an index path. A reduced search took its steps from representatives, so each is replaced by a concrete step into the same orbit.
+ * Such a step exists because the states of an orbit have the same steps, up to permutations and shifts.
  */
 function walkAlong(
   compiled: CompiledModel,
@@ -101,14 +99,13 @@ function walkAlong(
 
 const endOf = ({ start, steps }: Walk): Int32Array => steps.at(-1)?.state ?? start;
 
-/** The first wanted step from a state. */
 function stepWith(
   expander: Search['expander'],
   state: Int32Array,
   isWanted: (step: Step) => boolean,
 ): Step {
   const step = expander.stepsFrom(state).find(isWanted);
-  if (step === undefined) throw new Error('a path has two states without a step between them');
+  if (step === undefined) throw new Error('no step connects two consecutive states of a path');
   return step;
 }
 
@@ -116,7 +113,7 @@ function representative({ orbits }: CompiledModel, state: Int32Array): Int32Arra
   return orbits === undefined ? state : orbits.representativeOf(state);
 }
 
-/** A text for a transition without the content of its message, which may have rising numbers. */
+/** Identifies a transition while ignoring the contents of its message, whose rising numbers may be shifted. */
 const shapeOf = (transition: Transition | undefined): string =>
   transition === undefined
     ? ''

@@ -2,21 +2,19 @@ import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { MemoisedPropertyChecker } from '../properties/memoised-property-checker.ts';
 import type { Steps } from '../steps/steps.ts';
 
-/** Finds the new states that may decide a property. One that agrees with an earlier one in all that properties read decides nothing new. */
+/** Selects the new states to check. It skips any state that agrees with an earlier one on all the slots that properties read. */
 export class PropertyFilter {
   readonly #properties: MemoisedPropertyChecker;
   readonly #memory: KernelMemory;
   readonly #steps: Steps;
   readonly #slots: number;
-  /** Has an answer, without content, for what decides nothing. */
-  readonly #reader: number;
-  /** The slots that properties read. */
-  #read: ReadonlySet<number> = new Set();
+  /** A memo table with an empty result for each combination of values that is known to decide nothing. */
+  readonly #table: number;
+  #readSet: ReadonlySet<number> = new Set();
   #countOfReads = 0;
-  #numbers = 0;
-  #most = 0;
+  #indices = 0;
+  #capacity = 0;
 
-  /** @param slots the number of slots in a row */
   constructor(
     properties: MemoisedPropertyChecker,
     memory: KernelMemory,
@@ -27,46 +25,46 @@ export class PropertyFilter {
     this.#memory = memory;
     this.#steps = steps;
     this.#slots = slots;
-    this.#reader = memory.newReader([]);
+    this.#table = memory.newMemoTable([]);
   }
 
-  /** Whether properties read whole states, so that none is like another. */
+  /** If properties read the whole state, no two states share an entry. */
   get #readsAll(): boolean {
-    return this.#read.size >= this.#slots - 1;
+    return this.#readSet.size >= this.#slots - 1;
   }
 
-  /** The numbers of those rows, from an address on, that are not known to decide nothing. */
+  /** The indices of the rows that may decide a property. */
   undecided(rows: number, count: number): Iterable<number> {
     if (!this.#properties.checksStates) return [];
     this.#refresh();
     if (this.#readsAll) return Array.from({ length: count }, (_, index) => index);
-    if (count > this.#most) {
-      this.#most = 2 * count;
-      this.#numbers = this.#memory.reserve(WORD * this.#most);
+    if (count > this.#capacity) {
+      this.#capacity = 2 * count;
+      this.#indices = this.#memory.reserve(WORD * this.#capacity);
     }
     const { kernel, ints } = this.#memory;
-    const found = kernel.findUnknown(this.#reader, rows, count, this.#numbers);
-    return ints.slice(this.#numbers / WORD, this.#numbers / WORD + found);
+    const found = kernel.findMisses(this.#table, rows, count, this.#indices);
+    return ints.slice(this.#indices / WORD, this.#indices / WORD + found);
   }
 
-  /** The properties that the state in a row decides. @param number the number of states found before */
+  /** The properties that a row decides. @param number the number of its state */
   decidedBy(row: number, number: number): readonly number[] {
     const { kernel } = this.#memory;
-    // An earlier one of the same rows may have been equal.
-    if (!this.#readsAll && kernel.recall(this.#reader, row) !== 0) return [];
+    // An earlier row of the same batch may have added a matching entry.
+    if (!this.#readsAll && kernel.findResult(this.#table, row) !== 0) return [];
     const decided = this.#properties.decidedByState(this.#steps.read(row), number);
     this.#refresh();
-    if (decided.length === 0 && !this.#readsAll) this.#memory.answer(this.#reader, row, []);
+    if (decided.length === 0 && !this.#readsAll) this.#memory.addResult(this.#table, row, []);
     return decided;
   }
 
-  /** Begins anew if properties have read more, or some of them are decided. */
+  /** Empties the memo table if the read set has changed, because properties have read more slots or have been decided. */
   #refresh(): void {
     const { countOfReads } = this.#properties;
     if (countOfReads === this.#countOfReads) return;
     this.#countOfReads = countOfReads;
-    this.#read = new Set(this.#properties.componentsRead.map((one) => this.#steps.slotOf(one)));
-    this.#memory.forget((reader) => reader === this.#reader);
-    this.#memory.setReader(this.#reader, this.#read);
+    this.#readSet = new Set(this.#properties.componentsRead.map((one) => this.#steps.slotOf(one)));
+    this.#memory.clearTables((table) => table === this.#table);
+    this.#memory.setReadSet(this.#table, this.#readSet);
   }
 }

@@ -1,14 +1,14 @@
 import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 
-/** The rows of a piece. */
-const PIECE = 2 ** 12;
+/** The number of rows in a chunk. */
+const CHUNK = 2 ** 12;
 
-/** The rows of states, by the number of the state, outside of the memory of the loops. */
+/** The rows of states, indexed by state number and stored outside the kernel's memory. */
 export class Rows {
   count = 0;
   readonly #memory: KernelMemory;
-  readonly #pieces: (Uint8Array | undefined)[] = [];
-  /** The first piece that is still needed, and one that is not. */
+  readonly #chunks: (Uint8Array | undefined)[] = [];
+  /** The first chunk that is still needed, and a released chunk that can be reused. */
   #first = 0;
   #spare: Uint8Array | undefined;
 
@@ -16,53 +16,52 @@ export class Rows {
     this.#memory = memory;
   }
 
-  /** Adds rows that lie one behind the other from an address on. */
+  /** Appends consecutive rows from the kernel's memory. */
   add(address: number, count: number): void {
     const { bytes, rowSize } = this.#memory;
     for (let from = 0; from < count; ) {
-      const at = this.count % PIECE;
-      if (at === 0) this.#pieces.push(this.#spare ?? new Uint8Array(PIECE * rowSize));
+      const at = this.count % CHUNK;
+      if (at === 0) this.#chunks.push(this.#spare ?? new Uint8Array(CHUNK * rowSize));
       if (at === 0) this.#spare = undefined;
-      const to = Math.min(count, from + PIECE - at);
+      const to = Math.min(count, from + CHUNK - at);
       const some = bytes.subarray(address + from * rowSize, address + to * rowSize);
-      this.#pieces.at(-1)!.set(some, at * rowSize);
+      this.#chunks.at(-1)!.set(some, at * rowSize);
       this.count += to - from;
       from = to;
     }
   }
 
-  /** Copies the rows of some states, from a number on, to an address. */
+  /** Copies the rows of consecutive states into the kernel's memory. */
   copy(first: number, count: number, address: number): void {
     const { bytes, rowSize } = this.#memory;
     for (let number = first; number < first + count; ) {
-      const at = number % PIECE;
-      const size = Math.min(first + count - number, PIECE - at);
-      const piece = this.#pieces[Math.floor(number / PIECE)]!;
-      const rows = piece.subarray(at * rowSize, (at + size) * rowSize);
+      const at = number % CHUNK;
+      const size = Math.min(first + count - number, CHUNK - at);
+      const chunk = this.#chunks[Math.floor(number / CHUNK)]!;
+      const rows = chunk.subarray(at * rowSize, (at + size) * rowSize);
       bytes.set(rows, address + (number - first) * rowSize);
       number += size;
     }
   }
 
-  /** The key of a state. */
-  keyOf(number: number): Int32Array {
-    const piece = this.#pieces[Math.floor(number / PIECE)]!;
+  fingerprintOf(number: number): Int32Array {
+    const chunk = this.#chunks[Math.floor(number / CHUNK)]!;
     return new Int32Array(
-      piece.buffer,
-      (number % PIECE) * this.#memory.rowSize,
+      chunk.buffer,
+      (number % CHUNK) * this.#memory.rowSize,
       FINGERPRINT / WORD,
     );
   }
 
-  /** Forgets the rows before that of a state. */
+  /** Releases the chunks that hold only states before the given one. */
   forget(before: number): void {
-    for (; (this.#first + 1) * PIECE <= before; this.#first++) {
-      this.#spare = this.#pieces[this.#first];
-      this.#pieces[this.#first] = undefined;
+    for (; (this.#first + 1) * CHUNK <= before; this.#first++) {
+      this.#spare = this.#chunks[this.#first];
+      this.#chunks[this.#first] = undefined;
     }
   }
 
   get bytes(): number {
-    return (this.count - this.#first * PIECE) * this.#memory.rowSize;
+    return (this.count - this.#first * CHUNK) * this.#memory.rowSize;
   }
 }

@@ -1,38 +1,37 @@
-const PIECE = 2 ** 16;
+const CHUNK = 2 ** 16;
 
-type Piece = Uint8Array | Uint16Array | Uint32Array;
+type Chunk = Uint8Array | Uint16Array | Uint32Array;
 
-/** An array with room for larger numbers. */
-const widened = (piece: Piece): Piece =>
-  piece instanceof Uint8Array ? Uint16Array.from(piece) : Uint32Array.from(piece);
+const widened = (chunk: Chunk): Chunk =>
+  chunk instanceof Uint8Array ? Uint16Array.from(chunk) : Uint32Array.from(chunk);
 
-/** A growing list of whole numbers, most of them small: a piece of it takes one byte for each, as long as they fit. */
+/** A growable list of non-negative integers, most of them small. Each chunk uses the narrowest element type that fits its values. */
 export class SmallNumbers {
   length = 0;
-  readonly #pieces: Piece[] = [];
-  #last: Piece = new Uint8Array(0);
-  /** The greatest number that fits into the last piece. */
-  #most = 0;
+  readonly #chunks: Chunk[] = [];
+  #last: Chunk = new Uint8Array(0);
+  /** The largest value that fits into the last chunk. */
+  #max = 0;
 
   push(number: number): void {
-    const at = this.length++ % PIECE;
-    if (at === 0) this.#setLast(this.#pieces.length, new Uint8Array(PIECE));
-    while (number > this.#most) this.#setLast(this.#pieces.length - 1, widened(this.#last));
+    const at = this.length++ % CHUNK;
+    if (at === 0) this.#setLast(this.#chunks.length, new Uint8Array(CHUNK));
+    while (number > this.#max) this.#setLast(this.#chunks.length - 1, widened(this.#last));
     this.#last[at] = number;
   }
 
-  #setLast(index: number, piece: Piece): void {
-    this.#pieces[index] = piece;
-    this.#last = piece;
-    this.#most = 2 ** (8 * piece.BYTES_PER_ELEMENT) - 1;
+  #setLast(index: number, chunk: Chunk): void {
+    this.#chunks[index] = chunk;
+    this.#last = chunk;
+    this.#max = 2 ** (8 * chunk.BYTES_PER_ELEMENT) - 1;
   }
 
   at(index: number): number {
-    return this.#pieces[Math.floor(index / PIECE)]![index % PIECE]!;
+    return this.#chunks[Math.floor(index / CHUNK)]![index % CHUNK]!;
   }
 
   get bytes(): number {
-    const all = this.#pieces.reduce((sum, { byteLength }) => sum + byteLength, 0);
-    return (all * this.length) / Math.max(1, PIECE * this.#pieces.length);
+    const all = this.#chunks.reduce((sum, { byteLength }) => sum + byteLength, 0);
+    return (all * this.length) / Math.max(1, CHUNK * this.#chunks.length);
   }
 }

@@ -1,18 +1,18 @@
 import type { Covers, Taken } from '../../covers.ts';
 
-/** What a search is to cover. Each name is decided like a property, with a number of its own. */
+/** The coverage targets of a search. Each name gets a property number, so that it is decided like a property. */
 export class CoveredNames {
   readonly numbers = new Map<string, number>();
   readonly #covers: Covers;
   readonly #properties: number;
 
-  /** @param properties the number of properties of the spec, whose numbers come first */
+  /** @param properties the number of the spec's properties, which are numbered first */
   constructor(covers: Covers, properties: number) {
     this.#covers = covers;
     this.#properties = properties;
   }
 
-  /** The numbers of all that a transition covers. */
+  /** The numbers of the targets that a transition covers. */
   of(taken: Taken): readonly number[] {
     return this.#covers(taken).map((name) => {
       const number = this.numbers.get(name) ?? this.#properties + this.numbers.size;

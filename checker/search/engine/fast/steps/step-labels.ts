@@ -4,28 +4,26 @@ import type { CoveredNames } from './covered-names.ts';
 
 const NONE: readonly number[] = [];
 
-/** The data that all transitions with a label have in common. */
-interface About {
+/** The data that all transitions with one label share. */
+interface LabelInfo {
   /** The numbers of the step properties that they decide. */
   readonly decides?: readonly number[];
-  /** The id of the message that they are about, or -1. */
+  /** The id of the message that they concern, or -1. */
   readonly message?: number;
-  /** Needed only if the search is to cover something. */
+  /** Needed only in a search for coverage. */
   readonly taken?: Omit<Taken, 'name'> | undefined;
 }
 
-/** The labels of transitions, by number: one for each thing that can happen in a local state. */
+/** The table of transition labels. There is one label for each thing that can happen in a local state. */
 export class StepLabels {
   readonly #transitions: (() => Transition)[] = [];
   readonly #actions: string[] = [];
-  /** The open properties that a label decides; labels that decide none have no entry. */
+  /** The undecided properties that each label decides. Labels that decide none have no entry. */
   readonly #decides = new Map<number, readonly number[]>();
-  /** The same, including properties that are decided already. */
+  /** Like `#decides`, but includes the properties that are already decided. */
   readonly #everDecides = new Map<number, readonly number[]>();
   readonly #decided = new Set<number>();
-  /** For each label, the id of the message that its transitions are about, or -1. */
   readonly #messages: number[] = [];
-  /** What the search is to cover, if it is. */
   readonly covered: CoveredNames | undefined;
 
   constructor(covered?: CoveredNames) {
@@ -36,7 +34,7 @@ export class StepLabels {
   add(
     action: string,
     transition: () => Transition,
-    { decides: properties = NONE, message = -1, taken = { sent: [] } }: About = {},
+    { decides: properties = NONE, message = -1, taken = { sent: [] } }: LabelInfo = {},
   ): number {
     const label = this.#transitions.push(transition) - 1;
     this.#messages.push(message);
@@ -50,12 +48,12 @@ export class StepLabels {
     return label;
   }
 
-  /** Whether a label decides a property that is still open; in most runs none does for long. */
+  /** Whether any label decides an open property. In most searches this soon becomes false. */
   get anyDecides(): boolean {
     return this.#decides.size > 0;
   }
 
-  /** Drops a property that is decided. */
+  /** Stops reporting a property once it is decided. */
   drop(property: number): void {
     this.#decided.add(property);
     for (const [label, decides] of this.#decides) this.#setOpen(label, decides);
@@ -67,7 +65,7 @@ export class StepLabels {
     else this.#decides.delete(label);
   }
 
-  /** The id of the message that the transitions of a label are about, if any. */
+  /** The id of the message that the transitions with this label concern, if any. */
   messageOf(label: number): number | undefined {
     const message = this.#messages[label] ?? -1;
     return message < 0 ? undefined : message;
@@ -81,17 +79,16 @@ export class StepLabels {
     return this.#decides.get(label) ?? NONE;
   }
 
-  /** Whether a label decides a property, open or not. */
+  /** Unlike `decidedBy`, this also considers properties that are already decided. */
   decides(label: number, property: number): boolean {
     return this.#everDecides.get(label)?.includes(property) === true;
   }
 
-  /** Whether transitions with a label are those of a timer that is due. */
   isTimer(label: number): boolean {
     return this.#actions[label]?.startsWith('timer ') === true;
   }
 
-  /** How often each action was taken: first those in `names`, in that order, even if never taken. */
+  /** How often each action was taken. The actions in `names` come first and in that order, even if they were never taken. */
   coverage(
     names: readonly string[],
     taken: (label: number) => number,

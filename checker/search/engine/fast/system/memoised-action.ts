@@ -16,7 +16,7 @@ import type { StepLabels } from '../steps/step-labels.ts';
 /** The writes of each step that an action can take from a state. */
 type Alternatives = readonly Writes[];
 
-/** The numbers of the empty result, and of the latest result that is not stored. */
+/** The ids of the empty result, and of the latest result that was not stored. */
 const DISABLED = 0;
 const TRANSIENT = 1;
 
@@ -24,7 +24,7 @@ const TRANSIENT = 1;
 export class MemoisedAction {
   readonly label: number;
   readonly #memo: Memo;
-  /** By the numbers that the memo stores. */
+  /** Indexed by the ids that the memo stores. */
   readonly #results: Alternatives[] = [[], []];
   #isStored = true;
 
@@ -32,7 +32,7 @@ export class MemoisedAction {
     this.label = label;
     this.#memo = new Memo(
       components,
-      (reader) => this.#numberOf(run(reader)),
+      (reader) => this.#idOf(run(reader)),
       () => this.#results.splice(TRANSIENT + 1),
     );
   }
@@ -53,7 +53,7 @@ export class MemoisedAction {
     return this.#results[this.#memo.askWithReads(state, note)]!;
   }
 
-  #numberOf(result: Alternatives): number {
+  #idOf(result: Alternatives): number {
     if (result.length === 0) return DISABLED;
     if (this.#isStored) return this.#results.push(result) - 1;
     this.#results[TRANSIENT] = result;
@@ -68,7 +68,7 @@ interface Context {
   readonly labels: StepLabels;
 }
 
-/** For each action of a model its memoised parts: see `partsOf`. */
+/** The memoised parts of each action of a model; see `partsOf`. */
 export const memoisedActions = (model: SystemInstance, context: Context) =>
   model.actions.map((action) => memoisedParts(model, action, context));
 
@@ -96,7 +96,7 @@ function memoisedParts(
         .join(' or ') || 'nothing',
   };
   const run = (act: SystemAction['act'], reader: Reader) =>
-    // `act` takes a state of its own system, which is the tracked state here.
+    // The cast is safe because the tracked state stands for a state of the action's own model.
     alternativesIn(place, act(trackedState(slots, reader) as never)).map((changes) =>
       writesOf(slots, place, changes, reader),
     );

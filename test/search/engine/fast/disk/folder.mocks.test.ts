@@ -82,7 +82,7 @@ test.each(['keys', 'origins', 'calls', 'checkpoint'])(
   async (name) => {
     await searched();
     damage(fileOf(name));
-    await expect(searched()).rejects.toThrow(/ is damaged\. Delete it to begin anew\.$/);
+    await expect(searched()).rejects.toThrow(/ is damaged\. Delete the folder to start over\.$/);
   },
 );
 
@@ -94,7 +94,9 @@ test('a file that was cut off is refused', async () => {
 
 test('a search with different settings, options or programs is refused', async () => {
   await searched();
-  await expect(searched(4)).rejects.toThrow('it has a search of another choice of settings');
+  await expect(searched(4)).rejects.toThrow(
+    'it holds a search with a different choice of settings',
+  );
   await expect(searched(5, { symmetry: true })).rejects.toThrow('another choice of options');
   await expect(searched(5, { disk: { folder, program: 'other' } })).rejects.toThrow(
     'another version of the models or of Holds',
@@ -105,7 +107,7 @@ test('a search that another version of Holds has begun is refused', async () => 
   await searched();
   const path = fileOf('checkpoint');
   writeFileSync(path, readFileSync(path, 'utf8').replace(/^\d+/, '0'));
-  await expect(searched()).rejects.toThrow('its search was begun by another version of Holds');
+  await expect(searched()).rejects.toThrow('it was written by another version of Holds');
 });
 
 test.each(['finished', 'unfinished'])(
@@ -117,7 +119,9 @@ test.each(['finished', 'unfinished'])(
       const options = { strategy: 'bfs', seed: 0, limits: {}, keepGoing: true, disk } as const;
       return check(configure(spec), options);
     };
-    await expect(found({ ...countersSpec, name: 'other' })).rejects.toThrow('of another spec');
+    await expect(found({ ...countersSpec, name: 'other' })).rejects.toThrow(
+      'with a different spec',
+    );
     const all = { outcome: 'holds', states: 169, transitions: 312, depth: 24 };
     expect(await found(countersSpec)).toMatchObject({ ...all, isOutdated: true });
     const again = { ...all, isOutdated: undefined, restored: { states: 169 } };
@@ -145,13 +149,13 @@ function isSearching(pid: number): void {
 
 test('a folder with other files is refused', async () => {
   writeFileSync(join(folder, 'letter.txt'), 'Dear reader');
-  await expect(searched()).rejects.toThrow('it has other files, such as letter.txt');
+  await expect(searched()).rejects.toThrow('it contains unrelated files, such as letter.txt');
 });
 
 test('a folder that a living process uses is refused; one whose process has ended is not', async () => {
   isSearching(1);
   const beats = setInterval(() => isSearching(1), 20);
-  await expect(searched()).rejects.toThrow('process 1 of elsewhere uses it');
+  await expect(searched()).rejects.toThrow('process 1 on elsewhere is using it');
   clearInterval(beats);
   expect(await searched()).toMatchObject({ outcome: 'holds' });
   expect(readdirSync(folder).filter((name) => name.startsWith('process'))).toEqual([]);
@@ -169,7 +173,7 @@ test('a folder that an earlier version of Holds has left behind is opened at onc
   isSearching(1);
   await searched();
   expect(said).toHaveBeenCalledExactlyOnceWith(
-    `Process 1 of elsewhere has searched in ${folder}, and may still do so: waiting 10 seconds for a sign of it.\n`,
+    `Process 1 on elsewhere may still be using ${folder}. Waiting up to 10 seconds for its heartbeat.\n`,
   );
   said.mockRestore();
 });
@@ -197,8 +201,8 @@ test('after another process has taken over, the first one cannot write', async (
   after.close();
   // Its lock has the same name as that of the first one.
   const last = await Folder.open(folder, {});
-  expect(() => before.refuseSuccessor()).toThrow('another process has taken over its search');
-  last.refuseSuccessor();
+  expect(() => before.requireLock()).toThrow('another process has taken over its search');
+  last.requireLock();
   before.close();
   last.close();
 });
@@ -214,11 +218,11 @@ test('a search whose folder another process has taken over gives no answer', asy
 
 test('searches that cannot be on disk are refused in one line', async () => {
   await expect(searched(5, { strategy: 'dfs' })).rejects.toThrow(
-    '--disk does not go with --strategy dfs.',
+    '--disk cannot be combined with --strategy dfs.',
   );
   const options = { strategy: 'bfs', seed: 0, limits: {}, disk: { folder } } as const;
   await expect(check(configure(raftProgressSpec), options)).rejects.toThrow(
-    /^--disk does not go with ".*", which needs the graph of all states in memory\.$/,
+    /^--disk cannot be combined with ".*", which needs the graph of all states in memory\.$/,
   );
 });
 

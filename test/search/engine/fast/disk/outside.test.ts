@@ -64,6 +64,6 @@ test.each([
   expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
   expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
   await expect(searched({ ...FIRST, ...change })).rejects.toThrow(
-    'the functions of the model give other answers',
+    'the functions of the model return different results',
   );
 });

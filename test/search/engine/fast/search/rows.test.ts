@@ -28,5 +28,5 @@ test('rows keep their content, however they are added and copied, until they are
     const expected = found.map((_, at) => valueOf(first + Math.floor(at / size), at % size));
     expect(found).toEqual(expected);
   }
-  expect([...rows.keyOf(9000)]).toEqual([0, 1, 2, 3].map((at) => valueOf(9000, at)));
+  expect([...rows.fingerprintOf(9000)]).toEqual([0, 1, 2, 3].map((at) => valueOf(9000, at)));
 });

@@ -27,7 +27,7 @@ function expected({ change, rest }: Kind, after: readonly number[], faults: numb
   return rest.added > room ? { cutBy: IN_FLIGHT, isFault } : { faults: next, isFault };
 }
 
-/** What an entry says, as the loops read it. */
+/** What an entry says, as the kernel reads it. */
 function told(entry: number) {
   if (entry === -1) return 'impossible';
   const bits = entry < 0 ? -2 - entry : entry;
@@ -51,7 +51,7 @@ test('entries agree with the faults so far, room in the network and bounds', () 
         const conditions = new StepConditions(faultStates, IN_FLIGHT);
         const numbers = all.map(({ change, rest }) =>
           'bound' in rest
-            ? conditions.cut(change, rest.bound)
+            ? conditions.pruned(change, rest.bound)
             : conditions.possible(change, rest.added),
         );
         expect(new Set(numbers).size).toBe(conditions.count);

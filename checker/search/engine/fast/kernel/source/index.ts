@@ -1,30 +1,39 @@
-// All that the loops know is in one memory, which JavaScript fills. It is called back where a step is not yet known.
-export { findUnknown, memo, memoMask, place, readers, recall, remember } from './answers';
+// The kernel works only on its linear memory, which JavaScript fills. It calls back into JavaScript on a memo miss.
+
 export {
   alive,
-  answers,
+  buildRows,
+  capacity,
   conditions,
-  counts,
-  cuts,
+  endStepTable,
+  environmentCounts,
   expand,
-  filters,
-  firstReader,
+  fillEffectDelta,
+  fillStepDeltas,
+  fingerprintSuccessors,
+  fingerprints,
+  firstStepTable,
   found,
   infos,
+  isCounting,
+  isFiltering,
   keep,
-  keys,
-  lastReader,
   lookUp,
-  make,
-  mostFound,
-  mostInFlight,
-  mostRoom,
-  others,
+  maxHeadroom,
+  maxInFlight,
+  pruned,
   recent,
+  results,
   transitions,
-  weighRows,
-  weighSteps,
-  weighWrites,
 } from './expand';
-export { firstRegion, fresh, grow, input, insert, lines, regions, table } from './key-set';
-export { rowSize, slotSize, slotsEnd, sumUp } from './rows';
+export {
+  bucketMask,
+  buckets,
+  findMisses,
+  findResult,
+  insertEntry,
+  readSets,
+  storeEntry,
+} from './memo';
+export { fingerprintRow, rowSize, slotSize, slotsEnd } from './rows';
+export { firstRegion, fresh, grow, input, insert, lines, linesStart, regions } from './visited-set';

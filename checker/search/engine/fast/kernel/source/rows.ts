@@ -1,11 +1,11 @@
 /**
- * A row is a state: its key of 128 bits, then the numbers of the values in its slots, each of one, two or four bytes. The first slot has the faults
- * so far. The place of a slot is its distance from the start of the row.
+ * A row is a state in kernel memory: its 128-bit fingerprint, followed by its state vector, with one id in each slot of one, two or four
+ * bytes. The first slot holds the fault state. The kernel refers to a slot by its byte offset within the row.
  */
 export const FINGERPRINT: usize = 16;
 export const WORD: usize = 4;
 
-/** The bytes of a row, those of a slot, and the place behind the last slot. */
+/** The sizes of a row and of a slot, and the offset just past the last slot, in bytes. */
 export let rowSize: usize = 0;
 export let slotSize: usize = 1;
 export let slotsEnd: usize = 0;
@@ -21,38 +21,37 @@ export function set(slot: usize, id: i32): void {
   else store<i32>(slot, id);
 }
 
-/** Bits without a pattern, the same for the same input. */
-function scattered(bits: u64): u64 {
+/** The finaliser of SplitMix64. */
+function mix(bits: u64): u64 {
   let hash = (bits ^ (bits >> 30)) * 0xbf58476d1ce4e5b9;
   hash = (hash ^ (hash >> 27)) * 0x94d049bb133111eb;
   return hash ^ (hash >> 31);
 }
 
-/** The part of a key that the value in a slot gives. The key is the sum of these parts, so a step changes it by a constant. */
-export function partOf(place: usize, id: i32): v128 {
-  const bits = ((<u64>place) << 32) | <u64>(<u32>id);
-  const low = scattered(bits + 0x9e3779b97f4a7c15);
-  const high = scattered(bits * 0xda942042e4dd58b5 + 0xd1342543de82ef95);
+/** The hash of one slot. A fingerprint is the sum of these hashes, so a step changes it by a constant delta. */
+export function slotHash(offset: usize, id: i32): v128 {
+  const bits = ((<u64>offset) << 32) | <u64>(<u32>id);
+  const low = mix(bits + 0x9e3779b97f4a7c15);
+  const high = mix(bits * 0xda942042e4dd58b5 + 0xd1342543de82ef95);
   return i64x2.replace_lane(i64x2.splat(low), 1, high);
 }
 
-/** Sets the key of a row. */
-export function sumUp(row: usize): void {
-  let key = i64x2.splat(0);
-  for (let place = FINGERPRINT; place < slotsEnd; place += slotSize)
-    key = i64x2.add(key, partOf(place, get(row + place)));
-  v128.store(row, key);
+export function fingerprintRow(row: usize): void {
+  let fingerprint = i64x2.splat(0);
+  for (let offset = FINGERPRINT; offset < slotsEnd; offset += slotSize)
+    fingerprint = i64x2.add(fingerprint, slotHash(offset, get(row + offset)));
+  v128.store(row, fingerprint);
 }
 
-/** How some writes change the key of a row. Each is a place and a number. */
-export function changeBy(writes: usize, count: i32, row: usize): v128 {
-  let change = i64x2.splat(0);
+/** The delta that some writes add to the fingerprint of a row. Each write is an offset and an id. */
+export function deltaOf(writes: usize, count: i32, row: usize): v128 {
+  let delta = i64x2.splat(0);
   for (let write = writes, left = count; left > 0; left--, write += 2 * WORD) {
-    const place = <usize>load<u32>(write);
-    const before = get(row + place);
+    const offset = <usize>load<u32>(write);
+    const before = get(row + offset);
     const after = load<i32>(write + WORD);
     if (before === after) continue;
-    change = i64x2.add(change, i64x2.sub(partOf(place, after), partOf(place, before)));
+    delta = i64x2.add(delta, i64x2.sub(slotHash(offset, after), slotHash(offset, before)));
   }
-  return change;
+  return delta;
 }

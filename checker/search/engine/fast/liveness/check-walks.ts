@@ -16,10 +16,10 @@ import type { Successor } from '../steps/steps.ts';
 import { fairClasses } from './fair-classes.ts';
 
 /**
- * The function that examines each random walk, and ends the search if that is enough; undefined without liveness properties.
- * @param results receives the path for each violated property
+ * Returns a function that checks liveness on each random walk, and ends the search once enough is found; undefined if there are no liveness
+ * properties. It records the path of each violation in `results`.
  */
-export function examiner(
+export function walkChecker(
   configuration: Configuration,
   options: SearchOptions,
   search: Search,
@@ -28,18 +28,17 @@ export function examiner(
   if (!configuration.properties.some(({ kind }) => isLiveness(kind))) return undefined;
   const isEnough = isEnoughFor(configuration, options);
   return (walked) => {
-    if (!examineWalk(configuration, search.compiled, walked, results)) return;
+    if (!checkWalk(configuration, search.compiled, walked, results)) return;
     const found = search.found.map(({ property }) => property);
     if (isEnough([...found, ...results.keys()])) search.end();
   };
 }
 
 /**
- * Looks for violations of liveness properties in a random walk: infinite runs that repeat a part of it, or stop in one of its states.
- * @param results receives the path for each violated property; properties that are in it are not examined again
- * @returns whether there are new results
+ * Looks for liveness violations in a random walk: infinite executions that repeat a part of it, or stutter in one of its states. Properties
+ * that are already in `results` are skipped. Returns whether it added any.
  */
-function examineWalk(
+function checkWalk(
   { properties, model }: Configuration,
   compiled: CompiledModel,
   walked: Walked,
@@ -48,30 +47,30 @@ function examineWalk(
   const open = compiled.propertyChecker.demands.filter(({ property }) => !results.has(property));
   if (open.length === 0 || walked.states.length === 0) return false;
   const { graph, edges, states } = graphOf(walked);
-  const meaning = new FairTerms(model);
+  const fairTerms = new FairTerms(model);
   const before = results.size;
   for (const predicate of open) {
     const { kind, fairness = [] } = properties[predicate.property]!;
     if (!isLiveness(kind) || kind === 'formula' || results.has(predicate.property)) continue;
-    const fair = fairClasses(compiled, fairness, meaning, new Set(graph.labels));
-    const decision = decide(graph, fair, demandOf(predicate, kind, states));
+    const fair = fairClasses(compiled, fairness, fairTerms, new Set(graph.labels));
+    const decision = decide(graph, fair, obligationOf(predicate, kind, states));
     if (decision.verdict !== 'violated') continue;
     const { source, stem, cycle } = decision.lasso;
-    const indexPath = walked.steps.slice(
+    const prefix = walked.steps.slice(
       0,
       walked.states.findIndex(({ state }) => state === states[source]),
     );
-    const steps = [...indexPath, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
+    const steps = [...prefix, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
     const path = formOfWalk(compiled, { start: walked.states[0]!.state, steps });
     results.set(predicate.property, {
       kind: 'found',
-      path: { ...path, loop: indexPath.length + stem.length },
+      path: { ...path, loop: prefix.length + stem.length },
     });
   }
   return results.size > before;
 }
 
-/** The graph of the states that a walk has expanded. One more state, the last, stands for all others: nothing is known of it. */
+/** The graph of the states that a walk expanded. An extra last state, about which nothing is known, stands for all other states. */
 function graphOf({ states: walked }: Walked): {
   readonly graph: Graph;
   readonly edges: readonly Successor[];
@@ -86,7 +85,7 @@ function graphOf({ states: walked }: Walked): {
   const labels: number[] = [];
   const starts: number[] = [];
   const edges: Successor[] = [];
-  for (const [number, { successors, cut }] of distinct.entries()) {
+  for (const [number, { successors, pruned }] of distinct.entries()) {
     starts.push(targets.length);
     for (const successor of successors) {
       const target = numbers.get(successor.state.join()) ?? distinct.length;
@@ -95,7 +94,7 @@ function graphOf({ states: walked }: Walked): {
       edges[targets.push(target) - 1] = successor;
       labels.push(successor.label);
     }
-    for (const label of cut) labels[targets.push(BEYOND) - 1] = label;
+    for (const label of pruned) labels[targets.push(BEYOND) - 1] = label;
   }
   starts.push(targets.length, targets.length + 1);
   targets.push(BEYOND);
@@ -113,8 +112,8 @@ function graphOf({ states: walked }: Walked): {
   };
 }
 
-/** The demand on the states of a walk. The state that stands for all others meets it, so that no violation leads there. */
-function demandOf(
+/** Evaluates an obligation on the states of a walk. The extra state meets it, so that no violation leads there. */
+function obligationOf(
   predicate: LivenessPredicate,
   operator: Demand['operator'],
   states: readonly Int32Array[],

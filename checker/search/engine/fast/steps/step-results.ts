@@ -1,0 +1,138 @@
+import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
+
+export type Write = readonly [slot: number, id: number];
+
+/** Consecutive steps that share a condition, given by the addresses that `payload` returned. */
+export interface Run {
+  readonly condition: number;
+  readonly payloads: readonly number[];
+}
+
+// The sizes of the parts of a result, in integers; see `kernel/source/expand.ts`.
+const HEADER = 3;
+const RUN = 4;
+const STEP = 5;
+
+/** Encodes steps as memo results for the kernel, and reads back how often they were taken. */
+export class StepResults {
+  readonly #memory: KernelMemory;
+  /** The addresses of the results of all step tables. */
+  #all: number[] = [];
+  /** The counts, by label, from results that have since been cleared. */
+  #takenBefore: readonly number[] = [];
+  #scratch = new Int32Array(0);
+
+  constructor(memory: KernelMemory) {
+    this.#memory = memory;
+  }
+
+  /** Encodes the payload of a step, and returns its tagged address. @param tables the effect tables that supply further writes */
+  payload(label: number, writes: readonly Write[], tables: readonly number[] = []): number {
+    const { ints } = this.#memory;
+    const address = this.#memory.allocateResult(3 + 2 * writes.length + tables.length);
+    let at = address / WORD;
+    ints[at++] = label;
+    ints[at++] = writes.length;
+    ints[at++] = tables.length;
+    at = this.#encodeWrites(writes, at);
+    for (const table of tables) ints[at++] = table;
+    return address + (tables.length > 0 ? 1 : 0);
+  }
+
+  /** Encodes writes as offsets and ids, starting at an index of `ints`. Returns the index that follows them. */
+  #encodeWrites(writes: readonly Write[], index: number): number {
+    const memory = this.#memory;
+    let at = index;
+    for (const [slot, id] of writes) {
+      memory.ints[at++] = memory.offsetOf(slot);
+      memory.ints[at++] = memory.checkedId(id);
+    }
+    return at;
+  }
+
+  /**
+   * Stores the steps from a row as the result of a step table.
+   * @param waiting the number of messages in the inbox that the table reads
+   * @param isKept see `KernelMemory.addResult`
+   */
+  steps(table: number, row: number, runs: readonly Run[], waiting = 0, isKept = true): number {
+    const memory = this.#memory;
+    const count = runs.reduce((sum, { payloads }) => sum + payloads.length, 0);
+    const first = HEADER + RUN * runs.length;
+    const size = first + STEP * count;
+    if (size > this.#scratch.length) this.#scratch = new Int32Array(2 * size);
+    const result = this.#scratch.subarray(0, size).fill(0);
+    result.set([waiting, runs.length, count]);
+    let run = HEADER;
+    let step = first;
+    for (const { condition, payloads } of runs) {
+      result.set([condition, payloads.length, 0, WORD * step], run);
+      run += RUN;
+      for (const payload of payloads) {
+        result[step + FINGERPRINT / WORD] = payload;
+        step += STEP;
+      }
+    }
+    const address = memory.addResult(table, row, result, isKept);
+    memory.kernel.fillStepDeltas(address, row);
+    this.#all.push(address);
+    return address;
+  }
+
+  /** Stores writes as the result of an effect table. */
+  writes(table: number, row: number, writes: readonly Write[], isKept = true): number {
+    const memory = this.#memory;
+    const address = memory.addResult(table, row, new Int32Array(5 + 2 * writes.length), isKept);
+    memory.ints[address / WORD + 4] = writes.length;
+    this.#encodeWrites(writes, address / WORD + 5);
+    memory.kernel.fillEffectDelta(address, row);
+    return address;
+  }
+
+  labelOf(payload: number): number {
+    return this.#memory.ints[((payload >>> 0) - (payload & 1)) / WORD]!;
+  }
+
+  /** The number of steps taken, by label. */
+  taken(): readonly number[] {
+    const taken = this.#takenBefore.slice();
+    for (const result of this.#all)
+      this.#visitSteps(result, (label, _, times) => {
+        if (times > 0) taken[label] = (taken[label] ?? 0) + times;
+      });
+    return taken;
+  }
+
+  /** Frees all results. This is allowed only between two blocks. */
+  clear(): void {
+    this.#takenBefore = this.taken();
+    this.#all = [];
+    this.#memory.clearResults();
+  }
+
+  /** The labels of the pruned steps from a state. @param results the state's results in all step tables */
+  prunedIn(results: readonly number[], faults: number): readonly number[] {
+    const { ints, kernel } = this.#memory;
+    const max = kernel.maxHeadroom.value;
+    const waiting = results.reduce((sum, result) => sum + ints[result / WORD]!, 0);
+    const headroom = Math.min(kernel.maxInFlight.value - waiting, max);
+    const row = (kernel.conditions.value >>> 0) + WORD * (faults * (max + 1) + headroom);
+    const conditions = this.#memory.addressAt(row) / WORD;
+    const labels: number[] = [];
+    for (const result of results)
+      this.#visitSteps(result, (label, condition) => {
+        if (ints[conditions + condition]! < -1) labels.push(label);
+      });
+    return labels;
+  }
+
+  #visitSteps(result: number, visit: (label: number, condition: number, times: number) => void) {
+    const { ints } = this.#memory;
+    const start = result / WORD;
+    for (let at = start + HEADER, left = ints[start + 1]!; left > 0; left--, at += RUN) {
+      const first = start + (ints[at + 3]! + FINGERPRINT) / WORD;
+      for (let step = 0; step < ints[at + 1]!; step++)
+        visit(this.labelOf(ints[first + STEP * step]!), ints[at]!, ints[at + 2]!);
+    }
+  }
+}
