@@ -68,7 +68,7 @@ export async function runSearch(
     ...(search.stopped !== undefined &&
       search.samples.states.length > 0 && {
         levels: search.levels,
-        parts: statePartsOf(search.sampled()),
+        parts: statePartsOf(search.samples.states.map((state) => compiled.formOf(state))),
       }),
     samples: failure || search.isAborted || options.strategy === 'random' ? [] : samplesOf(search),
     ...disk?.figures,
@@ -104,9 +104,9 @@ function* turnsOf(
   const onWalk = walkChecker(configuration, options, search, results);
   const turns =
     open !== undefined
-      ? oneByOne(open)(search)
+      ? oneByOne(search, open)
       : strategy === 'random'
-        ? randomWalk(seed, onWalk)(search)
+        ? randomWalk(search, seed, onWalk)
         : breadthFirst(search, disk);
   const review = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
   for (const _ of turns) {

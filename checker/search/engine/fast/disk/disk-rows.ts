@@ -33,11 +33,10 @@ export class DiskRows {
   /** Adopts the files of a checkpoint. */
   resume({ states, at, end, depth }: Checkpoint): void {
     this.#stored = states;
-    const { file } = at < end ? this.#level(depth, 0) : {};
-    if (file)
-      this.#levels = [
-        { ...this.#level(depth, 0), first: end - file.written.bytes / this.#memory.rowSize },
-      ];
+    if (at < end) {
+      const level = this.#level(depth, 0);
+      this.#levels = [{ ...level, first: end - level.file.written.bytes / this.#memory.rowSize }];
+    }
     this.#level(depth + 1, end);
   }
 

@@ -3,7 +3,7 @@ import { hasRoomFor, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
-import type { Search, Store } from '../search/search.ts';
+import { pinned, type Search, type Store } from '../search/search.ts';
 import { VisitedSet } from '../search/visited-set.ts';
 import { DEFAULT_LAYOUT, type Layout } from '../slots/slots.ts';
 import { CallLog } from './call-log.ts';
@@ -32,7 +32,6 @@ const MIN_HELD = 2 ** 20;
  * old states for new ones, and `#store` removes these duplicates (delayed duplicate detection).
  */
 export class DiskSearch {
-  readonly #compiled: CompiledModel;
   readonly #layout: Layout;
   readonly #options: SearchOptions;
   readonly #folder: Folder;
@@ -71,7 +70,6 @@ export class DiskSearch {
     seconds: () => number,
     searchIn: (storeIn: (memory: KernelMemory) => Store) => Search,
   ) {
-    this.#compiled = compiled;
     this.#layout = layout;
     this.#options = options;
     this.#folder = folder;
@@ -155,7 +153,7 @@ export class DiskSearch {
   *#store(depth = this.search.depth + 1): Generator<void, void, void> {
     const { search } = this;
     const { found, samples, expander } = search;
-    const { symmetry } = this.#compiled;
+    const { symmetry } = search.compiled;
     const first = this.#stored;
     const fingerprints = new NewFingerprints(search.size - first, (index) =>
       this.#rows.fingerprintOf(first + index),
@@ -167,11 +165,8 @@ export class DiskSearch {
     }
     this.#folder.requireLock();
     // These paths depend on state numbers, which are about to change.
-    for (; this.#pinned < found.length; this.#pinned++) {
-      const one = found[this.#pinned]!;
-      const indexPath = one.indexPath();
-      found[this.#pinned] = { ...one, indexPath: () => indexPath };
-    }
+    for (; this.#pinned < found.length; this.#pinned++)
+      found[this.#pinned] = pinned(found[this.#pinned]!);
     const numbers = new Set(search.undecided);
     search.undecided = [];
     let number = first;

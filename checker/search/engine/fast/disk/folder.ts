@@ -117,7 +117,10 @@ export class Folder {
   }
 
   get bytes(): number {
-    return this.#names().reduce((sum, name) => sum + statSync(join(this.#path, name)).size, 0);
+    return readdirSync(this.#path).reduce(
+      (sum, name) => sum + statSync(join(this.#path, name)).size,
+      0,
+    );
   }
 
   /** Deletes the saved search. */
@@ -217,16 +220,12 @@ export class Folder {
   }
 
   #keepOnly(kept: readonly string[]): void {
-    for (const name of this.#names()) {
+    for (const name of readdirSync(this.#path)) {
       if (kept.includes(name) || name === this.#lock.name) continue;
       this.#files.get(name)?.close();
       this.#files.delete(name);
       rmSync(join(this.#path, name));
     }
-  }
-
-  #names(): readonly string[] {
-    return readdirSync(this.#path);
   }
 
   #damaged(name: string): UsageError {

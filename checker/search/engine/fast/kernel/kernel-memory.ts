@@ -54,10 +54,7 @@ export class KernelMemory {
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
     // Empty buckets point to address 0, which must not look like an entry of any memo table.
     this.ints[0] = -1;
-    this.kernel = kernelIn(memory, {
-      computeResult: (table, row) => this.model!.computeResult(table, row),
-      evaluateConditions: (faults, headroom) => this.model!.evaluateConditions(faults, headroom),
-    });
+    this.kernel = kernelIn(memory, () => this.model!);
     this.kernel.slotSize.value = slotSize;
     this.kernel.rowSize.value = this.rowSize;
     this.kernel.slotsEnd.value = this.offsetOf(slots);

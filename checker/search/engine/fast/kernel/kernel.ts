@@ -68,16 +68,14 @@ const FILE = new URL('../kernel/kernel.wasm', import.meta.url);
 
 let compiled: WebAssembly.Module | undefined;
 
-export function kernelIn(memory: WebAssembly.Memory, model: KernelHost): Kernel {
+/** @param hostOf is called on each memo miss. A kernel that only holds a shard of the visited set never has one */
+export function kernelIn(memory: WebAssembly.Memory, hostOf?: () => KernelHost): Kernel {
   compiled ??= new WebAssembly.Module(readFileSync(FILE));
-  const { exports } = new WebAssembly.Instance(compiled, {
-    env: { memory },
-    memo: { computeResult: (table: number, row: number) => model.computeResult(table, row >>> 0) },
-    expand: {
-      evaluateConditions: (faults: number, headroom: number) =>
-        model.evaluateConditions(faults, headroom),
-    },
-  });
+  const computeResult = (table: number, row: number) => hostOf!().computeResult(table, row >>> 0);
+  const evaluateConditions = (faults: number, headroom: number) =>
+    hostOf!().evaluateConditions(faults, headroom);
+  const imports = { env: { memory }, memo: { computeResult }, expand: { evaluateConditions } };
+  const { exports } = new WebAssembly.Instance(compiled, imports);
   // The cast is safe because a test compares the module's exports with `Kernel`.
   return exports as unknown as Kernel;
 }

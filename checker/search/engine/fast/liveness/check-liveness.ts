@@ -46,17 +46,17 @@ export async function checkLiveness(
   // The model's results for these states are memoised, so it need not run again.
   const expanded = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {
-    const turns = untilAborted(decideLiveness(configuration, search, results), search);
+    const turns = until(decideLiveness(configuration, search, results), () => search.isAborted);
     await runWithin(reservingForLiveness(configuration, options), search, turns, seconds);
   }
   if (search.isAborted && expanded > 0 && options.signal?.reason !== NEEDLESS)
     await checkAfterAbort(configuration, options, search, expanded, results);
 }
 
-function* untilAborted(turns: Generator<void, void, void>, search: Search) {
+function* until(turns: Generator<void, void, void>, isOver: () => boolean) {
   for (const _ of turns) {
     yield;
-    if (search.isAborted) return;
+    if (isOver()) return;
   }
 }
 
@@ -78,22 +78,17 @@ async function checkAfterAbort(
       isOver = true;
     },
   };
-  function* turns() {
-    for (const _ of checkPrefixes(configuration, search, states, results)) {
-      yield;
-      if (isOver || lastWork?.isEnded()) return;
-    }
-  }
+  const turns = until(
+    checkPrefixes(configuration, search, states, results),
+    () => isOver || lastWork?.isEnded() === true,
+  );
+  const options = {
+    limits: limitsOfLivenessCheck(limits, search.stopped),
+    ...(!isInterrupted && signal && { signal }),
+    ...(onProgress && { onProgress }),
+  };
   try {
-    await runWithin(
-      {
-        limits: limitsOfLivenessCheck(limits, search.stopped),
-        ...(!isInterrupted && signal && { signal }),
-        ...(onProgress && { onProgress }),
-      },
-      check,
-      turns(),
-    );
+    await runWithin(options, check, turns);
   } finally {
     lastWork?.done();
   }

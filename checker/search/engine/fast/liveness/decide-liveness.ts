@@ -9,7 +9,7 @@ import { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { Decision } from '../../engine.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
 import { lassoPathOf } from '../search/path.ts';
-import type { Search } from '../search/search.ts';
+import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 import { fairClasses } from './fair-classes.ts';
 import { lettersOf } from './formula-letters.ts';
 import { stateGraph } from './state-graph.ts';
@@ -82,12 +82,10 @@ function* evaluateObligations(
   for (let state = 0; state < states; state++) {
     const vector = search.moveTo(state, 2 * states - state);
     for (const obligation of obligations) obligation.evaluate(state, vector);
-    if (state % SLICE === 0) yield;
+    if (state % PREDICATE_SLICE === 0) yield;
   }
   return obligations;
 }
-
-const SLICE = 64;
 
 /** A liveness obligation whose predicates are evaluated once per state. */
 class EvaluatedObligation implements Demand {

@@ -2,9 +2,7 @@ import { Bits } from '../../../liveness/bits.ts';
 import type { Graph } from '../../../liveness/graph.ts';
 import type { Letters } from '../../../liveness/product.ts';
 import type { FormulaPredicates } from '../properties/formula-predicates.ts';
-import type { Search } from '../search/search.ts';
-
-const SLICE = 64;
+import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 
 /** Evaluates the predicates of a formula once for each state and each transition, yielding regularly. */
 export function* lettersOf(
@@ -24,7 +22,7 @@ export function* lettersOf(
   const { width } = search.compiled;
   const both = new Int32Array(2 * width);
   for (let state = 0; state < graph.size; state++) {
-    if (state % SLICE === 0) yield;
+    if (state % PREDICATE_SLICE === 0) yield;
     const here = search.moveTo(state, graph.size - state);
     evaluate('state', state, here);
     both.set(here);

@@ -1,5 +1,5 @@
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
-import { type GrowingInts, growingInts, widen } from '../memo/growing-ints.ts';
+import { growingInts, widen } from '../memo/growing-ints.ts';
 import { INFO, MAX_BLOCK, PARENT } from '../search/expander.ts';
 import type { Search } from '../search/search.ts';
 
@@ -40,9 +40,9 @@ export function* stateGraph(
 /** The target and label of each edge, and a bit mask of the rising numbers that it increases. */
 class Edges {
   #count = 0;
-  readonly #targets: GrowingInts = growingInts(1 << 12);
-  readonly #labels: GrowingInts = growingInts(1 << 12);
-  readonly #rises: GrowingInts = growingInts(1 << 12);
+  readonly #targets = growingInts(1 << 12);
+  readonly #labels = growingInts(1 << 12);
+  readonly #rises = growingInts(1 << 12);
   readonly #search: Search;
   readonly #index: StateIndex;
 
@@ -66,7 +66,7 @@ class Edges {
       let next = 0;
       for (; at < to; at++) {
         next = this.#addSuccessors(block[at]!, at, next);
-        if (expander.hasPruned)
+        if (expander.pruned.some((count) => count > 0))
           for (const label of expander.prunedLabelsAt(at)) this.#push(BEYOND, label, 0);
         ends[block[at]! + 1] = this.#count;
       }

@@ -4,7 +4,7 @@ import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { SlotOverflow } from '../kernel/kernel-memory.ts';
 import { needsGraph } from '../liveness/check-liveness.ts';
-import { type Found, Search, type SearchStorage } from './search.ts';
+import { type Found, pinned, Search, type SearchStorage } from './search.ts';
 
 export function newSearch(
   compiled: CompiledModel,
@@ -41,10 +41,7 @@ export async function retryWithWiderSlots<Result>(
     } catch (error) {
       if (!(error instanceof SlotOverflow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
-      found = search.found.map((one) => {
-        const indexPath = one.indexPath();
-        return { ...one, indexPath: () => indexPath };
-      });
+      found = search.found.map(pinned);
     }
   }
   throw new Error('the id of a value has more than 31 bits');

@@ -6,30 +6,29 @@ import { SmallNumbers } from './small-numbers.ts';
 const SLICE = 512;
 
 /** Expands states one at a time, in the order that `open` chooses. */
-export const oneByOne = (open: OpenStates) =>
-  function* turns(search: Search): Generator<void, void, void> {
-    const { goal } = search;
-    const depths = new SmallNumbers();
-    const addNew = (depth: number) => {
-      for (; depths.length < search.size; depths.push(depth)) open.push(depths.length);
-    };
-    let isTruncated = false;
-    search.start();
-    addNew(0);
-    for (let turn = 0; open.length > 0 && !search.isOver; turn++) {
-      const state = open.pop()!;
-      const depth = depths.at(state);
-      search.reach(depth);
-      if (depth >= goal.maxDepth) {
-        isTruncated = true;
-        continue;
-      }
-      const known = search.size;
-      search.expand(state, state + 1);
-      search.frontier = open.length + search.size - known;
-      yield* search.checkNewStates();
-      addNew(depth + 1);
-      if (turn % SLICE === 0) yield;
-    }
-    if (isTruncated && !search.isOver) search.stop('depth');
+export function* oneByOne(search: Search, open: OpenStates): Generator<void, void, void> {
+  const { goal } = search;
+  const depths = new SmallNumbers();
+  const addNew = (depth: number) => {
+    for (; depths.length < search.size; depths.push(depth)) open.push(depths.length);
   };
+  let isTruncated = false;
+  search.start();
+  addNew(0);
+  for (let turn = 0; open.length > 0 && !search.isOver; turn++) {
+    const state = open.pop()!;
+    const depth = depths.at(state);
+    search.reach(depth);
+    if (depth >= goal.maxDepth) {
+      isTruncated = true;
+      continue;
+    }
+    const known = search.size;
+    search.expand(state, state + 1);
+    search.frontier = open.length + search.size - known;
+    yield* search.checkNewStates();
+    addNew(depth + 1);
+    if (turn % SLICE === 0) yield;
+  }
+  if (isTruncated && !search.isOver) search.stop('depth');
+}

@@ -5,7 +5,7 @@ import type { Transition } from '../../../semantics/transition.ts';
 import type { Path } from '../../../trace/trace.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { Successor } from '../steps/steps.ts';
-import type { Step } from './expander.ts';
+import type { Expander, Step } from './expander.ts';
 import type { IndexPath } from './parent-pointers.ts';
 import type { Found, Search } from './search.ts';
 
@@ -16,8 +16,9 @@ interface Walk {
 }
 
 /** The path on which a property was decided, as plain data. */
-export function pathOf({ compiled, expander }: Search, { property, indexPath, step }: Found): Path {
-  const walk = walkAlong(compiled, expander, indexPath());
+export function pathOf(search: Search, { property, indexPath, step }: Found): Path {
+  const { compiled, expander } = search;
+  const walk = walkAlong(search, indexPath());
   if (step === undefined) return formOfWalk(compiled, walk);
   const before = endOf(walk);
   const last = stepWith(expander, before, (one) =>
@@ -28,8 +29,8 @@ export function pathOf({ compiled, expander }: Search, { property, indexPath, st
   return formOfWalk(compiled, { ...walk, steps: [...walk.steps, last] });
 }
 
-export const pathAlong = ({ compiled, expander }: Search, indexPath: IndexPath): Path =>
-  formOfWalk(compiled, walkAlong(compiled, expander, indexPath));
+export const pathAlong = (search: Search, indexPath: IndexPath): Path =>
+  formOfWalk(search.compiled, walkAlong(search, indexPath));
 
 /**
  * The path to the source of a lasso, continued along its stem and cycle. If rising numbers increase on the cycle of a reduced search, the
@@ -38,7 +39,7 @@ export const pathAlong = ({ compiled, expander }: Search, indexPath: IndexPath):
 export function lassoPathOf(search: Search, graph: Graph, { source, stem, cycle }: Lasso): Path {
   const { compiled, expander } = search;
   const { labels, orbits } = compiled;
-  const { start, steps } = walkAlong(compiled, expander, search.indexPathTo(source));
+  const { start, steps } = walkAlong(search, search.indexPathTo(source));
   const all = [...steps];
   for (const edge of [...stem, ...cycle]) {
     const before = endOf({ start, steps: all });
@@ -50,13 +51,9 @@ export function lassoPathOf(search: Search, graph: Graph, { source, stem, cycle 
         ? label === edgeLabel
         : orbits.risenBetween(before, state) === risesIn(graph, edge) &&
           shapeOf(labels.transitionOf(label)) === shape;
-    all.push(
-      stepWith(
-        expander,
-        before,
-        (one) => areEqual(representative(compiled, one.state), target) && isOfEdge(one),
-      ),
-    );
+    const isWanted = (one: Step) =>
+      areEqual(representative(compiled, one.state), target) && isOfEdge(one);
+    all.push(stepWith(expander, before, isWanted));
   }
   const path = formOfWalk(compiled, { start, steps: all });
   return { ...path, loop: steps.length + stem.length };
@@ -74,11 +71,7 @@ export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Pat
  * Replays an index path. A reduced search took its steps from representatives, so each is replaced by a concrete step into the same orbit.
  * Such a step exists because the states of an orbit have the same steps, up to permutations and shifts.
  */
-function walkAlong(
-  compiled: CompiledModel,
-  expander: Search['expander'],
-  [first = 0, ...numbers]: IndexPath,
-): Walk {
+function walkAlong({ compiled, expander }: Search, [first = 0, ...numbers]: IndexPath): Walk {
   const { orbits } = compiled;
   const start = compiled.initial[first]!;
   const steps: Successor[] = [];
@@ -99,11 +92,7 @@ function walkAlong(
 
 const endOf = ({ start, steps }: Walk): Int32Array => steps.at(-1)?.state ?? start;
 
-function stepWith(
-  expander: Search['expander'],
-  state: Int32Array,
-  isWanted: (step: Step) => boolean,
-): Step {
+function stepWith(expander: Expander, state: Int32Array, isWanted: (step: Step) => boolean): Step {
   const step = expander.stepsFrom(state).find(isWanted);
   if (step === undefined) throw new Error('no step connects two consecutive states of a path');
   return step;

@@ -1,3 +1,4 @@
+import type { CompiledModel } from '../compiled-model.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { MemoisedPropertyChecker } from '../properties/memoised-property-checker.ts';
 import type { Steps } from '../steps/steps.ts';
@@ -15,16 +16,11 @@ export class PropertyFilter {
   #indices = 0;
   #capacity = 0;
 
-  constructor(
-    properties: MemoisedPropertyChecker,
-    memory: KernelMemory,
-    steps: Steps,
-    slots: number,
-  ) {
-    this.#properties = properties;
+  constructor(compiled: CompiledModel, memory: KernelMemory, steps: Steps) {
+    this.#properties = compiled.propertyChecker;
     this.#memory = memory;
     this.#steps = steps;
-    this.#slots = slots;
+    this.#slots = compiled.slots;
     this.#table = memory.newMemoTable([]);
   }
 

@@ -23,24 +23,27 @@ export interface Walked {
  * Takes random walks from the initial states until a limit is reached or enough is found. The seed determines the walks.
  * @param onWalk receives each walk. Without it, walks are not recorded
  */
-export const randomWalk = (seed: number, onWalk?: (walked: Walked) => void) =>
-  function* walks(search: Search): Generator<void, void, void> {
-    const random = randomNumbers(seed);
-    search.start();
-    const starts = search.size;
-    let steps = 0;
-    let yieldAt = SLICE;
-    while (!search.isOver) {
-      const length = walk(search, random(starts), random, onWalk);
-      steps += length;
-      // Without transitions from the initial states the loop would never yield.
-      if (length === 0) break;
-      if (steps < yieldAt) continue;
-      yieldAt = steps + SLICE;
-      yield;
-    }
-    if (!search.isOver) search.stop('random walks never end');
-  };
+export function* randomWalk(
+  search: Search,
+  seed: number,
+  onWalk?: (walked: Walked) => void,
+): Generator<void, void, void> {
+  const random = randomNumbers(seed);
+  search.start();
+  const starts = search.size;
+  let steps = 0;
+  let yieldAt = SLICE;
+  while (!search.isOver) {
+    const length = walk(search, random(starts), random, onWalk);
+    steps += length;
+    // Without transitions from the initial states the loop would never yield.
+    if (length === 0) break;
+    if (steps < yieldAt) continue;
+    yieldAt = steps + SLICE;
+    yield;
+  }
+  if (!search.isOver) search.stop('random walks never end');
+}
 
 /** Walks from an initial state until no transition is enabled or the walk is long enough, and returns its length. */
 function walk(

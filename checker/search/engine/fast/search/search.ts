@@ -1,5 +1,4 @@
 import { FunctionFailed } from '../../../../language/errors.ts';
-import type { StateForm } from '../../../semantics/transition.ts';
 import type { Stoppable } from '../../limits/run-within.ts';
 import type { DiskProgress, Restored, Stop } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
@@ -13,7 +12,7 @@ import { Samples } from './samples.ts';
 import { VisitedSet } from './visited-set.ts';
 
 /** The number of states whose predicates are evaluated between two checks of the clock. It is small because predicates may be slow. */
-const PREDICATE_SLICE = 64;
+export const PREDICATE_SLICE = 64;
 
 /** A violation of a property, or a witness for it. */
 export interface Found {
@@ -22,6 +21,12 @@ export interface Found {
   readonly indexPath: () => IndexPath;
   /** The index of the deciding step, if there is one. */
   readonly step: number | undefined;
+}
+
+/** Computes the index path of a finding now, so that it no longer depends on the search's parent pointers. */
+export function pinned(found: Found): Found {
+  const indexPath = found.indexPath();
+  return { ...found, indexPath: () => indexPath };
 }
 
 /** The conditions under which a search ends early. */
@@ -99,12 +104,7 @@ export class Search implements Stoppable {
     this.steps = compiled.stepsIn(this.#memory);
     this.#memory.model = this.steps;
     this.expander = new Expander(compiled, this.#memory, this.steps);
-    this.#filter = new PropertyFilter(
-      compiled.propertyChecker,
-      this.#memory,
-      this.steps,
-      compiled.slots,
-    );
+    this.#filter = new PropertyFilter(compiled, this.#memory, this.steps);
     const store = storage.storeIn?.(this.#memory);
     this.#visited = store?.visited ?? new VisitedSet();
     this.rows = store?.rows ?? new Rows(this.#memory);
@@ -422,9 +422,5 @@ export class Search implements Stoppable {
       if (error instanceof FunctionFailed) return true;
       throw error;
     }
-  }
-
-  sampled(): readonly StateForm[] {
-    return this.samples.states.map((state) => this.compiled.formOf(state));
   }
 }

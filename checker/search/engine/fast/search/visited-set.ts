@@ -1,4 +1,4 @@
-import { type Kernel, kernelIn, newMemory } from '../kernel/kernel.ts';
+import { kernelIn, newMemory } from '../kernel/kernel.ts';
 
 /** The total number of regions in all shards, and the size of a line in bytes; see `kernel/source/visited-set.ts`. */
 const REGIONS = 2 ** 11;
@@ -71,10 +71,7 @@ export class VisitedSet {
 /** Consecutive regions of the set, in their own WebAssembly memory. */
 class Shard {
   readonly #memory = newMemory();
-  readonly #kernel: Kernel = kernelIn(this.#memory, {
-    computeResult: () => 0,
-    evaluateConditions: () => 0,
-  });
+  readonly #kernel = kernelIn(this.#memory);
   readonly #ints = new Int32Array(this.#memory.buffer);
   /** The number of fingerprints, which is only an estimate after a split. */
   size = 0;

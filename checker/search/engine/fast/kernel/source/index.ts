@@ -1,31 +1,6 @@
 // The kernel works only on its linear memory, which JavaScript fills. It calls back into JavaScript on a memo miss.
 
-export {
-  alive,
-  buildRows,
-  capacity,
-  conditions,
-  endStepTable,
-  environmentCounts,
-  expand,
-  fillEffectDelta,
-  fillStepDeltas,
-  fingerprintSuccessors,
-  fingerprints,
-  firstStepTable,
-  found,
-  infos,
-  isCounting,
-  isFiltering,
-  keep,
-  lookUp,
-  maxHeadroom,
-  maxInFlight,
-  pruned,
-  recent,
-  results,
-  transitions,
-} from './expand';
+export * from './expand';
 export {
   bucketMask,
   buckets,
