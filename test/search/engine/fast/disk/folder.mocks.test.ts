@@ -97,9 +97,9 @@ test('a search with different settings, options or programs is refused', async (
   await expect(searched(4)).rejects.toThrow(
     'it holds a search with a different choice of settings',
   );
-  await expect(searched(5, { symmetry: true })).rejects.toThrow('another choice of options');
+  await expect(searched(5, { symmetry: true })).rejects.toThrow('a different choice of options');
   await expect(searched(5, { disk: { folder, program: 'other' } })).rejects.toThrow(
-    'another version of the models or of Holds',
+    'a different version of the models or of Holds',
   );
 });
 
