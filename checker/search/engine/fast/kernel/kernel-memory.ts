@@ -7,6 +7,9 @@ export const WORD = 4;
 /** The size of the cache of recent fingerprints; see `recent` in `source/expand.ts`. */
 const RECENT = 2 ** 15;
 
+/** Twice `MAX_TABLE_BYTES`, so that the block that exceeds this limit still fits. Pages cost nothing until they are written. */
+const RESULT_REGION = 2 ** 27;
+
 const INITIAL_BUCKETS = 2 ** 12;
 
 /** The size of a slot in bytes. */
@@ -35,9 +38,10 @@ export class KernelMemory {
   readonly slotSize: SlotSize;
   readonly rowSize: number;
   readonly #maxId: number;
-  /** Permanent data grows upwards to `#end`. Results, which can be cleared, grow downwards from the top to `#results`. */
+  /** The size of the results in the reusable region, which starts at `#results`. */
+  resultBytes = 0;
+  readonly #results: number;
   #end = 64;
-  #results: number;
   #tableCount = 0;
   #tableCapacity = 0;
   #entries = 0;
@@ -49,7 +53,7 @@ export class KernelMemory {
     this.ints = new Int32Array(memory.buffer);
     this.slots = new ARRAYS[slotSize](memory.buffer);
     this.slotSize = slotSize;
-    this.#results = this.#top;
+    this.#results = this.reserve(RESULT_REGION);
     this.#maxId = slotSize === 4 ? 2 ** 31 - 1 : 2 ** (8 * slotSize) - 1;
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
     // Empty buckets point to address 0, which must not look like an entry of any memo table.
@@ -62,37 +66,25 @@ export class KernelMemory {
     this.#rehash(INITIAL_BUCKETS);
   }
 
-  /** Leaves a margin, because the kernel may read a SIMD vector past the end of an entry. */
-  get #top(): number {
-    return this.bytes.length - 4 * FINGERPRINT;
-  }
-
-  get resultBytes(): number {
-    return this.#top - this.#results;
-  }
-
   /** Allocates permanent, zeroed and aligned memory. @throws RangeError if there is none left */
   reserve(bytes: number): number {
     const address = FINGERPRINT * Math.ceil(this.#end / FINGERPRINT);
     return this.#take(address, bytes);
   }
 
-  /** Allocates uninitialised integers that stay valid until `clearResults`. */
+  /** Allocates uninitialised integers that stay valid until `clearResults`. Once the reusable region is full, they are permanent. */
   allocateResult(integers: number): number {
-    this.#requireSpace(this.#end + WORD * integers);
-    this.#results -= WORD * integers;
-    return this.#results;
+    const bytes = WORD * integers;
+    if (this.resultBytes + bytes > RESULT_REGION) return this.#take(this.#end, bytes);
+    this.resultBytes += bytes;
+    return this.#results + this.resultBytes - bytes;
   }
 
   #take(address: number, bytes: number): number {
-    this.#requireSpace(address + bytes);
+    if (address + bytes > this.bytes.length)
+      throw new RangeError('Array buffer allocation failed: no memory is left for memo tables');
     this.#end = address + bytes;
     return address;
-  }
-
-  #requireSpace(end: number): void {
-    if (end > this.#results)
-      throw new RangeError('Array buffer allocation failed: no memory is left for memo tables');
   }
 
   /** Copies integers into permanent memory, and returns their address. */
@@ -107,7 +99,7 @@ export class KernelMemory {
     const first = (this.kernel.buckets.value >>> 0) / WORD;
     this.ints.fill(0, first, first + this.kernel.bucketMask.value + 1);
     this.#entries = 0;
-    this.#results = this.#top;
+    this.resultBytes = 0;
   }
 
   /** Dereferences a pointer. */
