@@ -161,7 +161,7 @@ test('a state that an action stores for another action is reported', async () =>
   });
   await expect(
     check(configure(spec(keeper, { about: '', properties: [] })), searching('bfs')),
-  ).rejects.toThrow('keeper: action "use": reads a state that an earlier call was given');
+  ).rejects.toThrow('keeper: action "use": reads a state that was passed to an earlier call');
 });
 
 test('a promise is neither an answer of a property nor the members of forEach', async () => {

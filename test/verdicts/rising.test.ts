@@ -74,7 +74,7 @@ describe('a function that depends on an absolute number is refused', () => {
   ])('%s', async (_, fails) => {
     const checked = check(configure(campaigns(fails)), searching('bfs'));
     await expect(checked).rejects.toThrow(
-      'campaigns: action "campaign" of role server depends on how far the numbers of term have risen',
+      'campaigns: action "campaign" of role server depends on the absolute values of the rising numbers of term',
     );
   });
 
@@ -94,7 +94,7 @@ describe('a function that depends on an absolute number is refused', () => {
       { about: 'a server that looks at its term', rising: { term: 2 }, properties: [] },
     );
     await expect(check(configure(fragileSpec), searching('bfs'))).rejects.toThrow(
-      'action "look" of role server depends on how far the numbers of term have risen',
+      'action "look" of role server depends on the absolute values of the rising numbers of term',
     );
   });
 
@@ -122,7 +122,7 @@ describe('a function that depends on an absolute number is refused', () => {
       properties: [invariant('never that one', holds)],
     });
     await expect(check(configure(clockSpec), searching('bfs'))).rejects.toThrow(
-      'clock: property "never that one" depends on how far the numbers of term have risen',
+      'clock: property "never that one" depends on the absolute values of the rising numbers of term',
     );
   });
 });

@@ -78,7 +78,7 @@ describe('a property that is not symmetric is refused', () => {
   test.each([5, 6])('with %i clients', async (clients) => {
     for (const property of [lastFirst, inOrder])
       await expect(checked(property, clients)).rejects.toThrow(
-        /tickets: property ".*" treats .*client-1.* differently, though symmetric/,
+        /tickets: property ".*" treats .*client-1.* differently, which breaks the declared symmetry/,
       );
   });
 });

@@ -42,7 +42,7 @@ export class StoredForm {
       if (known === undefined) this.#records.push(part);
       else if (Object.getPrototypeOf(known) !== Object.getPrototypeOf(part))
         throw new ModelError(
-          `two types of Records have the name ${name}, so what is stored does not say which it is. Give each a name: Record({ … }, 'Name').`,
+          `two Record types are named ${name}, so a stored value would be ambiguous. Give each its own name: Record({ … }, 'Name').`,
         );
     });
 
@@ -95,7 +95,7 @@ export class StoredForm {
     const missing = Object.keys(like.toObject()).find((field) => !Object.hasOwn(fields, field));
     if (stray !== undefined && missing !== undefined)
       throw new ModelError(
-        `a stored ${name} has the field "${stray}", which the model does not have, but no "${missing}". If it was renamed, rename it in what is stored; otherwise remove it there.`,
+        `a stored ${name} has the field "${stray}", which the model does not have, but no "${missing}". If the field was renamed, rename it in the stored data. Otherwise, remove it from the stored data.`,
       );
     return like.clear().merge(fields);
   }
@@ -111,7 +111,7 @@ export class StoredForm {
 
 const unknownType = (name: string): ModelError =>
   new ModelError(
-    `the type of the Record ${name} is not known, since the first state has none. Name it: records: [${name}].`,
+    `the type of the Record ${name} is unknown, because the initial state contains no instance of it. Declare it with records: [${name}].`,
   );
 
 /** Whether a value is a Record with a declared type, as opposed to one that `value` created. */

@@ -63,7 +63,7 @@ test.each([
   [
     'a role',
     { node: () => ({ led: 1 }), nod: () => ({ led: 1 }) },
-    'the history names role nod, which does not exist; there is only node',
+    'the history names role nod, which does not exist. The roles are: node',
   ],
   [
     'a kind of facts',

@@ -245,6 +245,6 @@ test('with rising numbers a formula reads states, and refuses steps', async () =
   await expect(
     decided(about(({ someStep }) => someStep(() => true))),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: terms: property "it is so" is about steps, which cannot be told apart where states differ only by a shift of rising numbers. Check it with --set rising=false.]`,
+    `[ModelError: terms: property "it is so" has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.]`,
   );
 });

@@ -283,11 +283,11 @@ test('predicates of different processes cannot lead to one another', async () =>
   await expect(
     check({ ...mixed, properties: [mixed.properties[0] as never] }, searching('bfs')),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: callers: property "mixed" leads from each desk to each caller; both must be about the same processes.]`,
+    `[ModelError: callers: property "mixed" leads from each desk to each caller. The trigger and the goal must refer to the same processes.]`,
   );
   await expect(
     check({ ...mixed, properties: [mixed.properties[1] as never] }, searching('bfs')),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: callers: property "unknown" names role nobody, which does not exist; there is only desk, caller.]`,
+    `[ModelError: callers: property "unknown" names role nobody, which does not exist. The roles are: desk, caller.]`,
   );
 });

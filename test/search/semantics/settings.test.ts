@@ -85,20 +85,20 @@ describe('a model is refused', () => {
     const { start, step } = words;
     const role = { initial, actions: { go: () => step(1, start('nap', 1)) } };
     await expect(tested(role)).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: odd: action "go" of role clock starts or stops timer "nap", which its role does not declare in "timers"; there are: none.]`,
+      `[ModelError: odd: action "go" of role clock starts or stops timer "nap", which its role does not declare in "timers". Declared timers: none.]`,
     );
   });
 
   test('if it starts a timer with an invalid number of ticks', async () => {
     const role = { initial, timers: { nap: () => undefined }, initialTimers: { nap: 0.5 } };
     await expect(tested(role)).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: odd: initialTimers of role clock starts timer "nap" with 0.5 ticks; give a whole number from 0 to 1000.]`,
+      `[ModelError: odd: initialTimers of role clock starts timer "nap" with 0.5 ticks. Use an integer from 0 to 1000.]`,
     );
   });
 
   test('if it may become Byzantine, but has no alphabet', async () => {
     await expect(tested({ initial }, { byzantine: 1 })).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: odd: byzantine=1, but no role whose processes may become Byzantine declares an "alphabet".]`,
+      `[ModelError: odd: byzantine=1 requires a role that may become Byzantine to declare an "alphabet" of the messages it can forge.]`,
     );
   });
 
@@ -107,7 +107,7 @@ describe('a model is refused', () => {
     const byzantine = (count: number) => tested(role, { byzantine: 1 }, count);
     expect((await byzantine(31)).states).toBe(32);
     await expect(byzantine(32)).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: odd: byzantine=1 is possible with up to 31 processes; there are 32.]`,
+      `[ModelError: odd: byzantine=1 supports at most 31 processes, but the model has 32.]`,
     );
   });
 
@@ -162,6 +162,6 @@ test('unknown roles in the environment are refused', async () => {
   const choices = { ...leasesSpec.choices, pausing: ['cleint'] };
   const configuration = configure({ ...leasesSpec, choices });
   await expect(check(configuration, searching('bfs'))).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: leases: pausing names role cleint, which does not exist; there is only server, client.]`,
+    `[ModelError: leases: pausing names role cleint, which does not exist. The roles are: server, client.]`,
   );
 });

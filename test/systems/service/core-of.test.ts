@@ -112,7 +112,7 @@ test('a state of an older model is read, or refused with what is missing', () =>
   expect(server.read(older)).toEqual(server.first.next);
   expect(server.read({ ...older, commitIndex, leader: null })).toEqual(server.first.next);
   expect(() => server.read({ ...older, leader: null })).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: a stored Server has the field "leader", which the model does not have, but no "commitIndex". If it was renamed, rename it in what is stored; otherwise remove it there.]`,
+    `[ModelError: a stored Server has the field "leader", which the model does not have, but no "commitIndex". If the field was renamed, rename it in the stored data. Otherwise, remove it from the stored data.]`,
   );
   expect(() => server.read({ ...older, votedFor: 7 })).toThrowErrorMatchingInlineSnapshot(
     `[ModelError: state of server.votedFor is a number, but in the model it is a process id.]`,

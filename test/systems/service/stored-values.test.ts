@@ -83,7 +83,7 @@ test('a stored Record is known by its fields if its type had another name', () =
     List([Line({ count: 2, text: 'a cup' })]),
   );
   expect(() => read([{ '#record': '$i', size: 2 }])).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: the type of the Record $i is not known, since the first state has none. Name it: records: [$i].]`,
+    `[ModelError: the type of the Record $i is unknown, because the initial state contains no instance of it. Declare it with records: [$i].]`,
   );
 });
 

@@ -43,7 +43,7 @@ export const formulaPredicatesOf = (
       }
       if (transformed.length > 0)
         throw new ModelError(
-          `${place} is about steps, which cannot be told apart where states differ only by a shift of rising numbers. Check it with --set rising=false.`,
+          `${place} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
       const memo = memoisedPredicate(place, one, true, view, calls, both);
       return { over: one.over, isTrue: (both: Int32Array) => memo.ask(both, []) === 1 };

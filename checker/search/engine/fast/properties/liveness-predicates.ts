@@ -80,7 +80,7 @@ function subjectsOf(
   if (one === undefined) return [[]];
   if (other !== undefined && (other.over !== one.over || roleOf(one) !== roleOf(other)))
     throw new ModelError(
-      `${place} leads from ${subjectText(trigger)} to ${subjectText(goal)}; both must be about the same processes.`,
+      `${place} leads from ${subjectText(trigger)} to ${subjectText(goal)}. The trigger and the goal must refer to the same processes.`,
     );
   return processTuplesOf(one, view);
 }

@@ -48,7 +48,7 @@ export class EnvironmentSteps {
     this.#isTimed = (hasClocks && drift === 0) || processes.some(({ role }) => role.timers);
     if (this.#isTimed && synchronous && this.#processes > MAX_PROCESSES)
       throw new ModelError(
-        `${values.name}: ${this.#processes} processes are too many for a synchronous network; there can be ${MAX_PROCESSES}.`,
+        `${values.name}: a synchronous network supports at most ${MAX_PROCESSES} processes, but the model has ${this.#processes}.`,
       );
     this.#heal = faultStates.hasPartitions ? labels.add('heal', () => ({ kind: 'heal' })) : -1;
     this.#clocks =

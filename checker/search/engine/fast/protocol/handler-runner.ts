@@ -254,12 +254,12 @@ export class HandlerRunner implements Handlers {
       if (!Object.hasOwn(timers, timer)) {
         const known = Object.keys(timers).join(', ') || 'none';
         throw new ModelError(
-          `${place} starts or stops timer "${timer}", which its role does not declare in "timers"; there are: ${known}.`,
+          `${place} starts or stops timer "${timer}", which its role does not declare in "timers". Declared timers: ${known}.`,
         );
       }
       if (ticks !== null && !(Number.isInteger(ticks) && ticks >= 0 && ticks <= MAX_TICKS))
         throw new ModelError(
-          `${place} starts timer "${timer}" with ${ticks} ticks; give a whole number from 0 to ${MAX_TICKS}.`,
+          `${place} starts timer "${timer}" with ${ticks} ticks. Use an integer from 0 to ${MAX_TICKS}.`,
         );
     }
   }

@@ -31,7 +31,7 @@ export function partitionsOf(
   const chosen = processes.filter(({ roleName }) => isAmong(roleName, partitioning)).length;
   if (processes.length > MAX_PROCESSES || chosen > MAX_PARTITIONED) {
     throw new ModelError(
-      `${name}: ${chosen} of ${processes.length} processes may be cut off; that is more than ${MAX_PARTITIONED} of ${MAX_PROCESSES}. Name fewer roles in "partitioning".`,
+      `${name}: ${chosen} of ${processes.length} processes may be cut off, but partitions support at most ${MAX_PARTITIONED} of ${MAX_PROCESSES}. Name fewer roles in "partitioning".`,
     );
   }
   return cutsOf(protocol, environment).map((cut) => ({

@@ -202,7 +202,7 @@ export class ProtocolValues {
       const to = this.#numbers.get(send.to);
       if (to === undefined)
         throw new ModelError(
-          `${place} sends to ${String(send.to)}, which is no process of ${this.name}.`,
+          `${place} sends to ${String(send.to)}, which is not a process of ${this.name}.`,
         );
       if (envelope < 0 || send.message !== message)
         envelope = this.envelopeOf(place, sender, send.message);
@@ -236,7 +236,7 @@ export class ProtocolValues {
       'from' in message
     ) {
       throw new ModelError(
-        `${place} sends ${JSON.stringify(message)}; a message is plain data with a kind, and without a field "from".`,
+        `${place} sends ${JSON.stringify(message)}. A message must be a plain object with a string "kind" and no "from" field.`,
       );
     }
     return internPair(this.envelopes, sender, this.messages.idOf(message));

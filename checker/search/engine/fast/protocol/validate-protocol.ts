@@ -29,7 +29,7 @@ export function validateRoles(
   const stray = named.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));
   if (stray !== undefined) {
     throw new ModelError(
-      `${name}: ${stray.what} names role ${stray.role}, which does not exist; there is only ${Object.keys(roles).join(', ')}.`,
+      `${name}: ${stray.what} names role ${stray.role}, which does not exist. The roles are: ${Object.keys(roles).join(', ')}.`,
     );
   }
 }
@@ -55,10 +55,10 @@ export function validateByzantine(instance: ProtocolInstance, environment: Envir
   if (byzantine === 0) return;
   if (processes.length > MAX_PROCESSES)
     throw new ModelError(
-      `${name}: byzantine=${byzantine} is possible with up to ${MAX_PROCESSES} processes; there are ${processes.length}.`,
+      `${name}: byzantine=${byzantine} supports at most ${MAX_PROCESSES} processes, but the model has ${processes.length}.`,
     );
   if (byzantineCandidates(instance, environment).length === 0)
     throw new ModelError(
-      `${name}: byzantine=${byzantine}, but no role whose processes may become Byzantine declares an "alphabet".`,
+      `${name}: byzantine=${byzantine} requires a role that may become Byzantine to declare an "alphabet" of the messages it can forge.`,
     );
 }

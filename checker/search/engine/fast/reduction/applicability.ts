@@ -16,7 +16,7 @@ export function whyUnreduced(
     [!symmetry, 'it is turned off'],
     [strategy === 'random', 'random walks do not use it'],
     [hasNamedTimers(model), 'timers are named after processes'],
-    [properties.some(({ kind }) => isLiveness(kind)), 'a property is about infinite runs'],
+    [properties.some(({ kind }) => isLiveness(kind)), 'the spec has a liveness property'],
     [properties.some(({ kind }) => kind === 'refinement'), 'a property is a refinement'],
   ];
   return obstacles.find(([applies]) => applies)?.[1];

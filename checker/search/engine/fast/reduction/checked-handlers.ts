@@ -82,7 +82,7 @@ export class CheckedHandlers implements Handlers {
     // If the initial states are checked, a crash needs no check: its result follows from them and the durable fields.
     return this.#keepsInitial
       ? crash(process, local)
-      : this.#results('what a crash leaves', crash, process, local);
+      : this.#results('the post-crash state', crash, process, local);
   }
 
   restart(process: number, local: number): readonly HandlerResult[] {

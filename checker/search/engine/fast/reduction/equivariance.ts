@@ -40,8 +40,8 @@ export function checkEquivariance<Input, Result>(
   const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, differsBy);
   throw new ErrorClass(
     `${tested.placeOf(input, result, other)} ${fault}.\n` +
-      `  input: ${tested.inputText(input)}\n  its answer: ${tested.resultText(result, input)}\n` +
-      `  ${how}: ${tested.inputText(image)}\n  its answer: ${tested.resultText(other, image)}\n${remedy}`,
+      `  input: ${tested.inputText(input)}\n  result: ${tested.resultText(result, input)}\n` +
+      `  ${how}: ${tested.inputText(image)}\n  result: ${tested.resultText(other, image)}\n${remedy}`,
   );
 }
 

@@ -107,7 +107,7 @@ export class Slots {
       .join();
     if (Object.keys(state).sort().join() !== names) {
       throw new ModelError(
-        `${this.model}: an initial state has the fields ${Object.keys(state).join()}, another has ${names}.`,
+        `${this.model}: one initial state has the fields ${Object.keys(state).join()}, but another has ${names}. Give all initial states the same fields.`,
       );
     }
     return this.fields

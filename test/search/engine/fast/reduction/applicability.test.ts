@@ -25,7 +25,7 @@ test.each([
 
 test.each([
   ['timers are named after processes', circuitBreakerSpec],
-  ['a property is about infinite runs', paxosProgressSpec],
+  ['the spec has a liveness property', paxosProgressSpec],
   ['a property is a refinement', paxosRefinesConsensusSpec],
 ])('states are not reduced where %s', (reason, spec) => {
   expect(why(spec)).toBe(reason);

@@ -91,26 +91,26 @@ describe('a protocol is refused', () => {
       on: { lend: (local, { token }) => step(local.set('odd', token === Token.at(2))) },
     });
     expect(await complaint(odd)).toMatchInlineSnapshot(`
-      "holders: handler "lend" of role holder depends on how far the numbers of loan have risen, which it must not.
+      "holders: handler "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences.
         input: holder-2 in {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}} with {"kind":"lend","token":{"#rising":["loan",1]}} from holder-1
-        its answer: {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}}
+        result: {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}}
         with every loan 1 higher: holder-2 in {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",1]}} with {"kind":"lend","token":{"#rising":["loan",2]}} from holder-1
-        its answer: {"#record":"Local","odd":true,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",1]}}
-      The second answer must be the first one with every loan 1 higher. Look for a number that is compared with a constant, or made from the first number in the middle of a run; before the first one use \`none\`. Or turn this off: --set rising=false."
+        result: {"#record":"Local","odd":true,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",1]}}
+      The second result must equal the first with every loan 1 higher. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false."
     `);
   });
 
   test('if an action starts from a constant', async () => {
     const reset = specOf({ actions: { lend: (local) => step(local.set('token', Token.at(1))) } });
     expect(await firstLine(reset)).toMatchInlineSnapshot(
-      `"holders: action "lend" of role holder depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: action "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
   test('if a crash resets a number to the first one', async () => {
     const forgetful = specOf({ durable: ['odd'] }, { faults: { crash: 1, restart: 1 } });
     expect(await firstLine(forgetful)).toMatchInlineSnapshot(
-      `"holders: what a crash leaves of role holder depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: the post-crash state of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
@@ -119,7 +119,7 @@ describe('a protocol is refused', () => {
     expect(
       await firstLine(specOf({ recover }, { faults: { crash: 1, restart: 1 } })),
     ).toMatchInlineSnapshot(
-      `"holders: recover of role holder depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: recover of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 });
@@ -130,7 +130,7 @@ describe('a spec is refused', () => {
       most: atMost<never, never>(3, 'holder' as never, ({ token }: Local) => token),
     };
     expect(await firstLine(specOf({}, { bounds }))).toMatchInlineSnapshot(
-      `"holders: bound "most" depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: bound "most" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
@@ -139,7 +139,7 @@ describe('a spec is refused', () => {
       holder.map(({ token }) => token).reduce(Token.max),
     );
     expect(await firstLine(specOf({}, { bounds: { most } }))).toMatchInlineSnapshot(
-      `"holders: bound "most" depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: bound "most" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
@@ -151,7 +151,7 @@ describe('a spec is refused', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"holders: property "nobody has the second token" depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: property "nobody has the second token" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
@@ -166,7 +166,7 @@ describe('a spec is refused', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"holders: property "nobody gets the third token" depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: property "nobody gets the third token" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
@@ -178,7 +178,7 @@ describe('a spec is refused', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"holders: property "someone gets the third token" depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: property "someone gets the third token" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 });
@@ -192,7 +192,7 @@ describe('a history is refused', () => {
     });
     const unfair = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
     expect(await firstLine(unfair)).toMatchInlineSnapshot(
-      `"holders: history record depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: history record depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 
@@ -204,7 +204,7 @@ describe('a history is refused', () => {
     });
     const unfair = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
     expect(await firstLine(unfair)).toMatchInlineSnapshot(
-      `"holders: history note of role holder depends on how far the numbers of loan have risen, which it must not."`,
+      `"holders: history note of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 });
@@ -247,11 +247,11 @@ describe('a plain system', () => {
   test('is refused if an action compares with a constant', async () => {
     const stops = counters((token) => token < Token.at(3) && token.next);
     expect(await firstLine(stops)).toMatchInlineSnapshot(
-      `"counters: action "rise" depends on how far the numbers of loan have risen, which it must not."`,
+      `"counters: action "rise" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
     const jumps = counters((token) => (token === Token.first ? Token.at(2) : token.next));
     expect(await firstLine(jumps)).toMatchInlineSnapshot(
-      `"counters: action "rise" depends on how far the numbers of loan have risen, which it must not."`,
+      `"counters: action "rise" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
 });

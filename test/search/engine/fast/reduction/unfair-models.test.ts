@@ -71,12 +71,12 @@ describe('a protocol that treats symmetric processes differently is reported by 
         step({ met: isFirst(from) ? 0 : 2, last: from }),
     };
     expect(await complaint(specOf({ on }))).toMatchInlineSnapshot(`
-      "greeters: handler "hello" of role server treats server-1 specially, though symmetric.
+      "greeters: handler "hello" of role server treats server-1 specially, which breaks the declared symmetry.
         input: server-2 in {"last":null,"met":0} with {"kind":"hello"} from server-1
-        its answer: {"last":{"#id":"server-1"},"met":0}
+        result: {"last":{"#id":"server-1"},"met":0}
         renamed (server-1 is now server-2, server-2 is now server-1): server-1 in {"last":null,"met":0} with {"kind":"hello"} from server-2
-        its answer: {"last":{"#id":"server-2"},"met":2}
-      The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry."
+        result: {"last":{"#id":"server-2"},"met":2}
+      The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });
 
@@ -86,7 +86,7 @@ describe('a protocol that treats symmetric processes differently is reported by 
         step({ ...local, met: isFirst(self) ? 0 : 2 }),
     };
     expect(await firstLine(specOf({ on }))).toMatchInlineSnapshot(
-      `"greeters: handler "hello" of role server treats server-1 and server-2 differently, though symmetric."`,
+      `"greeters: handler "hello" of role server treats server-1 and server-2 differently, which breaks the declared symmetry."`,
     );
   });
 
@@ -97,7 +97,7 @@ describe('a protocol that treats symmetric processes differently is reported by 
         step({ ...local, met: 1 }, ...peers.slice(0, 1).map((to) => send(to, { kind: 'hello' }))),
     };
     expect(await firstLine(specOf({ actions }))).toMatchInlineSnapshot(
-      `"greeters: action "greet" of role server treats server-3 specially, though symmetric."`,
+      `"greeters: action "greet" of role server treats server-3 specially, which breaks the declared symmetry."`,
     );
   });
 
@@ -109,7 +109,7 @@ describe('a protocol that treats symmetric processes differently is reported by 
         step({ ...local, met: 1 }),
     };
     expect(await firstLine(specOf({ actions }))).toMatchInlineSnapshot(
-      `"greeters: action "greet" of role server treats server-1 specially, though symmetric."`,
+      `"greeters: action "greet" of role server treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 });
@@ -153,24 +153,24 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
 
   test('a timer that is started with more ticks by one server', async () => {
     expect(await complaint(servers({ timers: { alarm } }))).toMatchInlineSnapshot(`
-      "clocks: timer "alarm" of role server treats server-1 specially, though symmetric.
+      "clocks: timer "alarm" of role server treats server-1 specially, which breaks the declared symmetry.
         input: server-1 in 0, alarm in 0
-        its answer: 1, alarm in 2
+        result: 1, alarm in 2
         renamed (server-1 is now server-2, server-2 is now server-1): server-2 in 0, alarm in 0
-        its answer: 1, alarm in 1
-      The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry."
+        result: 1, alarm in 1
+      The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });
 
   test('an alphabet that only one server has', async () => {
     const alphabet = ({ self }: { self: ProcessId }) => (isFirst(self) ? [{ kind: 'hello' }] : []);
     expect(await complaint(servers({ alphabet }))).toMatchInlineSnapshot(`
-      "clocks: alphabet of role server treats server-1 and server-2 differently, though symmetric.
+      "clocks: alphabet of role server treats server-1 and server-2 differently, which breaks the declared symmetry.
         input: server-2
-        its answer: nothing
+        result: nothing
         renamed (server-1 is now server-2, server-2 is now server-1): server-1
-        its answer: 0, server-1 ← {"kind":"hello"}
-      The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry."
+        result: 0, server-1 ← {"kind":"hello"}
+      The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });
 
@@ -180,7 +180,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
       return isFirst(self) ? starts : starts.reverse();
     };
     expect(await firstLine(servers({ initial }))).toMatchInlineSnapshot(
-      `"clocks: the first initial state of role server treats server-1 specially, though symmetric."`,
+      `"clocks: the first initial state of role server treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 
@@ -194,7 +194,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
     expect(
       await firstLine(specOf({}, { properties, faults: { partition: 1 } })),
     ).toMatchInlineSnapshot(
-      `"greeters: property "the first is never alone" treats server-1 specially, though symmetric."`,
+      `"greeters: property "the first is never alone" treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 });
@@ -203,7 +203,7 @@ describe('a protocol with another asymmetric part is reported', () => {
   test('an initial state', async () => {
     const initial = ({ self }: { self: ProcessId }) => ({ met: isFirst(self) ? 1 : 0, last: null });
     expect(await firstLine(specOf({ initial }))).toMatchInlineSnapshot(
-      `"greeters: initial of role server treats server-1 specially, though symmetric."`,
+      `"greeters: initial of role server treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 
@@ -213,7 +213,7 @@ describe('a protocol with another asymmetric part is reported', () => {
     expect(
       await firstLine(specOf({ recover }, { faults: { crash: 1, restart: 1 } })),
     ).toMatchInlineSnapshot(
-      `"greeters: recover of role server treats server-1 and server-3 differently, though symmetric."`,
+      `"greeters: recover of role server treats server-1 and server-3 differently, which breaks the declared symmetry."`,
     );
   });
 
@@ -224,7 +224,7 @@ describe('a protocol with another asymmetric part is reported', () => {
       ),
     };
     expect(await firstLine(specOf({}, { bounds }))).toMatchInlineSnapshot(
-      `"greeters: bound "most" treats server-1 specially, though symmetric."`,
+      `"greeters: bound "most" treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 
@@ -235,7 +235,7 @@ describe('a protocol with another asymmetric part is reported', () => {
       ),
     };
     expect(await firstLine(specOf({}, { bounds }))).toMatchInlineSnapshot(
-      `"greeters: bound "most" treats server-1 and server-2 differently, though symmetric."`,
+      `"greeters: bound "most" treats server-1 and server-2 differently, which breaks the declared symmetry."`,
     );
   });
 });
@@ -249,7 +249,7 @@ describe('a property that names a process is reported', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"greeters: property "all but the first stay polite" treats server-1 and server-3 differently, though symmetric."`,
+      `"greeters: property "all but the first stay polite" treats server-1 and server-3 differently, which breaks the declared symmetry."`,
     );
   });
 
@@ -263,7 +263,7 @@ describe('a property that names a process is reported', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"greeters: property "the first is not the last to meet somebody" treats server-1 and server-3 differently, though symmetric."`,
+      `"greeters: property "the first is not the last to meet somebody" treats server-1 and server-3 differently, which breaks the declared symmetry."`,
     );
   });
 
@@ -275,7 +275,7 @@ describe('a property that names a process is reported', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"greeters: property "the first meets nobody" treats server-1 and server-2 differently, though symmetric."`,
+      `"greeters: property "the first meets nobody" treats server-1 and server-2 differently, which breaks the declared symmetry."`,
     );
   });
 
@@ -286,7 +286,7 @@ describe('a property that names a process is reported', () => {
       ),
     ];
     expect(await firstLine(specOf({}, { properties }))).toMatchInlineSnapshot(
-      `"greeters: property "the first meets nobody" treats server-1 and server-2 differently, though symmetric."`,
+      `"greeters: property "the first meets nobody" treats server-1 and server-2 differently, which breaks the declared symmetry."`,
     );
   });
 });
@@ -318,7 +318,7 @@ describe('a history that names a process is reported', () => {
         ),
       ),
     ).toMatchInlineSnapshot(
-      `"greeters: the initial history treats some symmetric processes or values specially. It must not depend on their names; or declare no symmetry."`,
+      `"greeters: the initial history treats some processes or values specially, which breaks the declared symmetry. Make it independent of their ids, or remove the symmetry declaration."`,
     );
   });
 
@@ -332,7 +332,7 @@ describe('a history that names a process is reported', () => {
         ),
       ),
     ).toMatchInlineSnapshot(
-      `"greeters: history note of role server treats server-1 specially, though symmetric."`,
+      `"greeters: history note of role server treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 
@@ -346,7 +346,7 @@ describe('a history that names a process is reported', () => {
         ),
       ),
     ).toMatchInlineSnapshot(
-      `"greeters: history record treats server-1 specially, though symmetric."`,
+      `"greeters: history record treats server-1 specially, which breaks the declared symmetry."`,
     );
   });
 });
@@ -384,12 +384,12 @@ describe('a plain system that treats symmetric ids differently is reported by na
         votes(start, ids, (state, id) => state.of.get(ids[0] ?? id) === 0 && fair(state, id)),
       ),
     ).toMatchInlineSnapshot(`
-      "votes: action "vote" treats voter-1 and voter-3 differently, though symmetric.
+      "votes: action "vote" treats voter-1 and voter-3 differently, which breaks the declared symmetry.
         input: {"of":{"#map":[[{"#id":"voter-1"},0],[{"#id":"voter-2"},0],[{"#id":"voter-3"},1]]},"winner":null}
-        its answer: 0=1
+        result: 0=1
         renamed (voter-1 is now voter-2, voter-2 is now voter-3, voter-3 is now voter-1): {"of":{"#map":[[{"#id":"voter-1"},1],[{"#id":"voter-2"},0],[{"#id":"voter-3"},0]]},"winner":null}
-        its answer:  (in the old names)
-      The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry."
+        result:  (mapped back to the original ids)
+      The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });
 
@@ -398,20 +398,20 @@ describe('a plain system that treats symmetric ids differently is reported by na
       fair(state, id) ||
       (state.winner === null && { winner: ids.find((one) => state.of.get(one) === 1) ?? id });
     expect(await firstLine(votes(start, ids, first))).toMatchInlineSnapshot(
-      `"votes: action "vote" treats voter-3 specially, though symmetric."`,
+      `"votes: action "vote" treats voter-3 specially, which breaks the declared symmetry."`,
     );
   });
 
   test('an action that is missing for some ids', async () => {
     expect(await firstLine(votes(start, ids.slice(1), fair))).toMatchInlineSnapshot(
-      `"votes: action "vote" may be taken for voter-2, but not for voter-1, though symmetric. Take it for all, or declare no symmetry."`,
+      `"votes: action "vote" is defined for voter-2, but not for voter-1, which breaks the declared symmetry. Define the action for all of them, or remove the symmetry declaration."`,
     );
   });
 
   test('an initial state', async () => {
     const initial = { ...start, winner: ids[1] ?? null };
     expect(await firstLine(votes(initial, ids, fair))).toMatchInlineSnapshot(
-      `"votes: initial treats voter-2 specially, though symmetric."`,
+      `"votes: initial treats voter-2 specially, which breaks the declared symmetry."`,
     );
   });
 
@@ -419,6 +419,8 @@ describe('a plain system that treats symmetric ids differently is reported by na
     const initial = { ...start, of: start.of.delete(ids[2] ?? ids[0]!) };
     expect(
       await firstLine(votes(initial, ids, (state, id) => state.of.has(id) && fair(state, id))),
-    ).toMatchInlineSnapshot(`"votes: initial treats voter-3 specially, though symmetric."`);
+    ).toMatchInlineSnapshot(
+      `"votes: initial treats voter-3 specially, which breaks the declared symmetry."`,
+    );
   });
 });

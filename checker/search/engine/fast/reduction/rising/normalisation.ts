@@ -26,7 +26,7 @@ export class Normalisation implements Transformations {
   readonly isExhaustive = false;
   /** Rising numbers start at 0, so the initial states are not invariant under shifts. */
   readonly keepsInitial = false;
-  readonly translated = ' (with the old numbers)';
+  readonly translated = ' (shifted back to the original numbers)';
   #offsets: readonly number[] = TESTED_OFFSETS;
 
   constructor(families: readonly string[], states: Normaliser) {
@@ -53,9 +53,9 @@ export class Normalisation implements Transformations {
     const family = this.families[familyOf(shift, length)];
     const how = `with every ${family} ${offsetOf(shift, length)} higher`;
     return {
-      fault: `depends on how far the numbers of ${family} have risen, which it must not`,
+      fault: `depends on the absolute values of the rising numbers of ${family}, but may use only their differences`,
       how,
-      remedy: `The second answer must be the first one ${how}. Look for a number that is compared with a constant, or made from the first number in the middle of a run; before the first one use \`none\`. Or turn this off: --set rising=false.`,
+      remedy: `The second result must equal the first ${how}. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false.`,
       ErrorClass: ModelError,
     };
   }

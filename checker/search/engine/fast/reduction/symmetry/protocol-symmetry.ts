@@ -73,7 +73,7 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
     if (this.samples.every((transform) => states.every((state) => isAmong(state, transform))))
       return;
     throw new Asymmetry(
-      `${this.#model}: the initial history treats some symmetric processes or values specially. It must not depend on their names; or declare no symmetry.`,
+      `${this.#model}: the initial history treats some processes or values specially, which breaks the declared symmetry. Make it independent of their ids, or remove the symmetry declaration.`,
     );
   }
 }

@@ -30,10 +30,10 @@ export function asymmetryOf(
       ? `${members.idOf(common[0]!)} specially`
       : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} differently`;
   return {
-    fault: `treats ${subject}, though symmetric`,
+    fault: `treats ${subject}, which breaks the declared symmetry`,
     how: `renamed (${renaming.join(', ')})`,
     remedy:
-      'The second answer must be the first one with the names changed. Look for an id compared with a fixed one, the first of a list, an order of ids, or an id in a text; or declare no symmetry.',
+      'The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration.',
     ErrorClass: Asymmetry,
   };
 }

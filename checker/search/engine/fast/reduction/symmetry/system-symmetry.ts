@@ -71,7 +71,7 @@ export function permutationChecks(
     const number = numbers.get(keyOf({ name: action.name, member }));
     if (number !== undefined) return number;
     throw new ModelError(
-      `${name}: action "${action.name}" may be taken for ${readableValue(action.member)}, but not for ${readableValue(member)}, though symmetric. Take it for all, or declare no symmetry.`,
+      `${name}: action "${action.name}" is defined for ${readableValue(action.member)}, but not for ${readableValue(member)}, which breaks the declared symmetry. Define the action for all of them, or remove the symmetry declaration.`,
     );
   };
   return actions.map((action) => {

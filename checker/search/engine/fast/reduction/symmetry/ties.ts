@@ -133,5 +133,5 @@ const countOrderings = (groups: readonly (readonly number[])[]): number =>
 
 const tooManyOrderings = (orders: number): ModelError =>
   new ModelError(
-    `symmetry: in one state ${orders} orders of indistinguishable processes would have to be tried. Use fewer symmetric processes, or --symmetry off.`,
+    `symmetry: finding the representative of one state would require trying ${orders} permutations of similar processes. Use fewer symmetric processes, or add --symmetry off.`,
   );
