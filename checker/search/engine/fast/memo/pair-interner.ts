@@ -32,5 +32,3 @@ export function internPair({ ids, pairs }: PairInterner, first: number, second: 
 export const firstOf = ({ pairs }: PairInterner, id: number): number => pairs.data[2 * id]!;
 
 export const secondOf = ({ pairs }: PairInterner, id: number): number => pairs.data[2 * id + 1]!;
-
-export const countOfPairs = ({ ids }: PairInterner): number => ids.size;

@@ -237,14 +237,11 @@ export class HandlerRunner implements Handlers {
 
   #textOf({ local, batches }: HandlerResult): string {
     const values = this.#values;
-    const sends = batches.flatMap(({ to, envelopes }) =>
-      values.batches
-        .tupleOf(envelopes)
-        .map((envelope) => `${values.process(to).id} ← ${canonicalKey(values.message(envelope))}`),
-    );
     const { timers } = values.conditionOf(local);
     const running = Object.entries(timers).map(([timer, ticks]) => `timer ${timer} ${ticks}`);
-    return [canonicalKey(values.local(local)), ...running, ...sends].join(', ');
+    return [canonicalKey(values.local(local)), ...running, ...values.describeSends(batches)].join(
+      ', ',
+    );
   }
 
   /** @throws ModelError if a step uses an undeclared timer, or starts one with an invalid number of ticks */

@@ -1,5 +1,4 @@
 import {
-  countOfPairs,
   firstOf,
   internPair,
   type PairInterner,
@@ -10,10 +9,6 @@ import {
 /** Interns the states of a process, or of several symmetric processes, as pairs of a local state and an inbox. */
 export class ProcessStates {
   readonly #pairs: PairInterner = pairInterner();
-
-  get size(): number {
-    return countOfPairs(this.#pairs);
-  }
 
   idOf(local: number, inbox: number): number {
     return internPair(this.#pairs, local, inbox);

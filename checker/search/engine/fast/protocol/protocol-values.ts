@@ -9,6 +9,7 @@ import {
   withClock,
 } from '../../../../language/model/role.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
+import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { isOverConnection } from '../../../semantics/inbox.ts';
 import type { MessageForm } from '../../../semantics/transition.ts';
@@ -218,6 +219,15 @@ export class ProtocolValues {
         to,
         envelopes: this.batches.idOf(this.#isOrdered ? tuple : tuple.sort((a, b) => a - b)),
       }));
+  }
+
+  /** Formats each message of some batches for an error message. */
+  describeSends(batches: readonly MessageBatch[]): readonly string[] {
+    return batches.flatMap(({ to, envelopes }) =>
+      this.batches
+        .tupleOf(envelopes)
+        .map((one) => `${this.process(to).id} ← ${canonicalKey(this.message(one))}`),
+    );
   }
 
   /** The batches that close the connections of a crashed process. */

@@ -126,13 +126,7 @@ export class CheckedHandlers implements Handlers {
 
   #resultText({ local, batches, isFailure }: HandlerResult): string {
     if (isFailure) return 'an exception';
-    const values = this.#values;
-    const sent = batches.flatMap(({ to, envelopes }) =>
-      values.batches
-        .tupleOf(envelopes)
-        .map((one) => `${values.process(to).id} ← ${canonicalKey(values.message(one))}`),
-    );
-    return [this.#localText(local), ...sent].join(', ');
+    return [this.#localText(local), ...this.#values.describeSends(batches)].join(', ');
   }
 
   #localText(local: number): string {

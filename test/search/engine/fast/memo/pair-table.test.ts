@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  countOfPairs,
   firstOf,
   internPair,
   pairInterner,
@@ -39,7 +38,7 @@ test('a pair interner numbers pairs in the order they come', () => {
     fc.property(pairs, (all) => {
       const interner = pairInterner();
       const ids = all.map(([first, second]) => internPair(interner, first, second));
-      expect(countOfPairs(interner)).toBe(new Set(all.map(String)).size);
+      expect(interner.ids.size).toBe(new Set(all.map(String)).size);
       for (const [index, id] of ids.entries()) {
         expect([firstOf(interner, id), secondOf(interner, id)]).toEqual(all[index]);
       }

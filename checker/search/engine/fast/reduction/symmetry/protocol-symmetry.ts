@@ -1,5 +1,4 @@
 import { Asymmetry } from '../../../../../language/errors.ts';
-import { type ProtocolInstance, symmetricClasses } from '../../../../../language/model/instance.ts';
 import type { FaultStates } from '../../protocol/fault-states.ts';
 import type { HistorySlots } from '../../protocol/history-slots.ts';
 import type { ProcessStates } from '../../protocol/process-states.ts';
@@ -7,14 +6,10 @@ import type { ProtocolValues } from '../../protocol/protocol-values.ts';
 import { HistoryCheck } from '../history-check.ts';
 import { imagesBySlot, requireWholeClasses, slotsOf } from '../keyed-fields.ts';
 import type { ProtocolTransformations } from '../transformations.ts';
-import type { Permutations } from './permutations.ts';
 import { permutedInterner } from './permuted-interner.ts';
 import type { PermutedProtocol } from './permuted-protocol.ts';
 import type { PermutedValues } from './permuted-values.ts';
-import { permutationsOf, Symmetry } from './symmetry.ts';
-
-export const protocolPermutations = (instance: ProtocolInstance): Permutations | undefined =>
-  permutationsOf(symmetricClasses(instance));
+import { Symmetry } from './symmetry.ts';
 
 /** The symmetry of a protocol. A process owns its process state and the history slots keyed by its id. The fault state is unowned. */
 export class ProtocolSymmetry extends Symmetry implements ProtocolTransformations {
