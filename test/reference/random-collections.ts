@@ -101,6 +101,12 @@ export const ACTIONS: readonly ((a: number, b: number) => Action<Collections>)[]
         .flatMap(({ kind, n }) => (kind === a && list.size < b + 2 ? { list: list.push(n) } : [])),
   (a) =>
     ({ array }) => ({ array: array.length < 2 ? [...array, a] : array.slice(1) }),
+  (a, b) =>
+    ({ sent, kept }) =>
+      sent.isSuperset([message(a, b)]) && {
+        sent: sent.subtract(kept),
+        kept: kept.merge([message(b, b)]),
+      },
   // The rule must not record what it would return for members that the set lacks.
   (a, b) =>
     ({ kept }) =>

@@ -26,7 +26,8 @@ type Method = (...given: readonly unknown[]) => unknown;
 type Change = readonly [key: unknown, item: unknown, index: number];
 
 /** The markers by which Immutable.js recognises its types, and the methods that it implements with `get`, `set` and `remove`. */
-const GENERIC = /^(@@__IMMUTABLE_.*|constructor|update|(get|has|set|update|delete|remove)In)$/;
+const GENERIC =
+  /^(@@__IMMUTABLE_.*|constructor|isSuperset|update|(get|has|set|update|delete|remove)In)$/;
 
 const isFalsy = (result: unknown): boolean => !result;
 
@@ -98,10 +99,11 @@ export class TrackedCollection implements ProxyHandler<object> {
       case 'remove':
         return (member) => this.#with(member, ABSENT).proxy;
       case 'union':
-        return (...all) => {
-          const added: Set<unknown> = Reflect.apply(Set().union, Set(), all);
-          return added.reduce((set: TrackedCollection, one) => set.#with(one, true), this).proxy;
-        };
+      case 'merge':
+      case 'concat':
+        return (...all) => this.#withEach(all, true).proxy;
+      case 'subtract':
+        return (...all) => this.#withEach(all, ABSENT).proxy;
       case 'toArray':
         return () => this.#lazyArray();
       // Unlike an array's `flatMap`, that of a Set flattens any collection.
@@ -236,6 +238,12 @@ export class TrackedCollection implements ProxyHandler<object> {
     const others = this.changes.filter((change) => !isOf(change, key, index));
     const changes: readonly Change[] = [...others, [key, item, index]];
     return new TrackedCollection(this.#source, this.#reader, changes, this.#items);
+  }
+
+  /** Gives every member of some collections the same item. */
+  #withEach(collections: readonly unknown[], item: unknown): TrackedCollection {
+    const members: Set<unknown> = Reflect.apply(Set().union, Set(), collections);
+    return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this);
   }
 
   /** All entries. In a purity test the keys are clones, in another order. */
