@@ -71,9 +71,15 @@ function chosen(choices: EnvironmentChoices): readonly string[] {
   );
 }
 
-function symmetryText({ symmetry, whyUnreduced }: CheckResult): string {
-  if (symmetry !== false)
-    return `symmetry ${symmetry.isProven ? 'reduced' : 'tested, not proven'} (${count(symmetry.group)} permutations)`;
+function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): string {
+  if (symmetry !== false) {
+    const groups = [
+      symmetry.group,
+      ...scopes.map((one) => (one.symmetry ? one.symmetry.group : 1)),
+    ];
+    const size = `${new Set(groups).size > 1 ? 'up to ' : ''}${count(Math.max(...groups))}`;
+    return `symmetry ${symmetry.isProven ? 'reduced' : 'tested, not proven'} (${size} permutations)`;
+  }
   return whyUnreduced === undefined
     ? 'no symmetry reduction'
     : `declared symmetry not used: ${whyUnreduced}`;

@@ -3,6 +3,7 @@ import type { ParameterValues } from '../../../checker/language/model/parameters
 import { paintFor } from '../../../checker/output/report/paint.ts';
 import { stateParts } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTrace, terminalReport } from '../../../checker/output/report/terminal.ts';
+import { combinedResult } from '../../../checker/search/engine/combined-result.ts';
 import type { Stop } from '../../../checker/search/engine/result.ts';
 import { harmless, holding, stopped, surprising, violated } from './results.ts';
 
@@ -251,4 +252,15 @@ test('the report says what a search has taken over from its folder', () => {
   expect(reportOf({ isOutdated: true })).toContain(
     'Started from scratch: the --disk folder was written by another version of Holds.',
   );
+});
+
+test('symmetry is proven only if it is proven in every scope', () => {
+  const { result, ...rest } = holding;
+  const scopes = [
+    { ...result, symmetry: { group: 6, unreduced: 7_000_000, isProven: true } },
+    { ...result, symmetry: { group: 24, unreduced: 9_000_000, isProven: false, sampled: ['a'] } },
+  ];
+  const report = terminalReport({ ...rest, result: combinedResult(scopes) }, plain);
+  expect(report).toContain('symmetry tested, not proven (up to 24 permutations)');
+  expect(report).toContain('add --symmetry prove.');
 });

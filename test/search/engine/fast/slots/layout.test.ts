@@ -8,6 +8,7 @@ import {
   forEach,
   processes,
   reachable,
+  rulebook,
   spec,
   system,
 } from '../../../../../checker/index.ts';
@@ -85,4 +86,26 @@ test('a Map keyed by processes keeps its order, on which a model may rely', asyn
   expect(await check(configuration, searching('bfs', { engine: 'plain' }))).toMatchObject({
     states: 4,
   });
+});
+
+test('a rule records only what it returns for real members', async () => {
+  const rules = rulebook({ isLarge: (n: number) => n > 5 });
+  const model = system({
+    name: 'late',
+    rules,
+    define: () =>
+      behaviour(
+        { isLate: false, sent: Set([9]) },
+        {
+          replace: () => ({ isLate: true, sent: Set([1]) }),
+          look: ({ isLate, sent }) =>
+            isLate && sent.some((n) => rules.isLarge(n)) && { sent: Set() },
+        },
+      ),
+  });
+  const configuration = configure(
+    spec(model, { about: '', properties: [reachable('late', ({ isLate }) => isLate)] }),
+  );
+  const result = await check(configuration, searching('bfs', { engine: 'plain' }));
+  expect(result.rules?.['isLarge']?.['look']?.answers).toEqual([false]);
 });
