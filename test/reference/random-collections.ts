@@ -107,6 +107,29 @@ export const ACTIONS: readonly ((a: number, b: number) => Action<Collections>)[]
         sent: sent.subtract(kept),
         kept: kept.merge([message(b, b)]),
       },
+  // Within one call, a member is always the same object, and an added one is the object that was given.
+  (a) =>
+    forEach(
+      ({ sent }: Collections) => sent,
+      ({ sent }, one) => one.n === a && { sent: sent.filter((other) => other !== one) },
+    ),
+  () =>
+    ({ sent }) =>
+      sent.every((one) => sent.every((other) => one === other || one.kind !== other.kind)) && {
+        kept: sent,
+      },
+  (a, b) =>
+    ({ sent }) => {
+      const added = message(a, b);
+      return { array: [sent.add(added).count((one) => one === added)] };
+    },
+  // The order of these steps must not change when their members get slots.
+  (a, b) =>
+    ({ kept }) =>
+      kept
+        .union([message(a, b), message(b, a + 1)])
+        .toArray()
+        .map(({ n }) => ({ array: [n] })),
   // The rule must not record what it would return for members that the set lacks.
   (a, b) =>
     ({ kept }) =>

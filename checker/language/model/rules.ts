@@ -3,6 +3,7 @@ import { named, refuseUnlike, returning } from '../expected.ts';
 import { calling } from '../values/author.ts';
 import { firstOfEach } from '../values/by-text.ts';
 import { exactForm, formOfAnything, type Json, textOf } from '../values/canonical.ts';
+import { canonicalKey } from '../values/canonical-key.ts';
 import { type Wrap, wrapped } from './altered.ts';
 import type { ModelInstance } from './instance.ts';
 
@@ -137,9 +138,10 @@ export interface Answered {
  */
 export type RuleCoverage = Readonly<Record<string, Readonly<Record<string, Answered>>>>;
 
-/** `Answered` with the answers as values, not as forms. */
-interface Recorded extends Pick<Answered, 'alike'> {
-  readonly answers: readonly unknown[];
+/** `Answered` while it is recorded. An object is stored by its form at once, since it may read a state only during the call. */
+interface Recorded extends Answered {
+  /** For each answer the value itself, or the canonical key of an object. */
+  readonly keys: readonly unknown[];
 }
 
 /** The most different answers that are kept of a rule. */
@@ -166,14 +168,17 @@ export class RuleAnswers {
     if (name === undefined) return;
     const callers = this.#answered.get(name) ?? new Map<string, Recorded>();
     this.#answered.set(name, callers);
-    const { answers, alike } = callers.get(caller) ?? { answers: [], alike: [] };
-    const isNew = answers.length < MOST_ANSWERS && !answers.some((one) => is(one, answer));
+    const { answers, keys, alike } = callers.get(caller) ?? { answers: [], keys: [], alike: [] };
+    const isOpen = answers.length < MOST_ANSWERS;
+    const key = isOpen && typeof answer === 'object' ? keyOfAnything(answer) : answer;
+    const isNew = isOpen && !keys.some((one) => is(one, key));
     const others = input.flatMap((one, at) =>
       !alike.includes(at) && typeOf(one) === typeOf(answer) && !is(one, answer) ? [at] : [],
     );
-    if (isNew || others.length > 0 || answers.length === 0)
+    if (isNew || others.length > 0)
       callers.set(caller, {
-        answers: isNew ? [...answers, answer] : answers,
+        answers: isNew ? [...answers, formOfAnything(answer, exactForm)] : answers,
+        keys: isNew ? [...keys, key] : keys,
         alike: [...alike, ...others],
       });
   }
@@ -185,11 +190,20 @@ export class RuleAnswers {
         Object.fromEntries(
           Array.from(this.#answered.get(name) ?? [], ([caller, { answers, alike }]) => [
             caller,
-            { answers: distinct(answers.map((one) => formOfAnything(one, exactForm))), alike },
+            { answers: distinct(answers), alike },
           ]),
         ),
       ]),
     );
+  }
+}
+
+/** A rule may return something that has no canonical key, such as a lazy sequence. */
+function keyOfAnything(value: unknown): string {
+  try {
+    return canonicalKey(value);
+  } catch {
+    return String(value);
   }
 }
 

@@ -1,7 +1,7 @@
 import type { SystemAction } from '../../../../language/model/instance.ts';
-import { currentCopier } from '../memo/call-context.ts';
 import { SET } from './key-slots.ts';
 import type { Field, Slots } from './slots.ts';
+import { trackedCollectionOf } from './tracked-collection.ts';
 
 type Act = SystemAction['act'];
 
@@ -12,9 +12,8 @@ export function partsOf({ act, each }: SystemAction, slots: Slots): readonly Act
   const { keys, capacity } = field.split;
   return Array.from({ length: capacity }, (_, index) => (state: never) => {
     const members: ReadonlySet<unknown> = Reflect.get(state, field.name);
-    const member = keys[index];
-    if (index >= keys.length || !members.has(member)) return false;
-    return each.act(state, currentCopier()?.copyOf(member) ?? member);
+    if (index >= keys.length || !members.has(keys[index])) return false;
+    return each.act(state, trackedCollectionOf(members)?.keyAt(index));
   });
 }
 

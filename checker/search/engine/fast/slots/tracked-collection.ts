@@ -21,6 +21,13 @@ interface Source {
   readonly values: Interner;
 }
 
+/** What one call has read of a field, by index. Reading it again must give the same objects. */
+interface Seen {
+  readonly items: unknown[];
+  /** The clones of the keys, in a purity test. */
+  readonly clones: unknown[];
+}
+
 type Method = (...given: readonly unknown[]) => unknown;
 /** A key whose item differs from that in the state, with its index or -1. */
 type Change = readonly [key: unknown, item: unknown, index: number];
@@ -44,7 +51,7 @@ const IS_RELEVANT: Readonly<Record<string, (result: unknown) => boolean>> = {
 
 /** The value of a split field, as the model sees it. An array has no methods that read less than all of it. */
 export function trackedCollection(source: Source, reader: Reader): object {
-  const { proxy } = new TrackedCollection(source, reader, [], []);
+  const { proxy } = new TrackedCollection(source, reader, [], { items: [], clones: [] });
   return source.split.kind === ARRAY ? Reflect.get(proxy, REAL) : proxy;
 }
 
@@ -58,18 +65,17 @@ export class TrackedCollection implements ProxyHandler<object> {
   readonly proxy: object;
   readonly #source: Source;
   readonly #reader: Reader;
-  /** The items that this call has read, by index. */
-  readonly #items: unknown[];
+  readonly #seen: Seen;
   #real: object | undefined;
 
-  constructor(source: Source, reader: Reader, changes: readonly Change[], items: unknown[]) {
+  constructor(source: Source, reader: Reader, changes: readonly Change[], seen: Seen) {
     const { kind } = source.split;
     this.split = source.split;
     this.changes = changes;
     this.proxy = new Proxy(kind === SET ? Set() : kind === MAP ? Map() : List(), this);
     this.#source = source;
     this.#reader = reader;
-    this.#items = items;
+    this.#seen = seen;
   }
 
   get(empty: object, name: string | symbol): unknown {
@@ -101,9 +107,9 @@ export class TrackedCollection implements ProxyHandler<object> {
       case 'union':
       case 'merge':
       case 'concat':
-        return (...all) => this.#withEach(all, true).proxy;
+        return (...all) => this.#withEach(name, all, true);
       case 'subtract':
-        return (...all) => this.#withEach(all, ABSENT).proxy;
+        return (...all) => this.#withEach(name, all, ABSENT);
       case 'toArray':
         return () => this.#lazyArray();
       // Unlike an array's `flatMap`, that of a Set flattens any collection.
@@ -186,8 +192,7 @@ export class TrackedCollection implements ProxyHandler<object> {
       if (given.length !== 1 || !takesOnlyMember(callback)) return onAll(given);
       const isOneEnough = name === 'some' || name === 'every';
       const found = this.#relevant(callback, IS_RELEVANT[name]!, isOneEnough);
-      // A purity test thus permutes the few relevant members, however large the set is.
-      const results = new globalThis.Map(currentCopier()?.reordered(found) ?? found);
+      const results = new globalThis.Map(found);
       const some = collect([...results.keys()]);
       return Reflect.get(some, name).call(some, (one: unknown) => results.get(one));
     };
@@ -196,26 +201,45 @@ export class TrackedCollection implements ProxyHandler<object> {
   /** Returns the relevant members with the callback's results, stopping at the first one if `isOneEnough`. */
   #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
     const found: Entry[] = [];
-    const copier = currentCopier();
     for (const [key, index] of this.#candidates()) {
       const isPresent = () => this.#itemAt(key, index) !== ABSENT;
-      // A purity test does not speculate, and so also tests that speculation makes no difference.
-      const isRead = copier !== undefined || index in this.#items;
+      const isRead = index in this.#seen.items;
       if (isRead && !isPresent()) continue;
-      const member = copier?.copyOf(key) ?? key;
-      const result = isRead ? callback(member) : speculate(callback, member, isPresent);
-      if (result !== ABSENT && isRelevant(result) && isPresent()) found.push([member, result]);
+      const result = isRead ? callback(key) : speculate(callback, key, isPresent);
+      if (result !== ABSENT && isRelevant(result) && isPresent()) found.push([key, result]);
       if (isOneEnough && found.length > 0) break;
     }
     return found;
   }
 
-  /** All keys that the collection may have, each with its index or -1. */
+  /**
+   * The keys that the collection may have, each with its index or -1: first those of the state, then those that the model has added. So the
+   * order, and with it the indices of steps in a path, stays the same when further keys get slots.
+   */
   #candidates(): readonly (readonly [key: unknown, index: number])[] {
+    const { kind, keys } = this.split;
+    if (kind === LIST || kind === ARRAY) return keys.map((key, index) => [key, index]);
+    const all = [...keys.keys()];
+    // A purity test visits only real members, in another order, and so also tests that speculation makes no difference.
+    const indices =
+      currentCopier()?.reordered(all.filter((at) => this.#stored(at) !== ABSENT)) ?? all;
     return [
-      ...this.split.keys.map((key, index) => [key, index] as const),
-      ...this.changes.flatMap(([key, , index]) => (index < 0 ? [[key, -1] as const] : [])),
+      ...indices
+        .filter((index) => this.changes.every((change) => change[2] !== index))
+        .map((index) => [this.keyAt(index), index] as const),
+      ...this.changes.flatMap(([key, item, index]) =>
+        item === ABSENT ? [] : [[key, index] as const],
+      ),
     ];
+  }
+
+  /** The key of a slot, as this call sees it. */
+  keyAt(index: number): unknown {
+    const key = this.split.keys[index];
+    const copier = currentCopier();
+    if (copier === undefined) return key;
+    this.#seen.clones[index] ??= copier.copyOf(key);
+    return this.#seen.clones[index];
   }
 
   #itemOf(key: unknown): unknown {
@@ -224,39 +248,46 @@ export class TrackedCollection implements ProxyHandler<object> {
 
   #itemAt(key: unknown, index: number): unknown {
     for (const change of this.changes) if (isOf(change, key, index)) return change[1];
-    if (index < 0) return ABSENT;
-    if (index in this.#items) return this.#items[index];
-    const id = this.#reader.whole(this.#source.slot + index);
-    this.#items[index] = id === 0 ? ABSENT : this.#source.values.inputOf(id);
-    return this.#items[index];
+    return index < 0 ? ABSENT : this.#stored(index);
   }
 
+  /** The item of a slot in the state. */
+  #stored(index: number): unknown {
+    const { items } = this.#seen;
+    if (index in items) return items[index];
+    const id = this.#reader.whole(this.#source.slot + index);
+    items[index] = id === 0 ? ABSENT : this.#source.values.inputOf(id);
+    return items[index];
+  }
+
+  /** As in Immutable.js, this is the same collection if nothing changes, and an equal member replaces the one that a Set has. */
   #with(key: unknown, item: unknown): TrackedCollection {
     const index = this.split.indexOf(key);
-    // Immutable.js does the same, and an action may rely on it to detect that nothing changed.
-    if (this.#itemAt(key, index) === item) return this;
-    const others = this.changes.filter((change) => !isOf(change, key, index));
-    const changes: readonly Change[] = [...others, [key, item, index]];
-    return new TrackedCollection(this.#source, this.#reader, changes, this.#items);
+    const last = this.changes.find((change) => isOf(change, key, index));
+    const isSame = this.#itemAt(key, index) === item;
+    const isAdded = this.split.kind === SET && item !== ABSENT;
+    if (isSame && (!isAdded || key === (last ? last[0] : this.keyAt(index)))) return this;
+    const changes = this.changes.filter((change) => change !== last);
+    changes.push([key, item, index]);
+    return new TrackedCollection(this.#source, this.#reader, changes, this.#seen);
   }
 
-  /** Gives every member of some collections the same item. */
-  #withEach(collections: readonly unknown[], item: unknown): TrackedCollection {
-    const members: Set<unknown> = Reflect.apply(Set().union, Set(), collections);
-    return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this);
+  /** Gives every member of some collections the same item. Immutable.js has special cases for other arguments, such as strings. */
+  #withEach(name: string, given: readonly unknown[], item: unknown): unknown {
+    const isList = (one: unknown): one is Iterable<unknown> =>
+      Array.isArray(one) || Set.isSet(one) || List.isList(one);
+    if (!given.every(isList)) return this.#onWhole(name, ...given);
+    const members = given.flatMap((one) => [...one]);
+    return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this).proxy;
   }
 
-  /** All entries. In a purity test the keys are clones, in another order. */
   #entries(): readonly Entry[] {
     const entries: Entry[] = [];
     for (const [key, index] of this.#candidates()) {
       const item = this.#itemAt(key, index);
       if (item !== ABSENT) entries.push([key, item]);
     }
-    const copier = currentCopier();
-    const { kind } = this.split;
-    if (copier === undefined || kind === LIST || kind === ARRAY) return entries;
-    return copier.reordered(entries).map(([key, item]) => [copier.copyOf(key), item]);
+    return entries;
   }
 
   #members(): unknown[] {
