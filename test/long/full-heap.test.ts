@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { programOf, started } from '../commands/cli/started.ts';
 
-/** A program with a model whose every state has a new list, which the heap has to keep. */
+/** A program with a model whose every state has a new list. The heap has to keep these, since a list inside an object is not split. */
 const program = () =>
   programOf(
     `import { List } from 'immutable';
@@ -11,11 +11,11 @@ const program = () =>
     const lists = system({
       name: 'lists',
       define: () =>
-        behaviour({ all: List<number>() }, {
-          add: forEach([1, 2, 3], ({ all }, one) => ({ all: all.push(one) })),
+        behaviour({ log: { all: List<number>() } }, {
+          add: forEach([1, 2, 3], ({ log }, one) => ({ log: { all: log.all.push(one) } })),
         }),
     });
-    const properties = [invariant('no list is endless', ({ all }) => all.size < 1e6)];
+    const properties = [invariant('no list is endless', ({ log }) => log.all.size < 1e6)];
     void runHere('check', [spec(lists, { about: 'lists that grow', properties })]);`,
     'lists',
   );
