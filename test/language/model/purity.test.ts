@@ -292,7 +292,7 @@ describe('a handler with an invalid result is named', () => {
     [null, /sends null/],
     ['note', /sends "note"/],
     [{ items: [] }, /sends \{"items":\[\]\}/],
-    [{ kind: 'note', from: 1 }, /without a field "from"/],
+    [{ kind: 'note', from: 1 }, /no "from" field/],
   ])('by sending %j', async (message, said) => {
     const receive: Handler = (state, _, self) => step(state, { to: self, message } as never);
     const complained = await complaint(notesSpec({ receive }));
