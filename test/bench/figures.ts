@@ -13,7 +13,6 @@ const HEADER = [
   'transitions',
   'wall seconds',
   'CPU seconds',
-  'MB',
   'speed-up over the reference engine',
 ];
 
@@ -46,6 +45,5 @@ const cellsOf = ([name, row]: Rows[number]): readonly string[] => [
   row.transitions.toLocaleString('en'),
   row.seconds.toFixed(1),
   row.cpuSeconds.toFixed(1),
-  row.megabytes.toFixed(0),
   row.timesReference.toLocaleString('en', { maximumSignificantDigits: 2 }),
 ];
