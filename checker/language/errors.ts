@@ -15,7 +15,15 @@ export class ModelError extends Error {
 export class Asymmetry extends ModelError {}
 
 /** A function of a model or a spec threw an exception. Where the search knows the state, it is a counterexample. */
-export class FunctionFailed extends ModelError {}
+export class FunctionFailed extends ModelError {
+  /** The message without the function's input, so that it is the same for the same failure in another state. */
+  readonly summary: string;
+
+  constructor(summary: string, input = '', options?: ErrorOptions) {
+    super(summary + input, options);
+    this.summary = summary;
+  }
+}
 
 /**
  * Wraps an exception from a model function, which has either failed or tried to mutate its frozen input. The original is the `cause`.
@@ -36,7 +44,7 @@ export function failureOf(place: string, error: unknown, input = ''): ModelError
     ? new ModelError(`${place} mutates its input (${said}). Return a new value instead.`, {
         cause: error,
       })
-    : new FunctionFailed(`${place} failed: ${said}${input}`, { cause: error });
+    : new FunctionFailed(`${place} failed: ${said}`, input, { cause: error });
 }
 
 /** The number of frames that are shown of an exception. */

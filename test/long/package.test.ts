@@ -79,6 +79,13 @@ test('holds', async () => {
 
 beforeAll(() => void done(process.cwd(), `npm pack --pack-destination ${folder}`), 120_000);
 
+test('npx holds finds the catalogue in a clone, whose specs import the sources', () => {
+  const { bin } = JSON.parse(readFileSync('package.json', 'utf8'));
+  expect(done(process.cwd(), `node ${bin.holds} check lock-server`)).toContain(
+    'HOLDS  lock-server',
+  );
+}, 120_000);
+
 const SHOP = { 'package.json': '{ "name": "shop", "type": "module" }' };
 
 /** How users install a package: in which folder, with which files, and by which commands. */

@@ -105,8 +105,9 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
 function found(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
   if (result.reexecution) return [sizeOf(result), counted(transitions, 'step'), duration(seconds)];
-  // Rounds do not know which states the others have visited.
-  const isSum = (result.rounds ?? 1) > 1 && !result.complete && !continuationOf(result)?.exhausted;
+  // Rounds, and the episodes within them, do not know which states the others have visited.
+  const isSum =
+    result.rounds !== undefined && !result.complete && !continuationOf(result)?.exhausted;
   return [
     ...(symmetry === false
       ? [isSum ? `${counted(states, 'state')} in all rounds` : counted(states, 'distinct state')]

@@ -14,7 +14,7 @@ export interface OpenStates {
  */
 export type FeatureKind = 'processes' | 'pairs' | 'columns';
 
-/** How a round of a guided search ranks states. A state's rank is its cost plus a penalty for features that are common. */
+/** How a guided search ranks states. A state's rank is its cost plus a penalty for features that are common. */
 export interface Heuristic {
   readonly features: readonly FeatureKind[];
   /** The cost of each timeout or request, and of each fault, on the path to a state. */
@@ -26,6 +26,14 @@ export interface Heuristic {
   readonly favoursCrashes?: boolean;
   /** The number of steps for which the search follows the best successor of the state that it chose. */
   readonly dive: number;
+  /** Makes each dive avoid the steps and the messages of one random process, which then lags behind, like a deposed leader. */
+  readonly isolates?: boolean;
+}
+
+/** A search from the initial states that follows one heuristic until it has found this many states. */
+export interface Episode {
+  readonly heuristic: Heuristic;
+  readonly states: number;
 }
 
 /**

@@ -13,8 +13,8 @@ const AT_VIOLATION = {
 };
 
 /**
- * Runs one round of a guided search. A partial search that runs out of states proves nothing, because it has skipped liveness, witnesses and most
- * tests of purity. It does show that the model is small, so a breadth-first search then takes its place.
+ * Runs one round of a guided search. A partial search that runs out of states proves nothing, because it has skipped liveness and most tests of
+ * purity. It does show that the model is small, so a breadth-first search then takes its place.
  * @param search runs the engine
  */
 export async function runRound(
@@ -41,6 +41,6 @@ export async function runRound(
   const { states, transitions } = second;
   return {
     ...{ ...resultOfRounds([first, second]), states, transitions },
-    ...{ strategy: 'guided', seconds: seconds() },
+    ...{ strategy: 'guided', rounds: 1, seconds: seconds() },
   };
 }

@@ -5,16 +5,20 @@ import type { CheckResult } from '../engine/result.ts';
 
 /**
  * Combines the rounds of a guided search. If the last one has visited every state, it covers the others. Otherwise the counts are sums, in
- * which a state counts once for each round that visited it.
+ * which a state counts once for each time that it was visited. A result may itself combine several rounds.
  */
 export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
   const last = results.at(-1);
   if (last === undefined) throw new Error('no round has run');
-  // A later round cannot see that an earlier one has filled a hidden cache, so the findings of all rounds count.
-  const common = { ...last, ...joined(results) };
-  if (last.complete || last.stopped === 'continuations exhausted') return common;
   const sum = (of: (result: CheckResult) => number) =>
     results.reduce((total, result) => total + of(result), 0);
+  const effort = {
+    rounds: sum(({ rounds = 1 }) => rounds),
+    seconds: sum(({ seconds }) => seconds),
+  };
+  // A later round cannot see that an earlier one has filled a hidden cache, so the findings of all rounds count.
+  const common = { ...last, ...joined(results), ...effort };
+  if (last.complete || last.stopped === 'continuations exhausted') return common;
   const properties = combineProperties(results);
   return {
     ...{ ...common, properties },

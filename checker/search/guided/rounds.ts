@@ -86,8 +86,7 @@ class Rounds {
   }
 
   combined(): CheckResult {
-    const { results } = this;
-    return { ...resultOfRounds(results), rounds: results.length, seconds: this.#seconds() };
+    return { ...resultOfRounds(this.results), seconds: this.#seconds() };
   }
 
   whyExhausted(): Stop {

@@ -1,13 +1,10 @@
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../engine/result.ts';
-import type { Heuristic, StrategyName } from '../engine/strategies.ts';
+import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
 
 /** One of the independent searches that make up a guided search. */
-export interface Round {
+export interface Round extends Pick<SearchOptions, 'episodes'> {
   readonly strategy: StrategyName;
-  readonly heuristic?: Heuristic;
-  /** Finding, shortening and replaying the same witnesses in every round would take much of the time. */
-  readonly skipsWitnesses?: boolean;
   /** The number of states after which it ends. Random walks end after this many steps. */
   readonly states: number;
 }
@@ -15,8 +12,14 @@ export interface Round {
 /** Looks for replicas that disagree in a new way, mostly in executions that deliver their messages promptly. */
 const DISAGREEMENTS: Heuristic = {
   features: ['processes', 'columns'],
-  ...{ perInput: 6, perFault: 12, perMessage: 4, dive: 6 },
+  ...{ perInput: 4, perFault: 8, perMessage: 3, dive: 6 },
 };
+
+/** Looks for processes that act on an outdated view of the others. */
+const LAGGARDS: Heuristic = { ...DISAGREEMENTS, perFault: 6, dive: 15, isolates: true };
+
+/** Looks for processes that have forgotten something in a crash. */
+const RESTARTS: Heuristic = { ...DISAGREEMENTS, perInput: 3, perMessage: 2, favoursCrashes: true };
 
 /** Works through the combinations of two local states, however long their messages are delayed. */
 const COMBINATIONS: Heuristic = {
@@ -24,28 +27,23 @@ const COMBINATIONS: Heuristic = {
   ...{ perInput: 1, perFault: 4, perMessage: 0, dive: 3 },
 };
 
-const rarestFirst = (heuristic: Heuristic, states = 200_000): Round => ({
-  strategy: 'guided',
-  heuristic,
-  states,
-  skipsWitnesses: true,
-});
-
 /**
- * No one heuristic finds all the bugs that these find. A round that first meets a rare feature in a dead end is slow to try it again, so
- * several rounds also find more than one long one. `npm run bench -- --only deep` measures the effect of a change.
+ * No one heuristic finds all the bugs that these find. An episode that first meets a rare feature in a dead end is slow to try it again, so
+ * several episodes also find more than one long one. `npm run bench -- --only deep` measures the effect of a change.
  */
-const CYCLE: readonly Round[] = [
-  { ...rarestFirst({ ...DISAGREEMENTS, favoursCrashes: true }, 100_000), skipsWitnesses: false },
-  { strategy: 'random', states: 3_000, skipsWitnesses: true },
-  rarestFirst(DISAGREEMENTS),
-  rarestFirst(COMBINATIONS, 240_000),
-  rarestFirst(DISAGREEMENTS),
-  rarestFirst({ ...DISAGREEMENTS, perInput: 1, perMessage: 6 }),
+const EPISODES: readonly Episode[] = [
+  { heuristic: LAGGARDS, states: 180_000 },
+  { heuristic: DISAGREEMENTS, states: 200_000 },
+  { heuristic: COMBINATIONS, states: 240_000 },
+  { heuristic: RESTARTS, states: 200_000 },
+  { heuristic: LAGGARDS, states: 180_000 },
+  { heuristic: DISAGREEMENTS, states: 200_000 },
 ];
 
-/** The rounds of cycle n are n times as large as the first, up to this factor, which limits their memory. */
-const MAX_GROWTH = 4;
+const RANDOM_STEPS = 3_000;
+
+/** Successive cycles enlarge their episodes by these factors, in turn. Each factor divides the number of episodes. */
+const GROWTHS = [1, 2, 3, 6] as const;
 
 /** The first round finishes small models and finds shortest counterexamples of shallow bugs. */
 const FIRST: Round = { strategy: 'bfs', states: 1_000 };
@@ -56,10 +54,21 @@ const EXHAUSTIVE_STATES = 1_000_000;
 function* schedule(): Generator<Round, never, void> {
   yield FIRST;
   for (let cycle = 1; ; cycle++) {
-    const growth = Math.min(cycle, MAX_GROWTH);
-    for (const round of CYCLE) yield { ...round, states: round.states * growth };
+    const growth = GROWTHS[(cycle - 1) % GROWTHS.length]!;
+    yield { strategy: 'random', states: RANDOM_STEPS * growth };
+    yield* rarestFirst(growth);
     if (cycle > 1 && Number.isInteger(Math.log2(cycle)))
       yield { strategy: 'bfs', states: EXHAUSTIVE_STATES * cycle };
+  }
+}
+
+/** Divides enlarged episodes among rounds, so that the size and the memory of a round do not grow. */
+function* rarestFirst(growth: number): Generator<Round, void, void> {
+  const left = EPISODES.map(({ heuristic, states }) => ({ heuristic, states: states * growth }));
+  while (left.length > 0) {
+    const episodes = left.splice(0, EPISODES.length / growth);
+    const states = episodes.reduce((sum, one) => sum + one.states, 0);
+    yield { strategy: 'guided', episodes, states };
   }
 }
 

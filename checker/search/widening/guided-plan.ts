@@ -1,4 +1,6 @@
 import type { ParameterValues } from '../../language/model/parameters.ts';
+import type { CheckResult } from '../engine/result.ts';
+import { resultOfRounds } from '../guided/result-of-rounds.ts';
 import type { Target } from './guided-targets.ts';
 import type { Ended, PlannedSearch } from './larger-search.ts';
 import { keyOf } from './results.ts';
@@ -7,7 +9,7 @@ import { keyOf } from './results.ts';
 export const SLICE = 40;
 
 /** The time charged for a round that is still running, in seconds. */
-const TYPICAL_ROUND = 4;
+const TYPICAL_ROUND = 10;
 
 /** A target is abandoned when its first round has run out of memory this often. An earlier search's memory may not be free at once. */
 const MEMORY_ATTEMPTS = 3;
@@ -18,7 +20,7 @@ export interface GuidedProgress {
   /** The seed and the number of the next round. */
   readonly seed: number;
   readonly round: number;
-  /** Totals over all rounds. A state counts once for each round that visited it. */
+  /** Totals over all rounds. A state counts each time that it was visited. */
   readonly rounds: number;
   readonly states: number;
   readonly seconds: number;
@@ -43,6 +45,8 @@ export class GuidedPlan {
   readonly #suspects: Set<string>;
   /** How often the first round of each target has run out of memory. */
   readonly #failures = new Map<string, number>();
+  /** The combined result of the rounds that this run has made in each target. */
+  readonly #results = new Map<string, CheckResult>();
   #seconds = 0;
 
   /**
@@ -122,6 +126,7 @@ export class GuidedPlan {
     if (isExhausted || failures >= MEMORY_ATTEMPTS) this.#abandoned.add(key);
     if (result === undefined) return;
     this.#seconds += result.seconds;
+    this.#results.set(key, combined(this.#results.get(key), result));
     const wasCutOff = result.stopped === 'time' || result.stopped === 'interrupted';
     const isCleared = guided === before.violatedIn && !wasCutOff;
     this.#progress.set(key, {
@@ -135,6 +140,11 @@ export class GuidedPlan {
       isComplete: before.isComplete || (result.complete && searched.end !== 'violated'),
       violatedIn: searched.end === 'violated' ? guided : isCleared ? undefined : before.violatedIn,
     });
+  }
+
+  /** The combined result of this run's rounds in a target; undefined if none has had a result. */
+  resultIn({ parameters }: Pick<Target, 'parameters'>): CheckResult | undefined {
+    return this.#results.get(keyOf(parameters));
   }
 
   #progressOf({ parameters }: Pick<Target, 'parameters'>): GuidedProgress {
@@ -160,6 +170,9 @@ export class GuidedPlan {
     return slice(one) * one.rank - slice(other) * other.rank || slice(one) - slice(other);
   }
 }
+
+const combined = (earlier: CheckResult | undefined, result: CheckResult): CheckResult =>
+  resultOfRounds(earlier === undefined ? [result] : [earlier, result]);
 
 export const unsearched = (parameters: ParameterValues, seed: number): GuidedProgress => ({
   ...{ parameters, seed, round: 0 },

@@ -112,6 +112,7 @@ export class Schedule {
         this.#running.delete(search);
         this.#exhaustiveSeconds += (ended.result ?? ended.searched).seconds - search.seconds;
         situation.searched.push(ended.searched);
+        return ended.result;
       }),
     );
   }
@@ -124,17 +125,27 @@ export class Schedule {
     const round = guided.start(Math.min(left, Math.max(SLICE, GUIDED_SHARE * this.#total)));
     if (round === undefined) return undefined;
     return runSearch(this.#context, round).then((ended) =>
-      this.#finish(ended, round.guided.seed, () => guided.record(round, ended)),
+      this.#finish(ended, round.guided.seed, () => {
+        guided.record(round, ended);
+        return guided.resultIn(round);
+      }),
     );
   }
 
-  /** Records the end of a search, unless it was abandoned. */
-  #finish({ result, fault }: Ended, seed: number, record: () => void): void {
+  /**
+   * Records the end of a search, unless it was abandoned.
+   * @param record returns the result to report, which for a round includes the earlier rounds
+   */
+  #finish({ result, fault }: Ended, seed: number, record: () => CheckResult | undefined): void {
     if (this.#isDecided || this.#done.signal.aborted) return;
-    record();
+    const whole = record();
     if (fault !== undefined) this.faults.add(fault);
-    if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#wanted)))
-      this.violation = { result, seed };
+    if (
+      whole &&
+      result?.outcome === 'violated' &&
+      (!this.violation || violates(result, this.#wanted))
+    )
+      this.violation = { result: whole, seed };
     this.#plans.onResult();
   }
 }

@@ -33,7 +33,8 @@ export async function smallestViolation(
   const attempt = async (parameters: ParameterValues): Promise<boolean> => {
     const isDeep = smallest.strategy === 'guided';
     if (context.options.signal?.aborted || (isDeep && patience <= 0)) return false;
-    const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * first.seconds);
+    const taken = first.strategy === 'guided' ? 0 : first.seconds;
+    const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * taken);
     const { result, searched } = await runSearch(context, { parameters, seconds });
     patience -= searched.seconds;
     if (result === undefined || !violates(result, wanted)) return false;

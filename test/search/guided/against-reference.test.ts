@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isLiveness } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { check } from '../../../checker/search/check.ts';
+import type { CheckResult } from '../../../checker/search/engine/result.ts';
 import { roundAt } from '../../../checker/search/guided/schedule.ts';
 import { expectCompleteResult, expectPaths, searching } from '../../reference/agreement.ts';
 import { explore } from '../../reference/explorer.ts';
@@ -13,26 +15,55 @@ const MOST_STATES = 400;
 
 const specs = fc.oneof(protocolTables.map(protocolSpecOf), systemTables.map(systemSpecOf));
 
-const RAREST_FIRST = [1, 2, 3, 4, 5, 6].filter((round) => roundAt(round).heuristic !== undefined);
+/** The first round that expands the rarest states first. It uses every heuristic. */
+const ROUND = 2;
+const heuristics = fc.constantFrom(...roundAt(ROUND).episodes!.map(({ heuristic }) => heuristic));
 
 // `check` replays every path, and throws if one does not decide its property.
 test('every heuristic visits the states of the reference explorer, and a round has its verdict', () =>
   fc.assert(
+    fc.asyncProperty(specs, fc.nat(), heuristics, async (spec, seed, heuristic) => {
+      const configuration = configure(spec);
+      const findings = explore(configuration, MOST_STATES);
+      fc.pre(findings !== undefined);
+      // An episode replaces the stack of a depth-first search, whose result no breadth-first search then replaces.
+      const episodes = [{ heuristic, states: Infinity }];
+      const whole = await check(
+        configuration,
+        searching('dfs', { seed, keepGoing: true, episodes }),
+      );
+      expectCompleteResult(whole, configuration, findings);
+      const first = await check(configuration, searching('guided', { seed, round: ROUND }));
+      expect(first.outcome).toBe(whole.outcome);
+      expectPaths(first);
+      if (first.outcome === 'holds') expectCompleteResult(first, configuration, findings);
+    }),
+    { numRuns: runs(100) },
+  ));
+
+const foundIn = ({ properties }: CheckResult) =>
+  properties.flatMap(({ name, kind, path }) => (path && !isLiveness(kind) ? name : []));
+
+test('earlier episodes hide no violation or witness from a later one', () =>
+  fc.assert(
     fc.asyncProperty(
-      ...([specs, fc.nat(), fc.constantFrom(...RAREST_FIRST)] as const),
-      async (spec, seed, round) => {
+      specs,
+      fc.nat(),
+      heuristics,
+      fc.nat(20),
+      async (spec, seed, heuristic, states) => {
         const configuration = configure(spec);
-        const findings = explore(configuration, MOST_STATES);
-        fc.pre(findings !== undefined);
-        // A heuristic replaces the stack of a depth-first search, whose result no breadth-first search then replaces.
-        const { heuristic } = roundAt(round);
-        const options = { seed, keepGoing: true, ...(heuristic && { heuristic }) };
-        const whole = await check(configuration, searching('dfs', options));
-        expectCompleteResult(whole, configuration, findings);
-        const first = await check(configuration, searching('guided', { seed, round }));
-        expect(first.outcome).toBe(whole.outcome);
-        expectPaths(first);
-        if (first.outcome === 'holds') expectCompleteResult(first, configuration, findings);
+        fc.pre(explore(configuration, MOST_STATES) !== undefined);
+        const options = { seed, keepGoing: true };
+        const episode = { heuristic, states };
+        const episodes = [episode, episode, episode];
+        const whole = await check(configuration, searching('bfs', options));
+        const partial = await check(
+          configuration,
+          searching('dfs', { ...options, episodes, isPartial: true }),
+        );
+        expect(foundIn(partial)).toEqual(foundIn(whole));
+        expectPaths(partial);
       },
     ),
     { numRuns: runs(100) },

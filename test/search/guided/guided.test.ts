@@ -39,7 +39,7 @@ test('a model that the first round cannot finish gets the counts of breadth-firs
   );
   const result = await check(configuration, searching('guided'));
   expect(result).toMatchObject({
-    ...{ outcome: 'holds', complete: true, strategy: 'guided', rounds: 2 },
+    ...{ outcome: 'holds', complete: true, strategy: 'guided', rounds: 3 },
     ...{ states: 61 * 61, transitions: 2 * 60 * 61, depth: 120 },
     properties: [{ status: 'holds' }, { status: 'reached' }],
   });

@@ -169,6 +169,11 @@ test('a violation that breadth-first search cannot find is kept, after a few sho
   expect(secondsOf(attempts)).toBeLessThanOrEqual(10);
 });
 
+test('the counts of a violation cover all rounds of its configuration', async () => {
+  const { violated } = await spend(600, { outcome: deepBug });
+  expect(violated).toMatchObject({ outcome: 'violated', rounds: 4, states: 400, seconds: 20 });
+});
+
 test('a violation that breadth-first search finds, too, is reported with the smallest settings', async () => {
   const { violated } = await spend(600, {
     outcome: ({ parameters: { term, log } }) => term === 3 && log === 2 && violating('is safe'),
@@ -176,12 +181,12 @@ test('a violation that breadth-first search finds, too, is reported with the sma
   expect(violated).toMatchObject({ strategy: 'bfs', parameters: { term: 3, log: 2, loss: 0 } });
 });
 
-test('the violation that a variant declares is preferred to an earlier one', async () => {
+test('the search for the violation that a variant declares continues after another one', async () => {
   const other: Setup['outcome'] = ({ round }) => round === 1 && violating('is tidy');
   const found = async (outcome: NonNullable<Setup['outcome']>) =>
-    (await spend(120, { variant: 'careless', outcome })).violated?.properties[0]?.name;
-  expect(await found((call) => other(call) || deepBug(call))).toBe('is safe');
-  expect(await found(other)).toBe('is tidy');
+    (await spend(120, { variant: 'careless', outcome })).violated?.properties.map(({ name }) => name);
+  expect(await found((call) => other(call) || deepBug(call))).toEqual(['is tidy', 'is safe']);
+  expect(await found(other)).toEqual(['is tidy']);
 });
 
 test('when rounds outgrow the memory, they start again with another seed, unless even the first is too large', async () => {

@@ -10,7 +10,7 @@ import type { SearchOptions, SymmetryEffect } from '../result.ts';
 import { compile } from './compile.ts';
 import type { EngineConfiguration } from './compiled-model.ts';
 import type { DiskSearch } from './disk/disk-search.ts';
-import { RarestFirst } from './guided/rarest-first.ts';
+import { Episodes } from './guided/episodes.ts';
 import { checkLiveness, reservingForLiveness } from './liveness/check-liveness.ts';
 import { walkChecker } from './liveness/check-walks.ts';
 import type { LivenessDecision } from './liveness/decide-liveness.ts';
@@ -136,9 +136,9 @@ function* turnsOf(
   results: Map<number, LivenessDecision>,
   disk: DiskSearch | undefined,
 ): Generator<void, void, void> {
-  const { strategy, seed, heuristic, onTurn } = options;
+  const { strategy, seed, episodes, onTurn } = options;
   const stack = strategy === 'dfs' ? [] : undefined;
-  const open = heuristic ? new RarestFirst(search, heuristic, seed) : stack;
+  const open = episodes ? new Episodes(search, episodes, seed) : stack;
   const onWalk = walkChecker(configuration, options, search, results);
   const turns =
     open !== undefined

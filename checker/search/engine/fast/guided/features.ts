@@ -5,12 +5,14 @@ import { mix } from './hash.ts';
 /** Writes the hashes of a state's features of one kind, given the abstractions of its parts, and returns their number. */
 export type Features = (parts: readonly Abstraction[], into: number[]) => number;
 
-/** For each kind of feature, a function that creates its extractor. */
-export const FEATURES: Readonly<Record<FeatureKind, () => Features>> = {
-  processes: () => processShapes,
-  pairs: () => pairContents,
-  columns: columnPatterns,
-};
+export type Extractors = Readonly<Record<FeatureKind, Features>>;
+
+/** Creates the extractor for each kind of feature. They cache their results, so they serve one model only. */
+export const featureExtractors = (): Extractors => ({
+  processes: processShapes,
+  pairs: pairContents,
+  columns: columnPatterns(),
+});
 
 const processShapes: Features = (parts, into) => {
   for (let at = 0; at < parts.length; at++) into[at] = parts[at]!.shape;

@@ -1,13 +1,26 @@
-import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { Heuristic, OpenStates } from '../../strategies.ts';
 import type { Search } from '../search/search.ts';
 import { BucketQueue } from './bucket-queue.ts';
+import type { Extractors } from './features.ts';
 import { TABLE_MASK } from './hash.ts';
 import { Rarity } from './rarity.ts';
-import { StateRecords } from './state-records.ts';
+import type { StateRecords } from './state-records.ts';
+import type { StepCauses } from './step-causes.ts';
 
 /** How much the rank of a state rises when its rarest feature of one kind has been expanded twice as often. */
 const PER_DOUBLING = 4;
+
+/** The limit on the length of a prolonged dive. In a model whose values grow without bound, every state may be new. */
+const MAX_DIVE = 100;
+
+/** The objects that the episodes of a search share. */
+export interface Shared {
+  readonly search: Search;
+  readonly records: StateRecords;
+  readonly causes: StepCauses;
+  readonly extractors: Extractors;
+  readonly random: (limit: number) => number;
+}
 
 /**
  * A frontier that prefers cheap states with rare features. After choosing such a state it dives: it follows the best successor for some steps,
@@ -15,65 +28,82 @@ const PER_DOUBLING = 4;
  */
 export class RarestFirst implements OpenStates {
   length = 0;
-  readonly #search: Search;
-  readonly #dive: number;
-  readonly #random: (limit: number) => number;
-  readonly #records: StateRecords;
+  readonly #shared: Shared;
+  readonly #heuristic: Heuristic;
   readonly #rarity: Rarity;
   readonly #queue: BucketQueue;
   /** By cell, the result of the latest `Rarity.measure`. Counts only rise, so it is a lower bound. */
   readonly #doublings = new Uint8Array(TABLE_MASK + 1);
-  /** A state that a dive has taken is still in the queue. */
-  readonly #isOpen: boolean[] = [];
-  /** The state that was chosen last, or -1, and its new successors. */
+  /** The state that was chosen last, or -1, and the number of its new successors. */
   #parent = -1;
-  readonly #children: number[] = [];
-  #diveLeft = 0;
+  #successors = 0;
+  /** The new successors with which the dive can continue. */
+  readonly #candidates: number[] = [];
+  /** The number of steps that the dive has taken, and the number at which it ends. */
+  #diveLength = 0;
+  #diveEnd = 0;
+  /** The id of the process that is isolated during the dive. */
+  #isolated: string | undefined;
 
-  constructor(search: Search, heuristic: Heuristic, seed: number) {
-    this.#search = search;
-    this.#dive = heuristic.dive;
-    this.#random = randomNumbers(seed);
-    this.#records = new StateRecords(search.compiled, heuristic);
-    this.#rarity = new Rarity(heuristic.features);
-    this.#queue = new BucketQueue(this.#random);
+  constructor(shared: Shared, heuristic: Heuristic) {
+    this.#shared = shared;
+    this.#heuristic = heuristic;
+    this.#rarity = new Rarity(heuristic.features.map((kind) => shared.extractors[kind]));
+    this.#queue = new BucketQueue(shared.random);
   }
 
   /** Adds an initial state, or the next new successor of the state that was chosen last. The expander must still have that successor. */
   push(state: number): void {
-    this.#records.add(state, this.#search.stateAt(state));
+    const { search, records, causes } = this.#shared;
+    records.add(state, search.stateAt(state));
     if (this.#parent >= 0) {
-      const label = this.#search.expander.labelOf(this.#children.push(state) - 1);
-      this.#records.link(state, this.#parent, label);
+      const label = search.expander.labelOf(this.#successors++);
+      records.link(state, this.#parent, causes.causeOf(label), this.#heuristic);
+      if (this.#isolated === undefined || !causes.involves(label, this.#isolated))
+        this.#candidates.push(state);
     }
-    this.#isOpen[state] = true;
     this.#queue.push(state, this.#leastRankOf(state));
     this.length++;
   }
 
   pop(): number | undefined {
     if (this.length === 0) return undefined;
-    const isDiving = this.#diveLeft > 0 && this.#children.length > 0;
-    this.#diveLeft = isDiving ? this.#diveLeft - 1 : this.#dive;
-    this.#parent = isDiving ? this.#bestChild() : this.#bestOfAll();
+    const { records } = this.#shared;
+    const isDiving = this.#diveLength < this.#diveEnd && this.#candidates.length > 0;
+    if (isDiving) this.#diveLength++;
+    else this.#beginDive();
+    const state = isDiving ? this.#bestCandidate() : this.#bestOfAll();
+    // The process may never again lag behind at this point, so the dive continues while it finds new features of every kind.
+    if (this.#isolated !== undefined && this.#doublings[records.cellOf(state)] === 0)
+      this.#diveEnd = Math.min(MAX_DIVE, this.#diveLength + this.#heuristic.dive);
     this.#rarity.countMeasured();
-    this.#isOpen[this.#parent] = false;
-    this.#children.length = 0;
+    records.close(state);
+    this.#parent = state;
+    this.#successors = 0;
+    this.#candidates.length = 0;
     this.length--;
-    return this.#parent;
+    return state;
+  }
+
+  #beginDive(): void {
+    const { search, random } = this.#shared;
+    const { parts } = search.compiled.stateParts;
+    this.#diveLength = 0;
+    this.#diveEnd = this.#heuristic.dive;
+    if (this.#heuristic.isolates) this.#isolated = parts[random(parts.length)]?.id;
   }
 
   /** Like `#bestOfAll`, this measures the chosen state last. */
-  #bestChild(): number {
+  #bestCandidate(): number {
     let best = -1;
     let lowest = Infinity;
     let ties = 0;
-    for (const child of this.#children) {
-      const rank = this.#rankOf(child);
+    for (const state of this.#candidates) {
+      const rank = this.#rankOf(state);
       if (rank > lowest) continue;
       ties = rank < lowest ? 1 : ties + 1;
       lowest = rank;
-      if (this.#random(ties) === 0) best = child;
+      if (this.#shared.random(ties) === 0) best = state;
     }
     this.#rankOf(best);
     return best;
@@ -84,7 +114,7 @@ export class RarestFirst implements OpenStates {
     const queue = this.#queue;
     for (;;) {
       const state = queue.pop();
-      if (!this.#isOpen[state]) continue;
+      if (!this.#shared.records.isOpen(state)) continue;
       const least = this.#leastRankOf(state);
       const rank = least > queue.rank ? least : this.#rankOf(state);
       if (rank <= queue.rank) return state;
@@ -93,12 +123,13 @@ export class RarestFirst implements OpenStates {
   }
 
   #leastRankOf(state: number): number {
-    const doublings = this.#doublings[this.#records.cellOf(state)]!;
-    return PER_DOUBLING * doublings + this.#records.costOf(state);
+    const { records } = this.#shared;
+    const doublings = this.#doublings[records.cellOf(state)]!;
+    return PER_DOUBLING * doublings + records.costOf(state, this.#heuristic);
   }
 
   #rankOf(state: number): number {
-    const records = this.#records;
+    const { records } = this.#shared;
     const doublings = this.#rarity.measure(records.contextOf(state), records.partsOf(state));
     this.#doublings[records.cellOf(state)] = doublings;
     return this.#leastRankOf(state);

@@ -1,6 +1,5 @@
-import type { FeatureKind } from '../../strategies.ts';
 import type { Abstraction } from './abstractions.ts';
-import { FEATURES, type Features } from './features.ts';
+import type { Features } from './features.ts';
 import { mix, TABLE_MASK } from './hash.ts';
 
 const MAX_COUNT = 0xffff;
@@ -14,8 +13,8 @@ export class Rarity {
   #length = 0;
   readonly #ofKind: number[] = [];
 
-  constructor(kinds: readonly FeatureKind[]) {
-    this.#kinds = kinds.map((kind) => FEATURES[kind]());
+  constructor(kinds: readonly Features[]) {
+    this.#kinds = kinds;
   }
 
   /** How common a state is: the sum, over the kinds, of the binary logarithm of the count of its rarest feature. */

@@ -66,6 +66,12 @@ export class KernelMemory {
     this.#rehash(INITIAL_BUCKETS);
   }
 
+  /** Empties the cache of recent fingerprints, which must hold only states that are in the visited set. */
+  forgetRecent(): void {
+    const first = this.kernel.recent.value >>> 0;
+    this.bytes.fill(0, first, first + 8 * RECENT);
+  }
+
   /** Allocates permanent, zeroed and aligned memory. @throws RangeError if there is none left */
   reserve(bytes: number): number {
     const address = FINGERPRINT * Math.ceil(this.#end / FINGERPRINT);

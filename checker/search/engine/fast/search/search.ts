@@ -39,7 +39,7 @@ export interface Goal {
 }
 
 export interface Store {
-  readonly visited: Pick<VisitedSet, 'add' | 'bytes'>;
+  readonly visited: Pick<VisitedSet, 'add' | 'clear' | 'bytes'>;
   readonly rows: Pick<Rows, 'add' | 'copy' | 'fingerprintOf' | 'forget' | 'bytes'>;
   readonly parents: Pick<ParentPointers, 'begin' | 'add' | 'expanded' | 'indexPathTo' | 'bytes'>;
 }
@@ -178,6 +178,12 @@ export class Search implements Stoppable {
       );
     }
     if (this.size > this.goal.maxStates) this.stop('states');
+  }
+
+  /** Empties the visited set. A state that is found again gets another number, and counts again. */
+  forgetVisited(): void {
+    this.#visited.clear();
+    this.#memory.forgetRecent();
   }
 
   /** Computes the fingerprint of a state, and leaves its row at `expander.rows`. */

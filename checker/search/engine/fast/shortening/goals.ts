@@ -27,9 +27,9 @@ export const reaching = (end: Int32Array): Goal => ({ isState: (state) => areEqu
 
 /** The goal of making the same function throw the same error as in a given state, although its input may differ. */
 export function failingAs(graph: LazyGraph, end: Int32Array): Goal {
-  const textIn = (state: Int32Array) => failureIn(graph, state)?.message.split('\n  input: ')[0];
-  const text = textIn(end);
-  return text === undefined ? reaching(end) : { isState: (state) => textIn(state) === text };
+  const summaryIn = (state: Int32Array) => failureIn(graph, state)?.summary;
+  const summary = summaryIn(end);
+  return summary === undefined ? reaching(end) : { isState: (one) => summaryIn(one) === summary };
 }
 
 /** The first exception that the model or an undecided property throws in a state or in a step from it. */

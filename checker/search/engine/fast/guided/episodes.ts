@@ -1,0 +1,54 @@
+import { randomNumbers } from '../../../../language/values/random-numbers.ts';
+import type { Episode, OpenStates } from '../../strategies.ts';
+import type { Search } from '../search/search.ts';
+import { featureExtractors } from './features.ts';
+import { RarestFirst, type Shared } from './rarest-first.ts';
+import { StateRecords } from './state-records.ts';
+import { StepCauses } from './step-causes.ts';
+
+/**
+ * A frontier that searches from the initial states several times, each time with another heuristic and an empty visited set. The model's
+ * memo tables survive, so later episodes are faster than separate searches would be. The last episode lasts until the search ends.
+ */
+export class Episodes implements OpenStates {
+  readonly #shared: Shared;
+  readonly #later: Episode[];
+  #current: RarestFirst;
+  /** The size of the search at which the current episode ends. */
+  #end: number;
+  /** The number of initial states, once they have all been added. */
+  #initial: number | undefined;
+
+  constructor(search: Search, [first, ...later]: readonly Episode[], seed: number) {
+    if (first === undefined) throw new Error('a round has no episode');
+    const { compiled } = search;
+    this.#shared = {
+      ...{ search, records: new StateRecords(compiled), causes: new StepCauses(compiled.labels) },
+      ...{ extractors: featureExtractors(), random: randomNumbers(seed) },
+    };
+    this.#later = later;
+    this.#current = new RarestFirst(this.#shared, first.heuristic);
+    this.#end = first.states;
+  }
+
+  get length(): number {
+    return this.#current.length;
+  }
+
+  push(state: number): void {
+    this.#current.push(state);
+  }
+
+  pop(): number | undefined {
+    const { search } = this.#shared;
+    this.#initial ??= search.size;
+    const next = search.size >= this.#end ? this.#later.shift() : undefined;
+    if (next !== undefined) {
+      search.forgetVisited();
+      this.#end += next.states;
+      this.#current = new RarestFirst(this.#shared, next.heuristic);
+      for (let state = 0; state < this.#initial; state++) this.#current.push(state);
+    }
+    return this.#current.pop();
+  }
+}

@@ -1,0 +1,58 @@
+import type { Transition } from '../../../semantics/transition.ts';
+import type { StepLabels } from '../steps/step-labels.ts';
+
+/**
+ * An input is a timeout, a request or another step that a process takes of its own accord. A consequence, such as a delivery, follows from
+ * earlier steps. The actions of a state-machine model do not say which they are.
+ */
+export type Cause = 'input' | 'consequence' | 'action' | 'crash' | 'fault';
+
+const CAUSES: Readonly<Record<Transition['kind'], Cause>> = {
+  ...{ act: 'input', timer: 'input', lie: 'input', action: 'action', crash: 'crash' },
+  ...{ loss: 'fault', duplication: 'fault', pause: 'fault', partition: 'fault' },
+  ...{ jump: 'fault', drift: 'fault', byzantine: 'fault', late: 'fault' },
+  ...{ deliver: 'consequence', discard: 'consequence', restart: 'consequence' },
+  ...{ resume: 'consequence', heal: 'consequence' },
+  ...{ tick: 'consequence', 'clock tick': 'consequence' },
+};
+
+/** The cause of a step, the id of the process that takes it, and the id of the sender of its message. */
+interface Origin {
+  readonly cause: Cause;
+  readonly process: string | undefined;
+  readonly from: string | undefined;
+}
+
+/** Tells why a step happens and which processes it involves. It describes the transition of each label only once. */
+export class StepCauses {
+  readonly #labels: StepLabels;
+  /** By label. */
+  readonly #origins: (Origin | undefined)[] = [];
+
+  constructor(labels: StepLabels) {
+    this.#labels = labels;
+  }
+
+  causeOf(label: number): Cause {
+    return this.#originOf(label).cause;
+  }
+
+  /** Whether a process takes the step, or sent its message. */
+  involves(label: number, id: string): boolean {
+    const { process, from } = this.#originOf(label);
+    return process === id || from === id;
+  }
+
+  #originOf(label: number): Origin {
+    // A sparse array would be slow.
+    while (this.#origins.length <= label) this.#origins.push(undefined);
+    this.#origins[label] ??= originOf(this.#labels.transitionOf(label)!);
+    return this.#origins[label];
+  }
+}
+
+const originOf = (step: Transition): Origin => ({
+  cause: CAUSES[step.kind],
+  process: 'process' in step ? step.process : undefined,
+  from: 'from' in step ? step.from : undefined,
+});
