@@ -184,7 +184,9 @@ test('a violation that breadth-first search finds, too, is reported with the sma
 test('the search for the violation that a variant declares continues after another one', async () => {
   const other: Setup['outcome'] = ({ round }) => round === 1 && violating('is tidy');
   const found = async (outcome: NonNullable<Setup['outcome']>) =>
-    (await spend(120, { variant: 'careless', outcome })).violated?.properties.map(({ name }) => name);
+    (await spend(120, { variant: 'careless', outcome })).violated?.properties.map(
+      ({ name }) => name,
+    );
   expect(await found((call) => other(call) || deepBug(call))).toEqual(['is tidy', 'is safe']);
   expect(await found(other)).toEqual(['is tidy']);
 });

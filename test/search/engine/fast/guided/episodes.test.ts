@@ -100,29 +100,29 @@ test('a dive that isolates a process leaves it behind, however costly its undeli
   expect(await outcomeOf({ ...HEURISTIC, isolates: true })).toBe('violated');
 });
 
-test('a dive ends even if every step leads to something new', async () => {
-  const growing = spec(
-    system({
-      name: 'growing',
-      define: () =>
-        behaviour(
-          { log: List<number>(), isRare: false },
-          {
-            grow: ({ log }) => ({ log: log.push(0) }),
-            turn: ({ log }) => log.isEmpty() && { isRare: true },
-          },
-        ),
-    }),
-    {
-      about: 'has two endless branches',
-      properties: [
-        reachable('one branch', ({ log, isRare }) => isRare && log.size === 3),
-        reachable('the other branch', ({ log, isRare }) => !isRare && log.size === 3),
-      ],
+const growing = protocol({
+  name: 'growing',
+  roles: () => ({
+    follower: {
+      count: 2,
+      role: role<List<number>>({
+        initial: () => List(),
+        actions: { grow: (log) => step(log.push(0)) },
+      }),
     },
-  );
+    leader: { count: 0, role: role<number>({ initial: () => 0 }) },
+  }),
+});
+
+test('a dive ends even if every step leads to something new', async () => {
+  const growingSpec = spec(growing, {
+    about: 'a dive could go on forever with either process',
+    properties: [
+      reachable('both have grown', ({ follower }) => follower.every(({ size }) => size > 1)),
+    ],
+  });
   const heuristic = { ...HEURISTIC, isolates: true };
-  expect(await searched(growing, [{ heuristic, states: Infinity }], 500)).toMatchObject({
-    properties: [{ status: 'reached' }, { status: 'reached' }],
+  expect(await searched(growingSpec, [{ heuristic, states: Infinity }], 2_000)).toMatchObject({
+    properties: [{ status: 'reached' }],
   });
 });
