@@ -31,13 +31,14 @@ export async function searchInRounds(
   check: Check,
   lanes = 1,
 ): Promise<CheckResult> {
-  const rounds = new Rounds(options, (own) => check(configuration, own));
+  const isLast = (result: CheckResult) =>
+    (!options.keepGoing && violates(result, configuration.violates)) || isFinal(result);
+  const rounds = new Rounds(options, { lanes, isLast, check: (own) => check(configuration, own) });
   try {
     for (;;) {
-      const result = await rounds.next(lanes);
+      const result = await rounds.next();
       if (result === undefined) return { ...rounds.combined(), stopped: rounds.whyExhausted() };
-      const isEnough = !options.keepGoing && violates(result, configuration.violates);
-      if (isEnough || isFinal(result)) return rounds.combined();
+      if (isLast(result)) return rounds.combined();
     }
   } finally {
     rounds.end();
@@ -56,30 +57,40 @@ const NOT_FINAL: readonly (Stop | undefined)[] = [
 const isFinal = ({ stopped, isUnchecked }: CheckResult): boolean =>
   isUnchecked === true || !NOT_FINAL.includes(stopped);
 
+interface Runner {
+  readonly lanes: number;
+  check(options: SearchOptions): Promise<CheckResult>;
+  /** Whether a round with this result ends the search. */
+  isLast(result: CheckResult): boolean;
+}
+
 /** Starts the rounds within the limits of the whole search, and collects their results in order. */
 class Rounds {
   readonly results: CheckResult[] = [];
   readonly #options: SearchOptions;
-  readonly #check: (options: SearchOptions) => Promise<CheckResult>;
+  readonly #runner: Runner;
   readonly #seconds = secondsFromNow();
   readonly #ended = new AbortController();
   readonly #signal: AbortSignal;
   readonly #begun: Promise<CheckResult>[] = [];
   #statesLeft: number;
+  #running = 0;
+  /** Whether some round has ended the search, although earlier ones may still be running. */
+  #hasLast = false;
 
-  constructor(options: SearchOptions, check: (options: SearchOptions) => Promise<CheckResult>) {
+  constructor(options: SearchOptions, runner: Runner) {
     this.#options = options;
-    this.#check = check;
+    this.#runner = runner;
     this.#statesLeft = options.limits.states ?? Infinity;
     const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (this.#timeLeft + OVERTIME)));
     const signals = [options.signal ?? [], this.#ended.signal, AbortSignal.timeout(delay)];
     this.#signal = AbortSignal.any(signals.flat());
     this.#begin();
+    this.#fillLanes();
   }
 
-  /** Awaits the next result, with up to `lanes` rounds running. Returns undefined if the limits allow no further round. */
-  async next(lanes: number): Promise<CheckResult | undefined> {
-    while (this.#begun.length < this.results.length + lanes && this.#mayBegin) this.#begin();
+  /** Awaits the next result. Returns undefined if the limits allow no further round. */
+  async next(): Promise<CheckResult | undefined> {
     const result = await this.#begun[this.results.length];
     if (result !== undefined) this.results.push(result);
     return result;
@@ -108,6 +119,11 @@ class Rounds {
     return this.#statesLeft > 0 && this.#timeLeft > 0 && !this.#signal.aborted;
   }
 
+  /** Rounds differ much in length, so a free lane does not wait for earlier rounds. */
+  #fillLanes(): void {
+    while (this.#running < this.#runner.lanes && !this.#hasLast && this.#mayBegin) this.#begin();
+  }
+
   /** A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end. */
   #begin(): void {
     const { limits } = this.#options;
@@ -115,12 +131,21 @@ class Rounds {
     const states = Math.min(this.#statesLeft, roundAt(round).states);
     this.#statesLeft -= states;
     const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
-    const result = this.#check({
+    const result = this.#runner.check({
       ...{ ...this.#options, round, signal: this.#signal, limits: { ...limits, ...time, states } },
       onProgress: (progress) => this.#report(round, progress),
     });
-    // The rejection is seen when its turn comes, unless an earlier round ends the search.
-    result.catch(() => {});
+    this.#running++;
+    const onEnd = (isLast: boolean) => {
+      this.#running--;
+      this.#hasLast ||= isLast;
+      this.#fillLanes();
+    };
+    // A rejection is seen when its turn comes, unless an earlier round ends the search.
+    result.then(
+      (ended) => onEnd(this.#runner.isLast(ended)),
+      () => onEnd(true),
+    );
     this.#begun.push(result);
   }
 

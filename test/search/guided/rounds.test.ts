@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
@@ -32,35 +33,43 @@ function resultOf({ round = 0, limits }: SearchOptions, ending: Ending): CheckRe
   };
 }
 
-/** Searches with rounds that end as listed, and otherwise at their state limit. Of the rounds that run together, the last ends first. */
+/** Searches with rounds that end as listed, and otherwise at their state limit. Round 3 takes ten times as long as the others. */
 async function scripted(
   endings: Readonly<Record<number, Ending>>,
   lanes: number,
   options: Partial<SearchOptions> = {},
 ) {
   const begun: SearchOptions[] = [];
-  const running: (() => void)[] = [];
-  const check = (_: unknown, own: SearchOptions) =>
-    new Promise<CheckResult>((resolve) => {
-      begun.push(own);
-      running.push(() => resolve(resultOf(own, endings[own.round ?? 0] ?? 'states')));
-      setImmediate(() => running.pop()?.());
-    });
+  let running = 0;
+  let mostRunning = 0;
+  const check = async (_: unknown, own: SearchOptions) => {
+    begun.push(own);
+    mostRunning = Math.max(mostRunning, ++running);
+    for (let turn = 0; turn < (own.round === 3 ? 10 : 1); turn++) await setImmediate();
+    running--;
+    return resultOf(own, endings[own.round ?? 0] ?? 'states');
+  };
   const result = await searchInRounds(configuration, searching('guided', options), check, lanes);
-  return { result, begun };
+  return { result, begun, mostRunning };
 }
 
 const sizeOfFirst = (rounds: number) =>
   Array.from({ length: rounds }, (_, round) => roundAt(round).states).reduce((a, b) => a + b);
 
 test.each([1, 2, 16])('the earliest violation is reported with %i lanes', async (lanes) => {
-  const { result, begun } = await scripted({ 3: 'violated', 4: 'violated' }, lanes);
+  const { result, begun, mostRunning } = await scripted({ 3: 'violated', 4: 'violated' }, lanes);
   expect(result).toMatchObject({
     ...{ outcome: 'violated', rounds: 4, states: sizeOfFirst(4), transitions: 40 },
     properties: [{ status: 'violated', reason: 'round 3' }],
   });
-  expect(begun).toHaveLength(3 + lanes);
+  expect(mostRunning).toBe(lanes);
   expect(begun.at(-1)?.signal?.reason).toBe(NEEDLESS);
+});
+
+test('a free lane does not wait for a long round, but starts none after a violation', async () => {
+  const { result, begun } = await scripted({ 8: 'violated' }, 2);
+  expect(result).toMatchObject({ outcome: 'violated', rounds: 9 });
+  expect(begun).toHaveLength(9);
 });
 
 test.each([1, 16])('the state limit covers all rounds with %i lanes', async (lanes) => {

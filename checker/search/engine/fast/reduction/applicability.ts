@@ -10,13 +10,13 @@ import type { SearchOptions } from '../../result.ts';
  */
 export function whyUnreduced(
   { model, properties }: Configuration,
-  { symmetry = false, strategy, prefix }: SearchOptions,
+  { symmetry = false, strategy, prefix, isPartial }: SearchOptions,
 ): string | undefined {
   const obstacles: readonly (readonly [applies: boolean, reason: string])[] = [
     [!symmetry, 'it is turned off'],
     [prefix !== undefined, 'a trace distinguishes the processes'],
+    [strategy === 'guided' || isPartial === true, 'a guided search does not use it'],
     [strategy === 'random', 'random walks do not use it'],
-    [strategy === 'guided', 'a guided search does not use it'],
     [hasNamedTimers(model), 'timers are named after processes'],
     [properties.some(({ kind }) => isLiveness(kind)), 'the spec has a liveness property'],
     [properties.some(({ kind }) => kind === 'refinement'), 'a property is a refinement'],
