@@ -6,7 +6,7 @@ import type { Ended, PlannedSearch } from './larger-search.ts';
 import { keyOf } from './results.ts';
 
 /** The time for which guided search stays with one target, in seconds. A deep bug typically takes 10 to 30. */
-export const SLICE = 40;
+const SLICE = 40;
 
 /** The time charged for a round that is still running, in seconds. */
 const TYPICAL_ROUND = 10;

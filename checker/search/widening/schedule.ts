@@ -1,6 +1,6 @@
 import { violates } from '../engine/combined-result.ts';
 import { type CheckResult, NEEDLESS } from '../engine/result.ts';
-import { type GuidedPlan, SLICE } from './guided-plan.ts';
+import type { GuidedPlan } from './guided-plan.ts';
 import { type Ended, runSearch, type SearchContext } from './larger-search.ts';
 import { type NextSearch, nextSearch, type Situation } from './plan.ts';
 import type { Searched } from './results.ts';
@@ -120,9 +120,10 @@ export class Schedule {
   #startRound(): Promise<void> | undefined {
     const { guided } = this.#plans;
     const left = this.#budget.left();
+    const lanes = this.#budget.lanes.served();
     // Rounds never run out, so they would crowd a queue that has few workers.
-    if (left < MIN_SECONDS || guided.running > this.#budget.lanes.served()) return undefined;
-    const round = guided.start(Math.min(left, Math.max(SLICE, GUIDED_SHARE * this.#total)));
+    if (left < MIN_SECONDS || guided.running > lanes) return undefined;
+    const round = guided.start(Math.min(left, GUIDED_SHARE * this.#total * Math.max(1, lanes)));
     if (round === undefined) return undefined;
     return runSearch(this.#context, round).then((ended) =>
       this.#finish(ended, round.guided.seed, () => {

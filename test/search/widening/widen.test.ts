@@ -64,6 +64,7 @@ interface Setup {
   readonly finished?: number;
   /** Overrides the result of a search. By default, a round takes 5 seconds and an exhaustive search never finishes. */
   readonly outcome?: (call: Call) => Partial<CheckResult> | false;
+  readonly secondsOfRound?: number;
   readonly files?: Map<string, string>;
   readonly program?: string;
 }
@@ -71,11 +72,15 @@ interface Setup {
 /** Spends a budget in one lane, on a clock that only the searches advance. */
 async function spend(budget: number, setup: Setup = {}) {
   const { spec = clusterSpec(), variant, finished = 3, files, program = '' } = setup;
+  const { secondsOfRound = 5 } = setup;
   const calls: Call[] = [];
   const left = () => calls.reduce((rest, { seconds }) => rest - seconds, budget);
   const check: Check = async (configuration, options) => {
     const { strategy, limits } = options;
-    const seconds = Math.min(limits.seconds ?? Infinity, strategy === 'guided' ? 5 : Infinity);
+    const seconds = Math.min(
+      limits.seconds ?? Infinity,
+      strategy === 'guided' ? secondsOfRound : Infinity,
+    );
     const call = { ...options, parameters: configuration.parameters, seconds };
     calls.push(call);
     return resultOf(configuration, {
@@ -113,6 +118,11 @@ test.each([60, 120, 600, 7200])('guided search gets about half of %i seconds', a
   expect(secondsOf(rounds) / budget).toBeGreaterThan(0.4);
   expect(secondsOf(rounds) / budget).toBeLessThan(0.6);
   expect(secondsOf(calls)).toBeLessThanOrEqual(budget);
+});
+
+test('long rounds leave about half of a short budget to exhaustive searches', async () => {
+  const { rounds } = await spend(40, { secondsOfRound: 100 });
+  expect(secondsOf(rounds) / 40).toBeLessThan(0.6);
 });
 
 test('long slices go to generous configurations, first of the scope with faults, then of an unlike one', async () => {
