@@ -14,7 +14,7 @@ export interface DeepBug {
   readonly variant: string;
   readonly scope?: string;
   readonly set?: Settings;
-  /** The length of the shortest counterexample in the variant's own small scope. Case 8 has it with three servers. */
+  /** The length of the shortest counterexample in the variant's own small scope. Cases 6 and 8 have it with three servers. */
   readonly known: number;
 }
 
