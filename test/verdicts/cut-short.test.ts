@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import {
   behaviour,
   eventually,
@@ -11,6 +11,7 @@ import {
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { check } from '../../checker/search/check.ts';
+import type { Progress } from '../../checker/search/engine/result.ts';
 import { folder, interruptAt, programOf, started } from '../commands/cli/started.ts';
 import { searching } from '../reference/agreement.ts';
 
@@ -25,10 +26,21 @@ const countingSpec: Spec = spec(counting, {
   properties: [formula('x stays below 6', ({ always }) => always(({ x }) => x < 6))],
 });
 
+/** Cuts a search short only once it has passed the violation, which on a busy machine may be after its first report of progress. */
+const pastViolation = (cutShort: () => void) => ({
+  onProgress: ({ depth }: Progress) => void (depth > 6 && cutShort()),
+});
+
+const TERABYTE = 2 ** 40;
+const fillMemory = () => vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(TERABYTE);
+afterEach(() => void vi.restoreAllMocks());
+
+const ctrlC = new AbortController();
+
 test.each([
   ['time', { limits: { seconds: 4 } }],
-  ['memory', { limits: { megabytes: 1 } }],
-  ['interrupted', { signal: AbortSignal.abort() }],
+  ['memory', { limits: { megabytes: TERABYTE / 2 ** 20 }, ...pastViolation(fillMemory) }],
+  ['interrupted', { signal: ctrlC.signal, ...pastViolation(() => ctrlC.abort()) }],
   ['states', { limits: { states: 1000 } }],
   ['depth', { limits: { depth: 1000 } }],
 ] as const)(
