@@ -28,8 +28,8 @@ const COMBINATIONS: Heuristic = {
 };
 
 /**
- * No one heuristic finds all the bugs that these find. An episode that first meets a rare feature in a dead end is slow to try it again, so
- * several episodes also find more than one long one. `npm run bench -- --only deep` measures the effect of a change.
+ * Different heuristics find different bugs. An episode that first meets a rare feature in a dead end is slow to try it again, so repeating
+ * a heuristic helps, too. `npm run bench -- --only deep` measures the effect of a change.
  */
 const EPISODES: readonly Episode[] = [
   { heuristic: LAGGARDS, states: 180_000 },
@@ -42,7 +42,7 @@ const EPISODES: readonly Episode[] = [
 
 const RANDOM_STEPS = 3_000;
 
-/** Successive cycles enlarge their episodes by these factors, in turn. Each factor divides the number of episodes. */
+/** Successive cycles enlarge their episodes by these factors, in turn. */
 const GROWTHS = [1, 2, 3, 6] as const;
 
 /** The first round finishes small models and finds shortest counterexamples of shallow bugs. */
@@ -62,11 +62,11 @@ function* schedule(): Generator<Round, never, void> {
   }
 }
 
-/** Divides enlarged episodes among rounds, so that the size and the memory of a round do not grow. */
+/** Divides enlarged episodes among rounds, so that every round needs about the same memory. */
 function* rarestFirst(growth: number): Generator<Round, void, void> {
   const left = EPISODES.map(({ heuristic, states }) => ({ heuristic, states: states * growth }));
   while (left.length > 0) {
-    const episodes = left.splice(0, EPISODES.length / growth);
+    const episodes = left.splice(0, Math.ceil(EPISODES.length / growth));
     const states = episodes.reduce((sum, one) => sum + one.states, 0);
     yield { strategy: 'guided', episodes, states };
   }

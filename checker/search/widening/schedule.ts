@@ -137,16 +137,12 @@ export class Schedule {
    * Records the end of a search, unless it was abandoned.
    * @param record returns the result to report, which for a round includes the earlier rounds
    */
-  #finish({ result, fault }: Ended, seed: number, record: () => CheckResult | undefined): void {
+  #finish({ fault }: Ended, seed: number, record: () => CheckResult | undefined): void {
     if (this.#isDecided || this.#done.signal.aborted) return;
-    const whole = record();
+    const result = record();
     if (fault !== undefined) this.faults.add(fault);
-    if (
-      whole &&
-      result?.outcome === 'violated' &&
-      (!this.violation || violates(result, this.#wanted))
-    )
-      this.violation = { result: whole, seed };
+    if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#wanted)))
+      this.violation = { result, seed };
     this.#plans.onResult();
   }
 }

@@ -191,6 +191,16 @@ test('a violation that breadth-first search finds, too, is reported with the sma
   expect(violated).toMatchObject({ strategy: 'bfs', parameters: { term: 3, log: 2, loss: 0 } });
 });
 
+test('the time of all rounds does not lengthen the searches for smaller settings', async () => {
+  const { calls } = await spend(600, {
+    outcome: (call) =>
+      deepBug(call) ||
+      (call.seconds === 2 && call.parameters['term'] === 3 && violating('is safe')),
+  });
+  const attempts = calls.slice(calls.findLastIndex(({ round }) => round === 3) + 1);
+  expect(Math.max(...attempts.map(({ seconds }) => seconds))).toBe(10);
+});
+
 test('the search for the violation that a variant declares continues after another one', async () => {
   const other: Setup['outcome'] = ({ round }) => round === 1 && violating('is tidy');
   const found = async (outcome: NonNullable<Setup['outcome']>) =>

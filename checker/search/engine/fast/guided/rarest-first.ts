@@ -73,7 +73,7 @@ export class RarestFirst implements OpenStates {
     if (isDiving) this.#diveLength++;
     else this.#beginDive();
     const state = isDiving ? this.#bestCandidate() : this.#bestOfAll();
-    // The process may never again lag behind at this point, so the dive continues while it finds new features of every kind.
+    // A later dive would probably isolate another process, so this one continues while it finds new features of every kind.
     if (this.#isolated !== undefined && this.#doublings[records.cellOf(state)] === 0)
       this.#diveEnd = Math.min(MAX_DIVE, this.#diveLength + this.#heuristic.dive);
     this.#rarity.countMeasured();

@@ -23,19 +23,26 @@ const HEURISTIC: Heuristic = {
 const searched = (one: Spec, episodes: readonly Episode[], states = 1_000_000) =>
   check(configure(one), searching('dfs', { episodes, isPartial: true, limits: { states } }));
 
-const chain = spec(
+const chains = spec(
   system({
-    name: 'chain',
-    define: () => behaviour({ at: 0 }, { next: ({ at }) => at < 100 && { at: at + 1 } }),
+    name: 'chains',
+    define: () =>
+      behaviour(
+        [
+          { chain: 1, at: 0 },
+          { chain: 2, at: 0 },
+        ],
+        { next: ({ at }) => at < 100 && { at: at + 1 } },
+      ),
   }),
-  { about: 'has 101 states in a row', properties: [invariant('ends', ({ at }) => at <= 100)] },
+  { about: 'has two chains of 101 states', properties: [invariant('ends', ({ at }) => at <= 100)] },
 );
 
-test('each episode starts again from the initial state, and the last one continues to the end', async () => {
+test('each episode starts again from all initial states, and the last one continues to the end', async () => {
   const episode = { heuristic: HEURISTIC, states: 30 };
-  expect(await searched(chain, [episode, episode, episode])).toMatchObject({
+  expect(await searched(chains, [episode, episode, episode])).toMatchObject({
     ...{ stopped: 'partial search exhausted', depth: 100 },
-    ...{ states: 30 + 30 + 100, transitions: 29 + 30 + 100 },
+    ...{ states: 30 + 30 + 200, transitions: 28 + 30 + 200 },
   });
 });
 
