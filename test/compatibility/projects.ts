@@ -12,7 +12,8 @@ export function projectOf(version: string): string {
   cpSync(original, project, { recursive: true, filter: (path) => path !== checker });
   symlinkSync(resolve('checker'), join(project, 'checker'));
   mkdirSync(join(project, 'node_modules'));
-  symlinkSync(resolve('node_modules/immutable'), join(project, 'node_modules/immutable'));
+  for (const name of ['immutable', 'ioredis', 'pg'])
+    symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
   return project;
 }
 

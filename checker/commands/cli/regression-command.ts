@@ -142,7 +142,7 @@ function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecRes
   return isComplete ? [resultsOf(spec, picture, whole.answer, answers)] : [];
 }
 
-/** A spec, followed by its variants. */
+/** The spec itself, followed by each of its variants. */
 const withVariants = ({ name: spec, variants }: Spec): readonly Selection[] =>
   [undefined, ...Object.keys(variants)].map((variant) => ({ spec, variant }));
 

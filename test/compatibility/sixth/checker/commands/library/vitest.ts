@@ -1,0 +1,1 @@
+export * from '../../../../../../checker/commands/library/vitest.ts';
