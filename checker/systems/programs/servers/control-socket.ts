@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { peerOf, sockets } from './sockets.ts';
 import type { Endpoint } from './url.ts';
-import { startWatchdog } from './watchdog.ts';
+import { type Fallback, startWatchdog } from './watchdog.ts';
 
 /** How long Holds waits for a connection, and for a response to a request of its own. */
 const CONNECT_SECONDS = 10;
@@ -53,8 +53,8 @@ export class ControlSocket<Reply> {
   }
 
   /** Has these bytes sent if this thread dies before `close` or `dismissWatchdog`. */
-  sendOnDeath(bytes: Buffer): void {
-    this.#dismissWatchdog = startWatchdog(this.socket, bytes);
+  sendOnDeath(bytes: Buffer, fallback?: Fallback): void {
+    this.#dismissWatchdog = startWatchdog(this.socket, bytes, fallback);
   }
 
   dismissWatchdog(): void {

@@ -76,7 +76,12 @@ export async function open<Task extends Actor>(
   const servers = new TappedServers(databases, network, tap, async () => {
     cancelLastWords();
     network.close();
-    await Promise.all(databases.map((database) => database.close())).finally(finish);
+    const closings = await Promise.allSettled(databases.map((database) => database.close()));
+    finish();
+    const errors = closings.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []));
+    // Each message may name the only copy of some data.
+    if (errors.length > 1) throw new ModelError(errors.map(({ message }) => message).join('\n'));
+    if (errors.length > 0) throw errors[0];
   });
   try {
     for (const database of databases) await database.connect();

@@ -9,7 +9,10 @@ export interface Table {
   readonly isOwned: boolean;
   /** The quoted names of the columns that can be written. */
   readonly columns: readonly string[];
+  readonly generatedColumns: readonly string[];
   readonly primaryKey: readonly string[];
+  /** The triggers and rules that `session_replication_role` does not turn off, such as `TRIGGER audit` with the mode `ALWAYS`. */
+  readonly alwaysEnabled: readonly { readonly name: string; readonly mode: string }[];
 }
 
 export interface Sequence {
@@ -27,6 +30,11 @@ const COLUMNS = 'pg_attribute a WHERE attrelid = c.oid AND attnum > 0 AND NOT at
 
 const TABLES = `SELECT ${NAME_AND_OWNER}, c.relkind = 'r' AS "hasStorage", c.relispartition AS "isPartition",
     array(SELECT quote_ident(attname) FROM ${COLUMNS} AND attgenerated = '' ORDER BY attnum) AS columns,
+    array(SELECT quote_ident(attname) FROM ${COLUMNS} AND attgenerated <> '' ORDER BY attnum) AS "generatedColumns",
+    array(SELECT json_build_object('name', name, 'mode', CASE mode WHEN 'A' THEN 'ALWAYS' ELSE 'REPLICA' END) FROM (
+      SELECT format('TRIGGER %I', tgname), tgenabled FROM pg_trigger WHERE tgrelid = c.oid
+      UNION ALL SELECT format('RULE %I', rulename), ev_enabled FROM pg_rewrite WHERE ev_class = c.oid
+    ) hooks (name, mode) WHERE mode IN ('A', 'R')) AS "alwaysEnabled",
     array(SELECT quote_ident(attname) FROM ${COLUMNS} AND EXISTS (
       SELECT FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p' AND attnum = ANY (conkey)) ORDER BY attnum) AS "primaryKey"
   FROM ${RELATIONS} AND c.relkind IN ('r', 'p') ORDER BY 1`;
@@ -50,6 +58,10 @@ export const SCHEMA_FINGERPRINT = `WITH own AS (SELECT c.oid, c.relname FROM ${R
 /** Changes whenever a relation is created or dropped, and is cheap enough to follow every execution. Built-in objects have lower ids. */
 export const RELATIONS_CHECKSUM = `SELECT sum(oid::bigint + relnatts) FROM pg_class
   WHERE oid >= 16384 AND relpersistence <> 't' AND relkind NOT IN ('t', 'i')`;
+
+/** A query whose result depends on the values in these columns, but not on the order of the rows. */
+export const checksumQuery = (id: string, columns: string): string =>
+  `SELECT count(*) || ':' || coalesce(sum(hashtextextended(ROW(${columns})::text COLLATE "C", 0)), 0) FROM ONLY ${id}`;
 
 export const tablesOf = (client: PostgresClient) => client.rows<Table>(TABLES);
 

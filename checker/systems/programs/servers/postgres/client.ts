@@ -23,13 +23,26 @@ const SETTINGS = {
   default_transaction_isolation: 'read committed',
   statement_timeout: '0',
   lock_timeout: '10s',
+  idle_session_timeout: '0',
+  idle_in_transaction_session_timeout: '0',
+  extra_float_digits: '1',
   row_security: 'off',
   synchronous_commit: 'off',
   jit: 'off',
 };
 
 /** A statement of Holds has failed. */
-export class StatementError extends ModelError {}
+export class StatementError extends ModelError {
+  /** The server's message. */
+  readonly reason: string;
+
+  constructor({ label }: Endpoint, reason: string) {
+    super(
+      `${label}: Holds could not read or restore the data: ${reason}. Make sure that nothing else uses the database, and that the role owns its tables.`,
+    );
+    this.reason = reason;
+  }
+}
 
 /** Groups messages into replies. A reply ends where the server waits for the client, or gives up during the login. */
 function replyDecoder(): (bytes: Buffer) => readonly (readonly Message[])[] {
@@ -90,14 +103,12 @@ export class PostgresClient {
     }
   }
 
-  /** Sends the queries at once, each as a transaction of its own. Resolves to the first value that the last one returns. */
+  /** Sends the queries at once, each as a transaction of its own. Resolves to the first value of the last one's first row. */
   async run(...queries: readonly string[]): Promise<string | undefined> {
     const replies = await this.control.exchange(bytesOf(queries.map(queryMessage)), queries.length);
     const error = errorIn(replies.flat());
     if (error === undefined) return firstValue(replies.at(-1) ?? []);
-    throw new StatementError(
-      `${this.#endpoint.label}: Holds could not read or restore the data: ${error.text}. Make sure that nothing else uses the database, and that the role owns its tables.`,
-    );
+    throw new StatementError(this.#endpoint, error.text);
   }
 
   /** Runs a query that returns one JSON value, whose type the caller vouches for. */

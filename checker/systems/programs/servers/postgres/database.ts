@@ -18,7 +18,7 @@ import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
 import * as guards from './guards.ts';
 import { lockWaits, PREPARE_WAITS } from './lock-waits.ts';
-import { queryMessage, requestedDatabase } from './messages.ts';
+import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
 
@@ -96,8 +96,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
       `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
       'EXECUTE holds_relations',
     );
-    this.#backup = await Backup.of(this.#client);
-    this.#client.control.sendOnDeath(queryMessage(this.#backup.script).bytes);
+    this.#backup = await Backup.of(this.#client, this.endpoint);
     await this.#backup.restore();
   }
 
@@ -115,13 +114,15 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
   }
 
   restoreBeforeExit(): void {
-    if (this.#backup === undefined) return;
-    this.#client.run(this.#backup.script).catch(() => undefined);
-    this.#client.control.dismissWatchdog();
+    this.#backup?.restoreBeforeExit();
   }
 
   async close(): Promise<void> {
-    await this.#ownClient?.control.close();
+    try {
+      if (this.#backup) await this.#requireRestored(this.#backup);
+    } finally {
+      await this.#ownClient?.control.close();
+    }
   }
 
   tapSocket(socket: Socket, first?: Buffer): PostgresConnection<Task> | undefined {
@@ -197,10 +198,21 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     }
   }
 
+  async #requireRestored(backup: Backup): Promise<void> {
+    const lost = await backup.finish().catch((error) => {
+      throw error instanceof ModelError
+        ? new ModelError(`${error.message} ${backup.file.advice}`)
+        : error;
+    });
+    if (lost.length > 0)
+      throw new ModelError(
+        `${this.endpoint.label}: Holds could not restore ${lost.join(', ')}, so there is no verdict. Correct that cause first. ${backup.file.advice}`,
+      );
+  }
+
   async #requireSameSchema(): Promise<void> {
     this.#mayHaveOtherSchema = (await this.#client.run(SCHEMA_FINGERPRINT)) !== this.#schema;
     if (!this.#mayHaveOtherSchema) return;
-    await this.#backup?.restoreWhatFits();
     throw new ModelError(
       `${this.endpoint.label}: the code has changed the schema, which Holds cannot undo. It has restored the rows of the unchanged tables. Run migrations before the check, or say how to reset the database: postgres(url, { reset }).`,
     );

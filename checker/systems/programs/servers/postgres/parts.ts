@@ -1,0 +1,59 @@
+/** The SQL that saves, compares and restores one table or sequence. */
+
+import { checksumQuery, type Sequence, type Table } from './catalog.ts';
+import type { PostgresClient } from './client.ts';
+import { literal } from './sql.ts';
+
+export interface Part {
+  readonly id: string;
+  /** A cheap query whose result changes whenever the part does. */
+  readonly probe: string;
+  /** A query whose result depends only on the contents. */
+  readonly checksum: string;
+  /** Undefined for a sequence. */
+  readonly empty?: string;
+  /** The statements that replace the contents with the saved ones. */
+  readonly refill: string;
+  /** The same for `psql`, without Holds's temporary tables. */
+  readonly dump: string;
+}
+
+/** With these settings, the text of a value is exact, and every session reads it in the same way. */
+const EXACT_TEXT = `SET LOCAL DateStyle = ISO; SET LOCAL IntervalStyle = postgres`;
+
+/** Copies the rows to a temporary table. */
+export async function saveTable(
+  client: PostgresClient,
+  table: Table,
+  index: number,
+): Promise<Part> {
+  const { id, columns, alwaysEnabled } = table;
+  const copy = `pg_temp.holds_copy_${index}`;
+  const cells = columns.map((column) => `format('%L', ${column})`);
+  const rows = await client.json<readonly string[]>(
+    `CREATE TABLE ${copy} AS SELECT ${columns} FROM ONLY ${id}; ${EXACT_TEXT};
+    SELECT to_json(array(SELECT array_to_string(ARRAY[${cells}]::text[], ', ') FROM ${copy}))`,
+  );
+  const quietly = (...statements: readonly string[]) =>
+    [
+      ...alwaysEnabled.map(({ name }) => `ALTER TABLE ONLY ${id} DISABLE ${name}`),
+      ...statements,
+      ...alwaysEnabled.map(({ name, mode }) => `ALTER TABLE ONLY ${id} ENABLE ${mode} ${name}`),
+    ].join(';\n');
+  const remove = `DELETE FROM ONLY ${id}`;
+  const insert = `INSERT INTO ${id} ${columns.length > 0 ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE`;
+  return {
+    id,
+    probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) FROM ONLY ${id}`,
+    checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
+    empty: quietly(remove),
+    refill: quietly(remove, `${insert} TABLE ${copy}`),
+    dump: quietly(remove, ...rows.map((row) => `${insert} ${row ? `VALUES (${row})` : 'SELECT'}`)),
+  };
+}
+
+export async function saveSequence(client: PostgresClient, { id }: Sequence): Promise<Part> {
+  const probe = `SELECT last_value || ', ' || is_called FROM ${id}`;
+  const refill = `SELECT setval(${literal(id)}, ${await client.run(probe)})`;
+  return { id, probe, checksum: probe, refill, dump: refill };
+}
