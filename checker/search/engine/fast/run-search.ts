@@ -107,10 +107,8 @@ function findingsOf(
   paths: ShortPaths,
 ): Pick<Exploration, 'decisions' | 'failure'> {
   const { compiled, states } = search;
-  // A property need not read the members of a split collection that it finds irrelevant.
-  const isReadInFull = states > 1 && !compiled.slotLayout?.fields.some(({ split }) => split);
   const constant = properties.map(
-    (_, at) => isReadInFull && compiled.propertyChecker.readsConstants(at),
+    (_, at) => states > 1 && compiled.propertyChecker.readsConstants(at),
   );
   const failing = failure && { error: failure, walk: failingWalk(search, failure) };
   const walks = new Map(search.found.map((one) => [one.property, walkOf(search, one)]));

@@ -34,6 +34,10 @@ export interface Reader {
   field(component: number, field: number): void;
   /** Returns the id of a component without recording the read. The caller must record how the value is used. */
   peek(component: number): number;
+  /** Records the use of a split collection, on which a result can depend without reading any of its slots. */
+  noteSplit(): void;
+  /** The read-tracking object that has this name and stands for `count` components. The two states of a step share it if they agree in these. */
+  objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value;
 }
 
 /** Translates component indices for another reader. This is a class because creating closures for every call is slower. */
@@ -59,5 +63,13 @@ export class Renumbered implements Reader {
 
   peek(component: number): number {
     return this.#reader.peek(this.#times * component + this.#plus);
+  }
+
+  noteSplit(): void {
+    this.#reader.noteSplit();
+  }
+
+  objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value {
+    return this.#reader.objectOf(name, this.#times * first + this.#plus, count, make);
   }
 }

@@ -37,20 +37,25 @@ export interface DecisionTree {
   readonly next: pairTables.PairTable;
   /** The number of components that any node reads, followed by those components. */
   readonly reads: GrowingInts;
-  wasCleared: boolean;
+  /** The nodes of the only entry that has ever been dropped, as a string; undefined if there is none. */
+  dropped: string | undefined;
+  /** Whether the function may depend on values that vary, although the entries do not show it. */
+  mayVary: boolean;
 }
 
 export const decisionTree = (): DecisionTree => ({
   nodes: growingInts(1 << 4),
   next: pairTable(),
   reads: growingInts(1 << 3),
-  wasCleared: false,
+  dropped: undefined,
+  mayVary: false,
 });
 
 /** Drops all entries, but keeps the list of components that were read. */
 export function clearTree(tree: DecisionTree): void {
   const { nodes, next } = tree;
-  tree.wasCleared = true;
+  if (hasSingleEntry(tree)) tree.dropped = nodesIn(tree).join();
+  else tree.mayVary = true;
   nodes.data[0] = 0;
   next.size = 0;
   next.rows.data = pairTable().rows.data;
@@ -103,9 +108,15 @@ export function idOfRead(components: Components, state: Int32Array, read: number
 }
 
 /** Whether the function has read the same values in every call. */
-export const hasSingleEntry = ({ nodes: { data }, wasCleared }: DecisionTree): boolean =>
-  !wasCleared &&
-  data.subarray(1, 1 + 2 * data[0]!).filter((read, at) => at % 2 === 0 && read < 0).length === 1;
+export function hasSingleEntry(tree: DecisionTree): boolean {
+  if (tree.mayVary) return false;
+  const nodes = nodesIn(tree);
+  const leaves = nodes.filter((read, at) => at % 2 === 0 && read < 0).length;
+  return leaves === 1 && (tree.dropped === undefined || tree.dropped === nodes.join());
+}
+
+const nodesIn = ({ nodes: { data } }: DecisionTree): Int32Array =>
+  data.subarray(1, 1 + 2 * data[0]!);
 
 export const componentsReadBy = ({ reads: { data } }: DecisionTree): readonly number[] => [
   ...data.subarray(1, 1 + data[0]!),

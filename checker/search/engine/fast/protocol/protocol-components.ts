@@ -93,12 +93,15 @@ export class ProtocolComponents implements Components {
   localsOf(role: string, reader: Reader): Map<ProcessId, unknown> {
     const locals: [ProcessId, unknown][] = [];
     for (const [process, { id, roleName }] of this.#values.processes.entries())
-      if (roleName === role) locals.push([id, this.local(reader, process)]);
+      if (roleName === role)
+        locals.push([id, reader.objectOf(role, process, 1, () => this.local(reader, process))]);
     return Map(locals);
   }
 
   history(reader: Reader): unknown {
-    return this.#history.value(new Renumbered(reader, this.#processes + 1));
+    const first = this.#processes + 1;
+    const make = () => this.#history.value(new Renumbered(reader, first));
+    return reader.objectOf('the history', first, this.#history.count, make);
   }
 
   faultsSoFar(reader: Reader): World<unknown>['faults'] {

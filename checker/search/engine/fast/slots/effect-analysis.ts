@@ -172,7 +172,17 @@ class Source {
     if (name === undefined) return false;
     if (allowed.ITERATORS.has(name)) return this.#isGlobal(callee.object);
     if (!allowed.ARRAY_MUTATORS.has(name)) return allowed.METHODS.has(name);
-    return owner === this.#root || isCopy(callee.object) || this.#isPartOfState(callee.object);
+    const { object } = callee;
+    return owner === this.#root || this.#isCopy(object) || this.#isPartOfState(object);
+  }
+
+  /** Whether an expression creates the array that it yields. The name of a method proves that only if its receiver is known to be built in. */
+  #isCopy(node: Node): boolean {
+    if (node.type === 'ArrayExpression') return true;
+    const method = methodOf(node);
+    if (method === undefined || !allowed.COPYING_METHODS.has(method.name)) return false;
+    const { receiver } = method;
+    return this.#isGlobal(receiver) || this.#isCopy(receiver) || this.#isPartOfState(receiver);
   }
 
   /** Whether an expression selects a part of the state. An array there is frozen. */
@@ -236,10 +246,6 @@ function iterated(node: Node): Node {
   const method = methodOf(node);
   return method?.count === 0 && allowed.ITERATORS.has(method.name) ? method.receiver : node;
 }
-
-/** Whether an expression creates the array that it yields. */
-const isCopy = (node: Node): boolean =>
-  node.type === 'ArrayExpression' || allowed.COPYING_METHODS.has(methodOf(node)?.name ?? '');
 
 /** Whether a pattern binds a name to a part of its value, and not to a default or a rest. */
 const binds = (pattern: Node | undefined, name: Node): boolean =>

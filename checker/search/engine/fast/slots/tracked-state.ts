@@ -38,14 +38,20 @@ class TrackedState extends TrackedObject {
     // `TrackedObject` only asks for fields that exist.
     const field = this.#slots.fieldNamed(name)!;
     const { keys, slot, values, split } = field;
-    if (split) return this.once(name, () => trackedCollection({ slot, split, values }, reader));
+    if (split)
+      return this.once(name, () => {
+        reader.noteSplit();
+        const make = () => trackedCollection({ slot, split, values }, reader);
+        return reader.objectOf(name, slot, split.capacity, make);
+      });
     const copier = currentCopier();
     if (keys === undefined) {
       const id = reader.whole(slot);
       return copier ? this.once(name, () => values.inputOf(id)) : values.valueOf(id);
     }
     return this.once(name, () => {
-      const map = TrackedFamily.mapOf({ field, keys, reader, copies: [] });
+      const make = () => TrackedFamily.mapOf({ field, keys, reader, copies: [] });
+      const map = reader.objectOf(name, slot, keys.length, make);
       // Clones outlive the call, but the reader does not.
       return copier && this.#isForProperties
         ? copier.oneOf(map, () => Reflect.get(map, REAL))

@@ -38,6 +38,8 @@ const WITHOUT_EFFECTS: { readonly [name: string]: (state: State) => unknown } = 
     return sent.toArray().flatMap((n) => log.push(n));
   },
   'sorting a copy': ({ sent }) => sent.some((n) => [n, 1].sort()[0] === Math.max(n, 1)),
+  'sorting a copy of a copy': ({ sent }) =>
+    sent.some((n) => Array.from([n, 1]).slice(1).sort()[0] === n),
   "a callback's own variables": ({ sent, logs }) =>
     sent.some((n) => {
       let sum = 0;
@@ -67,6 +69,11 @@ const WITH_EFFECTS: { readonly [name: string]: (state: State) => unknown } = {
   'a default value in place of a part of the state': ({ sent, logs }) => {
     const log = logs.get(0, [0]);
     return sent.some((n) => Boolean(log.push(n)));
+  },
+  'an outer array from a method that is named like a copying one': ({ sent }) => {
+    const all: number[] = [];
+    const lists = { of: () => all };
+    return sent.some((n) => lists.of().push(n) > 1);
   },
   'a detached mutator': ({ sent }) => {
     const all: unknown[] = [];

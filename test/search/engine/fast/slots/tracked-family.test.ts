@@ -22,7 +22,13 @@ function tracked(): Votes {
   return TrackedFamily.mapOf({
     field: { name: 'votes', slot: 0, keys: [p, q, r], split: undefined, values },
     keys: [p, q, r],
-    reader: { whole: read, peek: read, field: () => undefined },
+    reader: {
+      whole: read,
+      peek: read,
+      field: () => undefined,
+      noteSplit: () => undefined,
+      objectOf: <Value>(_name: string, _first: number, _count: number, make: () => Value) => make(),
+    },
     copies: [],
   }) as Votes;
 }
