@@ -70,6 +70,7 @@ const ACCEPTED: Readonly<globalThis.Record<string, readonly unknown[]>> = {
   freshModules: [new URL('nearest.ts', import.meta.url), {}],
   inEveryOrder: [{ name: 'one', world: {}, runs: {} }],
   invariant: ['name', isTrue],
+  keyDetails: [ANY, 'board'],
   keyValueMap: [],
   leadsTo: ['name', isTrue, isTrue, { fairness: weak('up') }],
   linearizable: ['name', called],

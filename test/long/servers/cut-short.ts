@@ -1,13 +1,18 @@
-// A check that sends some SQL, and then sends itself a signal.
+// A check that sends one request, and then sends itself a signal.
+import { Redis } from 'ioredis';
 import pg from 'pg';
-import { postgres } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres, redis } from '../../../checker/systems/programs/servers/server.ts';
 import { ByHand } from './by-hand.ts';
 
-const [url = '', sql = '', signal] = process.argv.slice(2);
+const [url = '', request = '', signal] = process.argv.slice(2);
 process.env['TMPDIR'] = process.env['BACKUPS'];
 
-await ByHand.run({ db: postgres(url) }, async (hand) => {
-  await hand.step(hand.start('ann', () => new pg.Pool({ connectionString: url }).query(sql)));
+const [server, send] = url.startsWith('redis')
+  ? [redis(url), () => new Redis(url).call(request)]
+  : [postgres(url), () => new pg.Pool({ connectionString: url }).query(request)];
+
+await ByHand.run({ server }, async (hand) => {
+  await hand.step(hand.start('ann', send));
   process.kill(process.pid, signal);
   await new Promise(() => undefined);
 });

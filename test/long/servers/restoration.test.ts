@@ -1,12 +1,9 @@
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import pg from 'pg';
-import { afterAll, test as anyTest, beforeAll, beforeEach, expect, vi } from 'vitest';
+import { afterAll, test as anyTest, beforeAll, expect, vi } from 'vitest';
 import { postgres } from '../../../checker/systems/programs/servers/server.ts';
 import { missingPostgres } from '../../servers.ts';
+import { backupFolder } from './backup-folder.ts';
 import { refusalOf } from './by-hand.ts';
 import { dumpOf, load } from './dumps.ts';
 import { type TestPostgres, testPostgres } from './test-postgres.ts';
@@ -14,24 +11,15 @@ import { type TestPostgres, testPostgres } from './test-postgres.ts';
 const test = anyTest.skipIf(missingPostgres);
 
 let db: TestPostgres;
-/** The temporary folder of the checks. */
-let folder: string;
+const folder = backupFolder();
 
 beforeAll(async () => {
   db = await testPostgres();
 });
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'holds-restoration-'));
-  vi.stubEnv('TMPDIR', folder);
-  return () => {
-    vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true });
-  };
-});
 afterAll(() => db.stop());
 
 const ACCOUNTS = `CREATE TABLE accounts (id serial PRIMARY KEY, balance int); INSERT INTO accounts (balance) VALUES (100), (100)`;
-const backups = () => readdirSync(folder).filter((name) => name.startsWith('holds-backup-'));
+const { backups } = folder;
 const fileIn = (message: string) => /psql YOUR_URL -f (\S+)/.exec(message)?.[1] ?? 'no file';
 
 /** Seeds the database, and returns its dump. */
@@ -115,19 +103,12 @@ test('the rows survive the loss of the connection that holds their copies', asyn
 
 test('a database is left alone if the copy cannot be written', async () => {
   const before = await seeded('');
-  vi.stubEnv('TMPDIR', join(folder, 'missing'));
+  vi.stubEnv('TMPDIR', join(folder.path, 'missing'));
   expect(await check('DELETE FROM accounts')).toContain('Set TMPDIR to a writable folder.');
   expect(dumpOf(db.url)).toBe(before);
 });
 
-/** Resolves to the standard error of a check that ends abruptly after this SQL, once its watchdog has ended too. */
-function cutShort(sql: string, ending: string): Promise<string> {
-  const program = ['--import', 'tsx/esm', 'test/long/servers/cut-short.ts', db.url, sql, ending];
-  // The loader keeps its cache in the usual folder.
-  const env = { ...process.env, TMPDIR: join(folder, '..'), BACKUPS: folder };
-  const child = spawn(process.execPath, program, { env, stdio: ['ignore', 'ignore', 'pipe'] });
-  return text(child.stderr);
-}
+const cutShort = (sql: string, signal: string) => folder.cutShort(db.url, sql, signal);
 
 test.each(['SIGINT', 'SIGKILL'])(
   'after %s, the file stays only if it is needed',

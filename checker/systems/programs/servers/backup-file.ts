@@ -29,5 +29,11 @@ export function writeBackupFile(
   return { path, advice: `The original data is in a file. To load it, run: ${command} ${path}` };
 }
 
+/** Adds the place of the copy to the error of a restoration. */
+export const withAdvice = <Result>({ advice }: BackupFile, restoration: Promise<Result>) =>
+  restoration.catch((error) => {
+    throw error instanceof ModelError ? new ModelError(`${error.message} ${advice}`) : error;
+  });
+
 export const removeBackupFile = ({ path }: BackupFile): void =>
   process.getBuiltinModule('node:fs').rmSync(path, { force: true });

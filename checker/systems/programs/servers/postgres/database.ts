@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../../language/errors.ts';
+import { withAdvice } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
 import type { Actor } from '../contract.ts';
 import type { Database } from '../database.ts';
@@ -199,11 +200,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
   }
 
   async #requireRestored(backup: Backup): Promise<void> {
-    const lost = await backup.finish().catch((error) => {
-      throw error instanceof ModelError
-        ? new ModelError(`${error.message} ${backup.file.advice}`)
-        : error;
-    });
+    const lost = await withAdvice(backup.file, backup.finish());
     if (lost.length > 0)
       throw new ModelError(
         `${this.endpoint.label}: Holds could not restore ${lost.join(', ')}, so there is no verdict. Correct that cause first. ${backup.file.advice}`,

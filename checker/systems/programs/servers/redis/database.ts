@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../../../language/errors.ts';
+import { type BackupFile, removeBackupFile, withAdvice, writeBackupFile } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
 import type { Actor } from '../contract.ts';
 import type { Database } from '../database.ts';
@@ -7,8 +8,9 @@ import type { Endpoint } from '../url.ts';
 import { RedisClient } from './client.ts';
 import { RedisConnection } from './connection.ts';
 import * as guards from './guards.ts';
-import { ageKeys, backUp, readKeys } from './keys.ts';
+import { ageKeys, backUp } from './keys.ts';
 import { type Command, encode, stringOf } from './resp.ts';
+import { readKeys } from './view.ts';
 
 /** One numbered database of a real Redis server. */
 export class RedisDatabase<Task extends Actor> implements Database<Task> {
@@ -20,6 +22,7 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   #ownClient: RedisClient | undefined;
   #databaseWithData: string | undefined;
   #restoration: readonly Command[] = [];
+  #file: BackupFile | undefined;
 
   /** @param world all Redis databases of the check */
   constructor(
@@ -70,7 +73,15 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
 
   async save(): Promise<void> {
     this.#restoration = await backUp(this.#client);
-    this.#client.control.sendOnDeath(Buffer.concat(this.#restoration.map(encode)));
+    const keys = this.#restoration.filter(([name]) => name === 'RESTORE').length;
+    const counted = this.#restoration.toSpliced(-1, 0, ['DBSIZE']);
+    const script = Buffer.concat([['SELECT', this.endpoint.database], ...counted].map(encode));
+    if (keys > 0)
+      this.#file = writeBackupFile(this.endpoint, script, 'resp', 'redis-cli -u YOUR_URL --pipe <');
+    const fallback = this.#file && { ...this.#file, confirmation: `+OK\r\n:${keys}\r\n` };
+    this.#client.control.sendOnDeath(script, fallback);
+    // A server that is short of memory refuses the transaction as a whole, so it is tried while the keys are still there.
+    await this.restore();
   }
 
   async restore(): Promise<void> {
@@ -79,11 +90,16 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
 
   restoreBeforeExit(): void {
     this.restore().catch(() => undefined);
-    this.#client.control.dismissWatchdog();
   }
 
   async close(): Promise<void> {
-    await this.#ownClient?.control.close();
+    try {
+      if (this.#file === undefined) return;
+      await withAdvice(this.#file, this.restore());
+      removeBackupFile(this.#file);
+    } finally {
+      await this.#ownClient?.control.close();
+    }
   }
 
   tapSocket(socket: Socket, first?: Buffer): RedisConnection<Task> | undefined {

@@ -1,0 +1,90 @@
+import { type KeyDetails, type Keys, withDetails } from '../views.ts';
+import type { RedisClient } from './client.ts';
+import { forEachKey, MARK } from './keys.ts';
+import { itemsOf, stringOf, type Value } from './resp.ts';
+
+/** The type of a module is read as the bytes of its DUMP. */
+const READ = forEachKey(`local kind, groups = redis.call('TYPE', key).ok, {}
+  local read = ({ string = { 'GET', key }, hash = { 'HGETALL', key }, list = { 'LRANGE', key, 0, -1 }, set = { 'SMEMBERS', key },
+    zset = { 'ZRANGE', key, 0, -1, 'WITHSCORES' }, stream = { 'XRANGE', key, '-', '+' } })[kind] or { 'DUMP', key }
+  for at, group in ipairs(kind == 'stream' and redis.call('XINFO', 'GROUPS', key) or {}) do
+    groups[at] = { group[2], group[8], redis.call('XPENDING', key, group[2], '-', '+', group[6]) } end
+  if key ~= '${MARK}' then all[#all + 1] = { key, kind, redis.call('PTTL', key), redis.call(unpack(read)), groups } end`);
+
+/** A sequence that may be a character of UTF-8, or else a single byte outside ASCII. */
+const SEQUENCE =
+  /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g;
+const REPLACEMENT = '\ufffd';
+
+/** Different bytes give different strings: a byte that is not UTF-8 becomes U+FFFD and its two hexadecimal digits. */
+function textOf(value: Value | undefined): string {
+  const text = stringOf(value);
+  if (!text.includes(REPLACEMENT) || !Buffer.isBuffer(value)) return text;
+  return value.toString('latin1').replace(SEQUENCE, (sequence) => {
+    const bytes = Buffer.from(sequence, 'latin1');
+    if (!bytes.toString().includes(REPLACEMENT)) return bytes.toString();
+    return bytes.toString('hex').replace(/../g, `${REPLACEMENT}$&`);
+  });
+}
+
+const sortedObject = <Item>(entries: readonly (readonly [string, Item])[]) =>
+  Object.fromEntries(entries.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+
+const pairsOf = (value: Value | undefined) =>
+  itemsOf(value).flatMap((item, at, all) =>
+    at % 2 === 0 ? [[textOf(item), textOf(all[at + 1])] as const] : [],
+  );
+
+const rowsOf = (value: Value | undefined) => itemsOf(value).map(itemsOf);
+
+interface Contents {
+  readonly plain: Keys[string];
+  readonly details?: Partial<KeyDetails>;
+  readonly exact?: readonly object[];
+}
+
+function streamOf(value: Value | undefined, groupRows: Value | undefined): Contents {
+  const entries = rowsOf(value).map(([id, fields]) => ({
+    id: textOf(id),
+    fields: sortedObject(pairsOf(fields)),
+  }));
+  const groups = rowsOf(groupRows).map(([group, lastDelivered, pending]) => ({
+    group: textOf(group),
+    lastDelivered: textOf(lastDelivered),
+    pending: rowsOf(pending).map(([id, consumer]) => ({
+      id: textOf(id),
+      consumer: textOf(consumer),
+    })),
+  }));
+  // Rows are compared in any order and without generated ids, so only the position keeps the order of a stream.
+  const exact = [...entries.map((entry, position) => ({ position, ...entry })), ...groups];
+  return { plain: entries.map(({ id }) => id), details: { entries, groups }, exact };
+}
+
+function contentsOf(type: string, value: Value | undefined, groups: Value | undefined): Contents {
+  if (type === 'stream') return streamOf(value, groups);
+  if (type === 'hash') return { plain: sortedObject(pairsOf(value)) };
+  if (type === 'list') return { plain: itemsOf(value).map(textOf) };
+  if (type === 'set') return { plain: itemsOf(value).map(textOf).sort() };
+  if (type !== 'zset') return { plain: textOf(value) };
+  const scores = pairsOf(value).map(([member, score]) => ({
+    member,
+    score: Number(score.replace('inf', 'Infinity')),
+  }));
+  return { plain: scores.map(({ member }) => member), details: { scores }, exact: scores };
+}
+
+export async function readKeys(client: RedisClient): Promise<Keys> {
+  const all = rowsOf(await client.call(['EVAL', READ, '0'])).map(
+    ([key, kind, timeToLive, value, groups]) => {
+      const type = textOf(kind);
+      const { plain, details, exact } = contentsOf(type, value, groups);
+      const expires = textOf(timeToLive) !== '-1';
+      return { key: textOf(key), plain, exact, details: { ...details, type, expires } };
+    },
+  );
+  return withDetails(sortedObject(all.map(({ key, plain }) => [key, plain])), {
+    exact: Object.fromEntries(all.flatMap(({ key, exact }) => (exact ? [[key, exact]] : []))),
+    keys: new Map(all.map(({ key, details }) => [key, details])),
+  });
+}
