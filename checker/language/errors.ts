@@ -110,6 +110,10 @@ export class DifferentAnswers extends ModelError {
 export const LOOK_FOR_MEMORY =
   'A model must be pure: look for hidden mutable state outside the function, such as a variable, a cache or a clock. A cache key must include everything that the result depends on.';
 
+/** The possible causes if the fast engine and the reference semantics disagree. */
+export const IMPURE_OR_BUG =
+  'There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".';
+
 /** A resource ran out. The search ends, and reports the states so far. Exit code 3. */
 export class LimitReached extends Error {
   override readonly name = 'LimitReached';

@@ -1,4 +1,4 @@
-import { LOOK_FOR_MEMORY, ModelError } from '../language/errors.ts';
+import { IMPURE_OR_BUG, ModelError } from '../language/errors.ts';
 import type { Subject } from '../language/model/subject.ts';
 import { isLiveness, type Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
@@ -96,7 +96,7 @@ function confirmed(
     // The most likely cause.
     refuseImpurityIn(configuration, runs);
     throw new ModelError(
-      `${configuration.spec}: property "${name}" depends on earlier calls: the search found a trace that decides it, but replaying that trace gives a different result${typeof shown === 'string' ? `: ${shown}` : ''}.\n${LOOK_FOR_MEMORY}\nIf the model has no such state, this is a bug in Holds. Please report it.`,
+      `${configuration.spec}: the search found a trace that decides property "${name}", but replaying that trace gives a different result${typeof shown === 'string' ? `: ${shown}` : ''}.\n${IMPURE_OR_BUG}`,
     );
   }
   return {
@@ -110,7 +110,7 @@ function confirmed(
 }
 
 /** @throws ModelError naming a function that is impure in a state of some runs */
-function refuseImpurityIn(configuration: Configuration, runs: readonly Run[]): void {
+export function refuseImpurityIn(configuration: Configuration, runs: readonly Run[]): void {
   for (const run of runs)
     for (const state of statesOf(run))
       refuseImpurity(configuration, run.system, state, 0, new Twins());

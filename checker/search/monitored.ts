@@ -13,13 +13,15 @@ import { endOf } from './trace/run.ts';
 import { runsOf } from './trace/trace-of.ts';
 
 /** What the monitor of a model adds to the result of a search. */
-interface Monitored {
+export interface Monitored {
   /** At most one result. */
   readonly violations: readonly PropertyResult[];
   readonly findings: readonly Finding[];
   readonly refuted?: readonly string[];
   /** Whether the search has reached a state that the monitor marks. */
   readonly isMarked: boolean;
+  /** For the audit: a witness of each probe that has marked no state. */
+  readonly unreached?: readonly Property<Subject>[];
 }
 
 type Explored = readonly [Exploration, Monitored];
@@ -107,7 +109,11 @@ async function exploreOnce(
       witnesses: found.flatMap(({ kind, is }) => (isWitness(kind) ? is : [])),
     });
     const refuted = monitor.refuted.map(findingKey);
-    return { violations: violations.slice(0, 1), findings, refuted, isMarked: paths.length > 0 };
+    const unreached = monitor.probes
+      .filter((_, at) => decisions[properties.length + at]?.kind === 'nothing')
+      .map((probe) => probeOf(probe, false));
+    const isMarked = paths.length > 0;
+    return { violations: violations.slice(0, 1), findings, refuted, isMarked, unreached };
   });
   return [{ ...figures, decisions: decisions.slice(0, properties.length) }, monitored];
 }

@@ -137,9 +137,9 @@ describe('an answer that changes after the search is reported', () => {
     const seen = new Set<number>();
     const early = (state: number) =>
       seen.add(state).size < 25 || (seen.size === 25 && state === 44);
-    await expect(check(configure(counters(() => 0, early)), searching('bfs'))).rejects.toThrow(
-      'prices: property "fair" returned different results for the same state.',
-    );
+    const options = searching('bfs', { audit: true });
+    const { properties } = await check(configure(counters(() => 0, early)), options);
+    expect(properties).toMatchObject([{ status: 'violated', foundByAudit: true }]);
   });
 });
 

@@ -33,6 +33,9 @@ import {
 import type { Diagnostic } from '../../search/diagnostics/diagnostic.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
 import {
+  type Audit,
+  ENGINES,
+  type EngineName,
   type PropertyResult,
   type Reexecution,
   type SearchLimits,
@@ -89,6 +92,8 @@ export interface CheckOptions {
   readonly seed?: number;
   /** `off` disables symmetry reduction; `prove` tests the declared symmetry in every state, not only in a sample. Default: `on`. */
   readonly symmetry?: keyof typeof SYMMETRY;
+  /** `reference` searches breadth-first with only the reference semantics, which is very slow and does not decide liveness. */
+  readonly engine?: EngineName;
   /** With real servers or live fakes: runs only this schedule, such as that of a counterexample's trace. */
   readonly schedule?: readonly string[];
 }
@@ -105,9 +110,11 @@ export interface Checked {
   readonly from?: Continuation;
   /** Present with real servers or live fakes: how far the search came, and what the outcome does not cover. */
   readonly reexecution?: Reexecution;
+  /** Present if the reference semantics has audited the pass: in how many states, and whether those are all. */
+  readonly audit?: Audit;
   readonly properties: readonly Pick<
     PropertyResult,
-    'name' | 'status' | 'reason' | 'stack' | 'unconfirmed'
+    'name' | 'status' | 'reason' | 'stack' | 'unconfirmed' | 'foundByAudit'
   >[];
   /**
    * The witnesses that no scope reaches, so that everything that depends on them is untested. Empty if `scope` or `set` is given, since
@@ -142,6 +149,9 @@ const EXPECTED = {
     strategy: optional(
       a("'bfs', 'guided', 'dfs' or 'random'", (name) => Object.hasOwn(STRATEGIES, String(name))),
     ),
+    engine: optional(
+      a("'auto', 'fast' or 'reference'", (name) => ENGINES.some((one) => one === name)),
+    ),
     seed: optional(a('a whole number', Number.isInteger)),
     from: optional(either('the path of a trace file, or a trace', aText, a('a trace', isObject))),
     symmetry: optional(
@@ -167,6 +177,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     throw new UsageError('Holds does not support Bun. Run this test with Node.js.');
   refuseUnlike('check', EXPECTED, { spec, options });
   const {
+    engine,
     strategy,
     seed,
     limits: given = {},
@@ -191,6 +202,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
       symmetry: SYMMETRY[symmetry],
       limits: left,
       watchesHiddenState: true,
+      ...(engine && { engine }),
       ...(schedule && { schedule }),
       ...(start && { prefix: start.prefix }),
     }),
@@ -218,6 +230,7 @@ function checkedOf(
       }),
     ...(continuation && { from: continuation }),
     ...(result.reexecution && { reexecution: result.reexecution }),
+    ...(result.audit && { audit: result.audit }),
     properties: result.properties,
     unreached: configurations.every((one) => one.hasDeclaredSettings)
       ? result.properties.flatMap(({ name, status }) => (status === 'unreachable' ? name : []))

@@ -13,6 +13,7 @@ import {
   completedText,
   declaredLimitText,
   isUntested,
+  MISSED_BY_ENGINE,
   unitOf,
 } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';
@@ -175,7 +176,8 @@ function textOf(checked: Checked): string {
   if (counterexample !== undefined) {
     const { property, text, trace } = counterexample;
     const steps = reexecution === undefined ? text : withFoldedChanges(text);
-    return `"${property}" is violated.\n\n${steps}${replayHint(trace)}`;
+    const isMissed = checked.properties.some(({ foundByAudit }) => foundByAudit);
+    return `"${property}" is violated.\n\n${steps}${replayHint(trace)}${isMissed ? `\n${MISSED_BY_ENGINE}` : ''}`;
   }
   if (checked.from?.exhausted)
     return `the search is inconclusive: it found no violation in the ${size} reachable from the end of the trace, but did not check other executions. To expect this result, call check() and test that from.exhausted is true.`;

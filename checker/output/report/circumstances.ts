@@ -1,4 +1,5 @@
 import type { ParameterValue } from '../../language/model/parameters.ts';
+import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
 import { allOf } from '../../language/values/readable.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
@@ -52,7 +53,16 @@ export function circumstances(answer: Answer, areScopesListed: boolean): readonl
       : listed('from', [`the end of a trace of ${counted(result.prefix, 'step')}`])),
     ...listed('search', searchText(answer)),
     ...listed('explored', found(result)),
+    ...auditLines(result),
   ];
+}
+
+function auditLines({ audit, properties }: CheckResult): readonly string[] {
+  if (audit === undefined) return [];
+  const subject = properties.some(({ kind }) => isLiveness(kind)) ? 'safety, not liveness, ' : '';
+  const extent = audit.isWhole ? 'confirmed in full' : 'spot-checked';
+  const size = counted(audit.states, 'state');
+  return listed('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
 }
 
 function searchText({ result, seed }: Answer): readonly string[] {

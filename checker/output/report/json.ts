@@ -37,6 +37,7 @@ export function jsonReport(answer: Answer): object {
     modelRuns: result.modelRuns,
     ...(result.sampledCalls?.length && { sampledCalls: result.sampledCalls }),
     ...(result.hashBits && { hashBits: result.hashBits }),
+    audit: result.audit,
     parts: result.parts,
     frontier: result.frontier,
     levels: result.levels,
@@ -53,6 +54,7 @@ export function jsonReport(answer: Answer): object {
       reason: property.reason,
       stack: property.stack,
       unconfirmed: property.unconfirmed,
+      foundByAudit: property.foundByAudit,
       state: property.state,
       ...shorteningOf(property, result),
       trace: answer.traceOf(property),
@@ -73,8 +75,10 @@ const scopeForm = ({
   depth,
   seconds,
   limits,
+  audit,
 }: CheckResult): object => ({
   ...{ name: scope, parameters, outcome, complete, states, transitions, depth },
   seconds: rounded(seconds, 1000),
   limits,
+  audit,
 });

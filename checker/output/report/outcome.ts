@@ -1,3 +1,4 @@
+import { IMPURE_OR_BUG } from '../../language/errors.ts';
 import { CODES } from '../../language/findings/codes.ts';
 import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
@@ -179,3 +180,6 @@ export function shorteningOf({ path }: PropertyResult, { strategy }: CheckResult
   if (strategy === 'bfs' || (steps.length === prefix && removed === undefined)) return {};
   return { mayNotBeShortest: true, ...(removed && { shortenedFrom: steps.length + removed }) };
 }
+
+/** The remark on a violation that the audit has found. */
+export const MISSED_BY_ENGINE = `The fast engine missed this violation, and the audit found it. ${IMPURE_OR_BUG}`;

@@ -15,6 +15,7 @@ import {
   failureToShow,
   faultsOf,
   isUntested,
+  MISSED_BY_ENGINE,
   missesDeclaredLimit,
   missingWitnesses,
   shorteningOf,
@@ -210,6 +211,7 @@ export function failureText(property: PropertyResult, answer: Answer, isTold = f
 
 function lengthRemark(property: PropertyResult, result: CheckResult): string {
   const { prefix, steps = [] } = property.path ?? {};
+  if (property.foundByAudit) return '';
   if (prefix === undefined)
     return isShortest(result) ? ' (a shortest counterexample)' : shortening(property, result);
   return prefix === steps.length
@@ -291,6 +293,7 @@ function unexpectedResult(answer: Answer): readonly string[] {
 function unfinished(answer: Answer): readonly string[] {
   const { complete, stopped, properties } = answer.result;
   if (complete) return [];
+  if (properties.some(({ foundByAudit }) => foundByAudit)) return [MISSED_BY_ENGINE];
   const isOpen = properties.some(({ status }) => status === 'undecided');
   if (stopped !== undefined)
     return [`${shortfall(answer)}${isOpen ? ' The other properties are undecided.' : ''}`];

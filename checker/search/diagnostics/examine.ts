@@ -1,11 +1,8 @@
-import { LOOK_FOR_MEMORY, ModelError } from '../../language/errors.ts';
-import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { ambiguousFairness } from '../semantics/fairness-class.ts';
-import { isWitness, reasonOf } from '../semantics/judge.ts';
+import { isWitness } from '../semantics/judge.ts';
 import { transitionSystemOf } from '../semantics/system-of.ts';
-import { lastMoment } from '../trace/replay.ts';
 import { endOf, type Run, statesOf } from '../trace/run.ts';
 import type { Path } from '../trace/trace.ts';
 import { runsOf, startsOfPaths } from '../trace/trace-of.ts';
@@ -24,7 +21,7 @@ export interface Examination extends Evidence {
 
 /**
  * Calls the model and its properties again in a sample of the states, and collects the findings that need no observation of the search.
- * @throws ModelError if a property has changed its result, or a function reads a field that cannot exist
+ * @throws ModelError if a path cannot be replayed, or a function reads a field that cannot exist
  */
 export function examine(configuration: Configuration, exploration: Exploration): Examination {
   const { model, properties } = configuration;
@@ -35,7 +32,6 @@ export function examine(configuration: Configuration, exploration: Exploration):
   const starts = startsOfPaths(configuration, [...violations, ...samples]);
   const replayed = (path: Path) => runsOf(configuration, path, starts)[0]!;
   const runs = samples.map(replayed);
-  for (const run of runs) refuseChangedResults(configuration, run, exploration);
   // Functions read the most in states that are far apart.
   const states = [...[...violations.map(replayed), ...runs].map(endOf), ...runs.flatMap(statesOf)];
   const fields = unknownFields(configuration, states, exploration.hasInKey);
@@ -58,26 +54,4 @@ export function examine(configuration: Configuration, exploration: Exploration):
       .filter(({ kind, predicate }) => !isWitness(kind) && view && readsNothing(predicate, view))
       .map(({ name }) => name),
   };
-}
-
-/** @throws ModelError if a property that the search never saw decided is decided in a state or step of the execution */
-function refuseChangedResults(
-  { spec, properties }: Configuration,
-  run: Run,
-  { decisions }: Exploration,
-): void {
-  const held = properties.filter(
-    ({ kind }, at) =>
-      decisions[at]?.kind === 'nothing' && !isLiveness(kind) && kind !== 'deadlock-free',
-  );
-  for (let length = 0; length <= run.steps.length; length++) {
-    const { past: _, ...moment } = lastMoment({ ...run, steps: run.steps.slice(0, length) });
-    for (const property of held) {
-      const reason = reasonOf(property, moment);
-      if (reason !== undefined)
-        throw new ModelError(
-          `${spec}: property "${property.name}" returned different results for the same state.\n  now: ${reason}\n${LOOK_FOR_MEMORY} Also check whether it compares objects with ===, since equal values are not always the same object.`,
-        );
-    }
-  }
 }

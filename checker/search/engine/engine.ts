@@ -2,6 +2,7 @@ import type { FunctionFailed } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Receivers } from '../diagnostics/model/unhandled-messages.ts';
+import type { StateForm } from '../semantics/transition.ts';
 import type { Path } from '../trace/trace.ts';
 import type { Figures, SearchOptions, Stop } from './result.ts';
 
@@ -21,8 +22,10 @@ export interface Engine {
 export interface Exploration extends Figures {
   /** One decision for each property of the configuration, in order. */
   readonly decisions: readonly Decision[];
-  /** Paths to a sample of the states. `check` replays them on the model to validate the memoised results. */
+  /** Paths to a sample of the states. `check` replays them on the model, for the diagnostics and the audit. */
   readonly samples?: readonly Path[];
+  /** The initial states as the fast engine has them after a complete search. An audit starts there. */
+  readonly searched?: () => readonly SearchedState[];
   /** Whether the canonical key of any value in a state contains all these substrings. The reference engine tests whole states. */
   readonly hasInKey: (parts: readonly string[]) => boolean;
   /** The messages that a protocol sent, excluding Byzantine ones. */
@@ -35,6 +38,15 @@ export interface Exploration extends Figures {
   readonly cuts: ArrayLike<number>;
   /** Why the declared symmetry was not used. */
   readonly whyUnreduced: string | undefined;
+}
+
+/** An unreduced state as the engine has it after its search. */
+export interface SearchedState {
+  form(): StateForm;
+  /** The targets of its transitions that are within the bounds; undefined if the engine cannot represent them. */
+  successors(): readonly SearchedState[] | undefined;
+  /** Whether the search is known to have visited neither the state nor its representative. Asking marks the state as visited. */
+  isLost(): boolean;
 }
 
 /** What a search found out about a property. */

@@ -2,6 +2,7 @@ import type { Past } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { firstOfEach } from '../../language/values/by-text.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
+import type { StateView } from '../semantics/state-view.ts';
 import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
@@ -23,6 +24,22 @@ export interface DeadEnd {
   readonly choices: readonly Run[];
   /** If there are no such runs: why the transition is not possible. */
   readonly obstacle: string;
+}
+
+/** A state, with the transition by which a search reached it. */
+export interface Arrival {
+  readonly state: ModelState;
+  readonly view: StateView;
+  readonly incoming?: { readonly from: Arrival; readonly successor: Successor };
+}
+
+/** The run by which a search reached a state. */
+export function runTo(system: TransitionSystem, end: Arrival): Run {
+  const steps: Successor[] = [];
+  let from = end;
+  for (; from.incoming !== undefined; from = from.incoming.from)
+    steps.push(from.incoming.successor);
+  return { system, start: from.state, steps: steps.reverse() };
 }
 
 /** The states of a run, the initial one first. */

@@ -1,4 +1,4 @@
-import { LOOK_FOR_MEMORY, ModelError } from '../../language/errors.ts';
+import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
 import type { Envelope, Subject } from '../../language/model/subject.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
 import type { Predicate, Property, Refinement } from '../../language/property/property.ts';
@@ -274,7 +274,8 @@ function unconfirmed(
           `  from: ${readable(choice.system.form(choice.steps.at(-2)?.target ?? choice.start))}`,
           `  found: ${readable(found.state)}`,
           `  now: ${readable(choice.system.form(endOf(choice)))}`,
-          LOOK_FOR_MEMORY,
         ].join('\n')}`;
-  return new ModelError(`${spec}: step ${number}${step} of a trace could not be replayed: ${why}`);
+  return new ModelError(
+    `${spec}: step ${number}${step} of a trace could not be replayed: ${why}\n${IMPURE_OR_BUG}`,
+  );
 }

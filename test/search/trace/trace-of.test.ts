@@ -41,7 +41,10 @@ test('a step that the model cannot take is named', () => {
   const { initial, steps } = pathAlong(configuration, [ask, { kind: 'deliver', ...acquire }]);
   const impossible = { initial, steps: steps.slice(1) };
   expect(() => traceOf(configuration, impossible, finding)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: lock-server: step 1 (server: receives acquire from client-1) of a trace could not be replayed: it is not possible, because server can do nothing.]`,
+    `
+    [ModelError: lock-server: step 1 (server: receives acquire from client-1) of a trace could not be replayed: it is not possible, because server can do nothing.
+    There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".]
+  `,
   );
 });
 
@@ -55,7 +58,7 @@ test('a step that leads to another state is named', () => {
       from: {server {queue [], token 0}, client-1 {at idle, token 0}, client-2 {at idle, token 0}, network [], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
       found: {server {queue [], token 0}, client-1 {at idle, token 0}, client-2 {at idle, token 0}, network [], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
       now: {server {queue [], token 0}, client-1 {at waiting, token 0}, client-2 {at idle, token 0}, network [{from client-1, to server, message {kind acquire}}], faults {loss 0, duplication 0, crash 0, restart 0}, history {}}
-    A model must be pure: look for hidden mutable state outside the function, such as a variable, a cache or a clock. A cache key must include everything that the result depends on.]
+    There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".]
   `,
   );
   expect(() =>

@@ -194,7 +194,7 @@ async function outcomesOf(all: readonly Process[], set: Settings, executor: 'liv
         });
   const limits = executor === 'live' ? { states: MOST_EXECUTIONS } : {};
   // A task that waits for the lock of a crashed one must not end the search.
-  const options = { strategy: 'bfs', seed: 1, keepGoing: true, limits } as const;
+  const options = { strategy: 'bfs', seed: 1, audit: false, keepGoing: true, limits } as const;
   const result = await check(configure(noting, { set }), options);
   if (set['interruptions'] !== undefined) expect(wordsOfCuts(result)).toEqual([]);
   return result.complete ? [...outcomes].sort() : undefined;

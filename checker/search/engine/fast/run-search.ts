@@ -28,6 +28,7 @@ import {
 } from './search/path.ts';
 import { randomWalk, walkLimitsOf } from './search/random-walk.ts';
 import type { Search } from './search/search.ts';
+import { searchedStates } from './search/searched-states.ts';
 import { FINGERPRINT_BITS } from './search/visited-set.ts';
 import { ShortPaths } from './shortening/short-paths.ts';
 import { splitReviewer } from './slots/layout.ts';
@@ -82,6 +83,7 @@ export async function runSearch(
     samples: failure || search.isAborted || options.strategy === 'random' ? [] : samplesOf(search),
     ...disk?.figures,
     ...{ hasInKey: compiled.hasInKey, sent: compiled.sent },
+    ...(complete && { searched: () => searchedStates(search, disk === undefined) }),
     covered: coveredPaths(search),
     // This comes last, because shortening calls the model in further states.
     ...findingsOf(

@@ -66,6 +66,16 @@ export class Deadline {
     return attempt.result;
   }
 
+  /** Awaits work that uses `run`. Returns undefined if it was ended. */
+  async unlessCutOff<Result>(work: Promise<Result>): Promise<Result | undefined> {
+    try {
+      return await work;
+    } catch (error) {
+      if (this.#cutoff === undefined) throw error;
+      return undefined;
+    }
+  }
+
   /** Why an attempt was ended, if one was. */
   get cutoff(): Cutoff | undefined {
     return this.#cutoff;

@@ -1,34 +1,30 @@
 import { named } from '../../../language/errors.ts';
 import type { Envelope } from '../../../language/model/subject.ts';
-import { isLiveness, type SafetyKind } from '../../../language/property/property.ts';
+import type { SafetyKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
 import { type Moment, reasonOf } from '../../semantics/judge.ts';
-import type { StateView } from '../../semantics/state-view.ts';
 import { brokenBound, isDeadlock, transitionSystemOf } from '../../semantics/system-of.ts';
-import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
+import type { ModelState, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
-import type { Run } from '../../trace/run.ts';
+import { type Arrival, type Run, runTo } from '../../trace/run.ts';
 import type { Stop } from '../result.ts';
 
-/** A state, and the transition that first reached it. */
-interface Node {
-  readonly state: ModelState;
+interface Node extends Arrival {
   readonly key: string;
-  readonly view: StateView;
-  readonly incoming?: { readonly from: Node; readonly successor: Successor };
 }
 
-type DecidedBy = 'state' | 'step' | 'deadlock';
+export type DecidedBy = 'state' | 'step' | 'deadlock';
 
-const DECIDED_BY: Readonly<Record<SafetyKind, DecidedBy>> = {
+/** Liveness properties have no entry. */
+export const DECIDED_BY: Readonly<Partial<Record<string, DecidedBy>>> = {
   invariant: 'state',
   reachable: 'state',
   'step-invariant': 'step',
   'reachable-step': 'step',
   refinement: 'step',
   'deadlock-free': 'deadlock',
-};
+} satisfies Record<SafetyKind, DecidedBy>;
 
 /** Explores the bounded state space breadth-first, in the slow and obvious way. It checks state and step properties, but not liveness. */
 export class ReferenceSearch {
@@ -91,7 +87,7 @@ export class ReferenceSearch {
 
   /** The execution that leads to the state being expanded. */
   get current(): Run | undefined {
-    return this.#current && this.#runTo(this.#current);
+    return this.#current && runTo(this.#system, this.#current);
   }
 
   /**
@@ -159,12 +155,12 @@ export class ReferenceSearch {
   #check(by: DecidedBy, node: Node, moment: Moment): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
-      if (this.found.has(number) || isLiveness(kind) || DECIDED_BY[kind] !== by) continue;
+      if (this.found.has(number) || DECIDED_BY[kind] !== by) continue;
       const reason = named(
         () => `property "${property.name}"`,
         () => reasonOf(property, moment),
       );
-      if (reason !== undefined) this.found.set(number, this.#runTo(node));
+      if (reason !== undefined) this.found.set(number, runTo(this.#system, node));
     }
   }
 
@@ -179,13 +175,5 @@ export class ReferenceSearch {
     this.#seen.add(name);
     this.keyLengths += name.length;
     return true;
-  }
-
-  #runTo(node: Node): Run {
-    const steps: Successor[] = [];
-    let from = node;
-    for (; from.incoming !== undefined; from = from.incoming.from)
-      steps.push(from.incoming.successor);
-    return { system: this.#system, start: from.state, steps: steps.reverse() };
   }
 }

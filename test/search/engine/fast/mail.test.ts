@@ -54,6 +54,7 @@ test.each([
     );
     const { states, transitions, depth } = await check(configuration, {
       strategy: 'bfs',
+      audit: false,
       seed: 0,
       limits: {},
     });

@@ -196,9 +196,14 @@ export class Search implements Stoppable {
 
   /** Adds a state to the visited set, and leaves its row at `expander.rows`. Returns whether it was new. */
   #add(state: Int32Array): boolean {
-    if (this.#visited.add(this.fingerprintOf(state), new Int32Array(1)) === 0) return false;
+    if (!this.visit(state)) return false;
     this.samples.add(this.size++, state);
     return true;
+  }
+
+  /** Like `#add`, but does not count the state. */
+  visit(state: Int32Array): boolean {
+    return this.#visited.add(this.fingerprintOf(state), new Int32Array(1)) > 0;
   }
 
   /** Expands the states in [from, to), at most `MAX_BLOCK`, and checks their steps. The caller must then run `checkNewStates`. */

@@ -16,7 +16,14 @@ test.each([twoPhaseCommitSpec, leasesSpec])(
   'a search on disk that forgets keys finds the same, also when it is read from its folder: $name',
   async (spec) => {
     const found = async (more: Partial<SearchOptions>) => {
-      const options = { strategy: 'bfs', seed: 0, limits: {}, keepGoing: true, ...more } as const;
+      const options = {
+        strategy: 'bfs',
+        seed: 0,
+        audit: false,
+        limits: {},
+        keepGoing: true,
+        ...more,
+      } as const;
       const { states, transitions, properties } = await check(configure(spec), options);
       return { states, transitions, properties };
     };

@@ -59,6 +59,7 @@ beforeEach(() => {
 const searched = (managers = 5, options: Partial<SearchOptions> = {}) =>
   check(configure(twoPhaseCommitSpec, { set: { managers } }), {
     strategy: 'bfs',
+    audit: false,
     seed: 0,
     limits: {},
     disk: { folder, mostKeys: 1000, interval: 0 },
@@ -116,7 +117,14 @@ test.each(['finished', 'unfinished'])(
     cpSync(join(import.meta.dirname, 'format-3', name), folder, { recursive: true });
     const found = (spec: Spec) => {
       const disk = { folder, program: 'new', holds: 'new', interval: 0 };
-      const options = { strategy: 'bfs', seed: 0, limits: {}, keepGoing: true, disk } as const;
+      const options = {
+        strategy: 'bfs',
+        seed: 0,
+        audit: false,
+        limits: {},
+        keepGoing: true,
+        disk,
+      } as const;
       return check(configure(spec), options);
     };
     await expect(found({ ...countersSpec, name: 'other' })).rejects.toThrow(
@@ -220,7 +228,7 @@ test('searches that cannot be on disk are refused in one line', async () => {
   await expect(searched(5, { strategy: 'dfs' })).rejects.toThrow(
     '--disk cannot be combined with --strategy dfs.',
   );
-  const options = { strategy: 'bfs', seed: 0, limits: {}, disk: { folder } } as const;
+  const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk: { folder } } as const;
   await expect(check(configure(raftProgressSpec), options)).rejects.toThrow(
     /^--disk cannot be combined with ".*", which needs the graph of all states in memory\.$/,
   );

@@ -59,7 +59,7 @@ test.each([
   ['a property', { allowed: 6 }],
 ])('a folder gives no answer for a model in which %s has changed: %o', async (_, change) => {
   const disk = { folder: mkdtempSync(join(home, 'search-')), interval: 0 };
-  const options = { strategy: 'bfs', seed: 0, limits: {}, disk } as const;
+  const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk } as const;
   const searched = (outside: typeof FIRST) => check(configure(countersWith(outside)), options);
   expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
   expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });

@@ -1,0 +1,148 @@
+import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
+import type { Subject } from '../../language/model/subject.ts';
+import { isLiveness, type Property } from '../../language/property/property.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { randomNumbers } from '../../language/values/random-numbers.ts';
+import { refuseImpurityIn } from '../confirm.ts';
+import type { Exploration } from '../engine/engine.ts';
+import { noted, nowIn } from '../engine/limits/running-call.ts';
+import type { Audit, PropertyResult } from '../engine/result.ts';
+import { isWitness } from '../semantics/judge.ts';
+import { transitionSystemOf } from '../semantics/system-of.ts';
+import { descriptionOf } from '../semantics/transition-text.ts';
+import { pathOf, type Run } from '../trace/run.ts';
+import { AuditedGraph, type Missed, type Node, WORK_OF_TRANSITION } from './audited-graph.ts';
+
+/** The work that any audit may do, and how much more for each transition of the search. Only counts decide, never the clock. */
+const BASE_WORK = 300_000;
+const WORK_PER_TRANSITION = 0.1;
+/** If the whole search does not fit the budget, these shares of it are spent breadth-first and on random walks. */
+const BREADTH = 0.2;
+const WALKS = 0.55;
+/** The factor by which the budget may be exceeded to finish a search that seemed to fit, or the transitions of one state. */
+const SLACK = 1.25;
+
+/** The extent of the audit of a pass; or the exploration that replaces one that has missed a violation. */
+type AuditResult = { readonly audit?: Audit; readonly corrected?: Exploration };
+
+/**
+ * Compares a complete search with the reference semantics: along the engine's sample of paths and, if the search found no violation, in all
+ * states or as many as the budget allows.
+ * @param samples the replayed paths to the engine's sample of states
+ * @param unreached witnesses besides the configuration's that the search has not reached
+ * @throws ModelError if the two disagree in anything but a violation, or if the model turns out to be impure
+ */
+export function auditSearch(
+  configuration: Configuration,
+  exploration: Exploration,
+  samples: readonly Run[],
+  unreached: readonly Property<Subject>[] = [],
+): AuditResult {
+  nowIn('auditing the search');
+  const { spec, properties } = configuration;
+  const { decisions } = exploration;
+  const open = properties.filter(
+    ({ kind }, at) => decisions[at]?.kind === 'nothing' && !isLiveness(kind),
+  );
+  const isPass = properties.every(
+    ({ kind }, at) => isWitness(kind) || decisions[at]?.kind !== 'found',
+  );
+  return noted(`${spec}: a function of the model or a property`, () => {
+    const system = transitionSystemOf(configuration);
+    const graph = new AuditedGraph(configuration, system, [...open, ...unreached]);
+    // A breadth-first search goes first, because it finds the shorter counterexample.
+    const isWhole = isPass && explore(graph, exploration);
+    for (const run of samples) graph.follow(run);
+    const { missed, disagreement, nodes } = graph;
+    // An impure function is the more likely cause, and this names it.
+    const suspect = missed ?? disagreement;
+    if (suspect !== undefined) refuseImpurityIn(configuration, [suspect.run]);
+    if (missed !== undefined) return { corrected: corrected(exploration, properties, missed) };
+    const finding =
+      disagreement?.finding ?? (isWhole ? otherCounts(graph, exploration) : undefined);
+    if (finding !== undefined) throw auditFailure(spec, finding, disagreement?.run);
+    return isPass ? { audit: { states: nodes.size, isWhole } } : {};
+  });
+}
+
+/** Searches breadth-first, and takes random walks if that cannot finish. Returns whether it has expanded every reachable state. */
+function explore(graph: AuditedGraph, exploration: Exploration): boolean {
+  const { states, transitions, depth, symmetry, searched } = exploration;
+  const budget = BASE_WORK + WORK_PER_TRANSITION * transitions;
+  const hasAllInitial = graph.start(searched?.(), budget / 2);
+  const breadthFirst = (until: number) => {
+    for (const node of graph.nodes.values()) {
+      if (node.next !== undefined) continue;
+      if (graph.missed || graph.work >= until || !graph.expand(node, SLACK * budget)) return false;
+    }
+    return hasAllInitial;
+  };
+  if (breadthFirst(BREADTH * budget)) return true;
+  const unreduced = transitions * (symmetry ? symmetry.unreduced / states : 1);
+  const estimate = (graph.work / Math.max(1, graph.transitions)) * unreduced;
+  if (estimate <= budget && breadthFirst(SLACK * budget)) return true;
+  walk(graph, (BREADTH + WALKS) * budget, 2 * depth + 1);
+  return false;
+}
+
+/** Takes seeded random walks of some length, which prefer states that have not been expanded. */
+function walk(graph: AuditedGraph, budget: number, length: number): void {
+  const random = randomNumbers(1);
+  const canContinue = () => graph.work < budget && graph.missed === undefined;
+  // A walk through known states does no work, so the number of walks is limited too.
+  for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
+    let choices: readonly Node[] = graph.initial;
+    for (let at = 0; at < length && choices.length > 0 && canContinue(); at++) {
+      const fresh = choices.filter(({ next }) => next === undefined);
+      const among = fresh.length > 0 ? fresh : choices;
+      choices = graph.expand(among[random(among.length)]!, SLACK * budget) ?? [];
+    }
+  }
+}
+
+/** How the totals of a whole state graph differ from the engine's, if they do. Reductions leave only some of them comparable. */
+function otherCounts(graph: AuditedGraph, exploration: Exploration): string | undefined {
+  const { states, transitions, symmetry, rising } = exploration;
+  if (rising) return undefined;
+  const counted = symmetry ? symmetry.unreduced : states;
+  if (graph.nodes.size !== counted) return `${graph.nodes.size} states, not ${counted}`;
+  if (symmetry || graph.transitions === transitions) return undefined;
+  return `${graph.transitions} transitions, not ${transitions}`;
+}
+
+/** An exploration with the violation that it missed. Its other passes are void, since the engine is known to be wrong about this model. */
+function corrected(
+  exploration: Exploration,
+  properties: Configuration['properties'],
+  { run, cause }: Missed,
+): Exploration {
+  const path = pathOf(run);
+  return {
+    ...exploration,
+    complete: false,
+    decisions: exploration.decisions.map((decision, at) => {
+      if (properties[at] === cause) return { kind: 'found', path };
+      return decision.kind === 'found' ? decision : { kind: 'undecided' };
+    }),
+    ...(cause instanceof Error && { failure: { path, error: cause } }),
+  };
+}
+
+/** Marks the violations that only the corrected exploration has. */
+export const markMissed = (
+  corrected: readonly PropertyResult[],
+  original: readonly PropertyResult[],
+): readonly PropertyResult[] =>
+  corrected.map((result, at) =>
+    result.status === 'violated' && original[at]?.status !== 'violated'
+      ? { ...result, foundByAudit: true }
+      : result,
+  );
+
+function auditFailure(spec: string, finding: string, run: Run | undefined): ModelError {
+  const steps = (run?.steps ?? []).map(({ transition }) => `\n  ${descriptionOf(transition)}`);
+  const where = steps.length === 0 ? '' : ` It gets there by these steps:${steps.join('')}`;
+  return new ModelError(
+    `${spec}: the audit does not confirm the search. The reference semantics finds ${finding}.${where}\n${IMPURE_OR_BUG}`,
+  );
+}

@@ -1,0 +1,188 @@
+import { FunctionFailed, named } from '../../language/errors.ts';
+import type { Subject } from '../../language/model/subject.ts';
+import type { Property } from '../../language/property/property.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { areEqualForms, textOf } from '../../language/values/canonical.ts';
+import type { SearchedState } from '../engine/engine.ts';
+import { checkDeadline } from '../engine/limits/deadline.ts';
+import { DECIDED_BY, type DecidedBy } from '../engine/reference/search.ts';
+import { isWitness, type Moment, reasonOf } from '../semantics/judge.ts';
+import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
+import type { StateForm } from '../semantics/transition.ts';
+import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
+import { type Arrival, type Run, runTo } from '../trace/run.ts';
+
+/** The work of a transition is this plus the length of its target's canonical key, which predicts its time well. */
+export const WORK_OF_TRANSITION = 200;
+
+export interface Node extends Arrival {
+  /** The same state in the engine; undefined if the engine cannot represent it. */
+  readonly searched: SearchedState | undefined;
+  /** The other states that it leads to, once it has been expanded. */
+  next?: readonly Node[];
+}
+
+/** An execution that the engine has missed. It ends in a violation of `cause`, or in a state in which a function throws `cause`. */
+export interface Missed {
+  readonly run: Run;
+  readonly cause: Property<Subject> | FunctionFailed;
+}
+
+/** Any other difference between the engine and the reference semantics, with the execution that leads to it. */
+export interface Disagreement {
+  readonly run: Run;
+  /** What the reference semantics finds, as a clause. */
+  readonly finding: string;
+}
+
+/** The part of the state graph that an audit has explored with the reference semantics, and compared with a search of the engine. */
+export class AuditedGraph {
+  readonly initial: Node[] = [];
+  /** By canonical key, in order of discovery. */
+  readonly nodes = new Map<string, Node>();
+  transitions = 0;
+  work = 0;
+  missed: Missed | undefined;
+  disagreement: Disagreement | undefined;
+  readonly #configuration: Configuration;
+  readonly #system: TransitionSystem;
+  readonly #open: readonly Property<Subject>[];
+
+  /** @param open the safety properties and witnesses for which the engine found nothing */
+  constructor(
+    configuration: Configuration,
+    system: TransitionSystem,
+    open: readonly Property<Subject>[],
+  ) {
+    this.#configuration = configuration;
+    this.#system = system;
+    this.#open = open;
+  }
+
+  /** Checks the properties along an execution that the engine has sampled. Its states are not stored, since the engine chose them. */
+  follow({ start, steps }: Run): void {
+    let from: Arrival = { state: start, view: this.#system.view(start) };
+    this.#check('state', from, { state: from.view });
+    for (const successor of steps) {
+      checkDeadline();
+      const to = this.#arrival(from, successor);
+      this.#check('state', to, { state: to.view });
+      if (this.#system.key(to.state) !== this.#system.key(from.state)) this.#checkStep(to);
+      from = to;
+    }
+  }
+
+  /** Adds the initial states, as many as the budget allows. Returns whether those are all. */
+  start(searched: readonly SearchedState[] | undefined, budget: number): boolean {
+    const counterparts = searched && new Counterparts(searched);
+    for (const [at, state] of this.#system.initial.entries()) {
+      if (this.work >= budget) return false;
+      const key = this.#keyOf(state);
+      if (this.nodes.has(key)) continue;
+      const node = this.#add(key, { state, view: this.#system.view(state) }, counterparts, at);
+      this.#check('step', node, { state: node.view, isStart: true });
+      this.initial.push(node);
+    }
+    return true;
+  }
+
+  /** Checks the transitions of a state and their targets. Returns undefined if the work exceeds `limit` before all are checked. */
+  expand(from: Node, limit: number): readonly Node[] | undefined {
+    if (from.next !== undefined) return from.next;
+    const successors = this.#catching(from, () => this.#system.successors(from.state));
+    if (successors === undefined) return undefined;
+    if (isDeadlock(successors)) this.#check('deadlock', from, { state: from.view });
+    const searched = from.searched?.successors();
+    const counterparts = searched && new Counterparts(searched);
+    const next: Node[] = [];
+    for (const successor of successors) {
+      if (this.work >= limit) return undefined;
+      const key = this.#keyOf(successor.target);
+      const known = this.nodes.get(key);
+      // A step property gets the target itself and not an equal state, so that it shares the parts that did not change.
+      const to = this.#arrival(from, successor);
+      if (known === undefined && brokenBound(this.#configuration, to.state, to.view)) continue;
+      next.push(known ?? this.#add(key, to, counterparts, next.length));
+      if (known !== from) this.#checkStep(to);
+    }
+    this.transitions += next.length;
+    if (searched !== undefined && searched.length !== next.length)
+      this.#disagree(from, `a state with ${next.length} transitions, not ${searched.length}`);
+    from.next = next.filter((node) => node !== from);
+    return from.next;
+  }
+
+  #keyOf(state: ModelState): string {
+    checkDeadline();
+    const key = this.#system.key(state);
+    this.work += WORK_OF_TRANSITION + key.length;
+    return key;
+  }
+
+  #arrival(from: Arrival, successor: Successor): Arrival {
+    const state = successor.target;
+    return { state, view: this.#system.view(state), incoming: { from, successor } };
+  }
+
+  /** @param position the index at which `counterparts` probably has the state */
+  #add(key: string, to: Arrival, counterparts: Counterparts | undefined, position: number): Node {
+    this.#check('state', to, { state: to.view });
+    const searched = counterparts?.find(this.#system.form(to.state), position);
+    if (counterparts !== undefined && searched === undefined)
+      this.#disagree(to, 'a transition that the engine lacks');
+    if (searched?.isLost()) this.#disagree(to, 'a state that the engine has not visited');
+    const node = { ...to, searched };
+    this.nodes.set(key, node);
+    return node;
+  }
+
+  #checkStep(to: Arrival): void {
+    const { from, successor } = to.incoming!;
+    this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
+  }
+
+  #check(by: DecidedBy, at: Arrival, moment: Moment): void {
+    for (const property of this.#open) {
+      const { kind, name } = property;
+      if (DECIDED_BY[kind] !== by) continue;
+      const place = () => `property "${name}"`;
+      // An exception on a step belongs to the state in which the step is taken.
+      const source = by === 'step' ? (at.incoming?.from ?? at) : at;
+      const reason = this.#catching(source, () => named(place, () => reasonOf(property, moment)));
+      if (reason === undefined) continue;
+      if (isWitness(kind)) this.#disagree(at, `a witness of "${name}", which the engine missed`);
+      else this.missed ??= { run: runTo(this.#system, at), cause: property };
+    }
+  }
+
+  #catching<Result>(at: Arrival, work: () => Result): Result | undefined {
+    try {
+      return work();
+    } catch (error) {
+      if (!(error instanceof FunctionFailed)) throw error;
+      this.missed ??= { run: runTo(this.#system, at), cause: error };
+      return undefined;
+    }
+  }
+
+  #disagree(at: Arrival, finding: string): void {
+    this.disagreement ??= { run: runTo(this.#system, at), finding };
+  }
+}
+
+/** Finds states of the reference semantics among those of the engine, which usually lists them in the same order. */
+class Counterparts {
+  readonly #states: readonly SearchedState[];
+  #byText: ReadonlyMap<string, SearchedState> | undefined;
+
+  constructor(states: readonly SearchedState[]) {
+    this.#states = states;
+  }
+
+  find(form: StateForm, position: number): SearchedState | undefined {
+    const likely = this.#byText ? undefined : this.#states[position];
+    if (likely && areEqualForms(likely.form(), form)) return likely;
+    this.#byText ??= new Map(this.#states.map((one) => [textOf(one.form()), one]));
+    return this.#byText.get(textOf(form));
+  }
+}
