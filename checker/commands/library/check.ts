@@ -190,6 +190,10 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     throw new UsageError(
       `${spec.name}: the option schedule needs real servers or live fakes. Replay other traces with holds replay.`,
     );
+  if (schedule?.length === 0)
+    throw new UsageError(
+      `${spec.name}: the schedule is empty, so it would test only one arbitrary interleaving. Pass the schedule of a counterexample, or leave the option out.`,
+    );
   const start = from === undefined ? undefined : await startFrom(spec, from, chosen);
   const configurations = start ? [start.configuration] : configureScopes(spec, chosen);
   const declared = configurations[0]?.search ?? {};

@@ -3,6 +3,7 @@ import type { Ask, Connect } from './replay/execution.ts';
 import { refuse } from './runtime/runtime.ts';
 import type { Fake } from './snapshots/fake.ts';
 import { withGenerators } from './snapshots/generators.ts';
+import { PROBED } from './tasks/client-findings.ts';
 
 /** An object that modules import, and the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
 export type Replaced = readonly [object: object, path: readonly string[]];
@@ -82,9 +83,6 @@ function clientOf(
   const client = guarded(fake, site, { ...Object.fromEntries(members), ...parts });
   return client;
 }
-
-/** The members that `await` and `JSON.stringify` look for in every object. */
-const PROBED = ['then', 'toJSON'];
 
 /** Adds the fake's getters to the members, and keeps tasks from its fields. */
 function guarded(fake: object, { place, onMissing }: Site, members: object): object {

@@ -32,6 +32,7 @@ import type { BuiltInBound, Settings, State } from './scheduler/state.ts';
 import { transitionSystem } from './scheduler/transition-system.ts';
 import { type Fake, fakesOf } from './snapshots/fake.ts';
 import { bypassFindings, fakeFindings } from './snapshots/fake-findings.ts';
+import { watchBugClasses } from './tasks/deliberate-errors.ts';
 
 export type { Client };
 
@@ -81,6 +82,7 @@ export function inEveryOrder(definition: Erased): ErasedSystem {
   const isLive = hasServers || typeof world === 'function';
   rejectNameClashes(definition, { ...FAULTS_AND_BOUNDS, ...(isLive && { delay: budget }) });
   replaceGlobals();
+  watchBugClasses();
   if (typeof world === 'function') return reexecuted(definition, world);
   return hasServers ? reexecuted(definition, () => world) : snapshotted(definition, world);
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { inEveryOrder, invariant, spec } from '../../../checker/index.ts';
+import { NO_HANG } from '../../../checker/language/model/monitor.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { check } from '../../../checker/search/check.ts';
 import { wordsOfCuts } from '../../../checker/search/engine/combined-result.ts';
@@ -68,7 +69,11 @@ type Kind = (value: number, tools: Tools, step: Step) => Promise<number | undefi
 const KINDS: Readonly<Record<string, Kind>> = {
   get: async (value, { ask }, { key }) => (value * 3 + (await ask('get', key))) % 11,
   put: async (value, { ask }, { key, by }) => void (await ask('put', key, (value + by) % 7)),
-  add: async (_, { ask }, { key, by }) => (await ask('add', key, by)) % 5,
+  async add(_, { ask }, { key, by }) {
+    const sum = await ask('add', key, by);
+    if (sum > 6) throw new TypeError('too much');
+    return sum % 5;
+  },
   putIfEven: async (value, { ask }) => void (value % 2 === 0 && (await ask('put', 'y', value))),
   retry: (_, { ask }, { key, by }) => ask('add', key, by).catch(() => ask('get', key)),
   giveUp: (_, { ask, memory }, { key, by }) => ask('add', key, by).catch(() => memory.value),
@@ -159,8 +164,10 @@ type Settings = Readonly<Record<string, number>>;
 /** More executions than this would take too long. */
 const MOST_EXECUTIONS = 400;
 
-/** The outcomes that an executor finds, as strings; undefined if there are too many executions. */
-async function outcomesOf(all: readonly Process[], set: Settings, executor: 'live' | 'snapshots') {
+const HANG = /^(task-waits-forever|no-task-succeeds):/;
+
+/** The outcomes that an executor finds and its diagnostics, as strings; undefined if there are too many executions. */
+async function resultOf(all: readonly Process[], set: Settings, executor: 'live' | 'snapshots') {
   const outcomes = new Set<string>();
   const names = all.map((_, at) => `p${at}`);
   const again = set['duplication'] ? names.map((name) => `${name} again`) : [];
@@ -197,7 +204,15 @@ async function outcomesOf(all: readonly Process[], set: Settings, executor: 'liv
   const options = { strategy: 'bfs', seed: 1, audit: false, keepGoing: true, limits } as const;
   const result = await check(configure(noting, { set }), options);
   if (set['interruptions'] !== undefined) expect(wordsOfCuts(result)).toEqual([]);
-  return result.complete ? [...outcomes].sort() : undefined;
+  const findings = result.findings?.map(({ code, subject }) => `${code}: ${subject}`) ?? [];
+  // A task that hangs is a violation if the code is re-executed, and otherwise a warning.
+  const hangs =
+    result.properties.some(({ name }) => name === NO_HANG) ||
+    findings.some((one) => HANG.test(one));
+  const diagnostics = new Set(findings.filter((one) => !HANG.test(one)));
+  return result.complete
+    ? { outcomes: [...outcomes].sort(), hangs, diagnostics: [...diagnostics].sort() }
+    : undefined;
 }
 
 interface Run {
@@ -229,25 +244,28 @@ const budgets: fc.Arbitrary<Settings> = fc.record({
   pause: fault,
 });
 
-test('both executors find the same outcomes of random programs, and their bounded searches find no others', {
+test('both executors find the same outcomes and diagnostics in random programs, and their bounded searches find no other outcomes', {
   timeout: 600_000,
 }, async () => {
   let compared = 0;
+  const codes = new Set<string>();
   await fc.assert(
     fc.asyncProperty(programs, budgets, async (all, faults) => {
       // Re-execution rejects a program that does nothing.
       if (all.flat(2).every(({ kind }) => IN_MEMORY.includes(kind))) return;
       const unbounded = { ...faults, interruptions: 99 };
-      const expected = await outcomesOf(all, unbounded, 'live');
+      const expected = await resultOf(all, unbounded, 'live');
       if (expected === undefined) return;
       compared++;
-      expect(await outcomesOf(all, unbounded, 'snapshots')).toEqual(expected);
+      for (const one of expected.diagnostics) codes.add(one.replace(/:.*/, ''));
+      expect(await resultOf(all, unbounded, 'snapshots')).toEqual(expected);
       for (const executor of ['snapshots', 'live'] as const)
-        expect(expected).toEqual(
-          expect.arrayContaining((await outcomesOf(all, faults, executor)) ?? ['none']),
+        expect(expected.outcomes).toEqual(
+          expect.arrayContaining((await resultOf(all, faults, executor))?.outcomes ?? ['none']),
         );
     }),
     { numRuns: runs(128) },
   );
   expect(compared).toBeGreaterThan(runs(128) / 4);
+  expect(codes.size).toBeGreaterThan(0);
 });

@@ -1,5 +1,6 @@
 import { isObject } from '../../../language/expected.ts';
 import { isAsyncGenerator, isPart, methodsOf } from '../snapshots/fake-data.ts';
+import { PROBED } from '../tasks/client-findings.ts';
 
 /** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
 export type Submit = (
@@ -23,11 +24,13 @@ const isHandle = (value: object): boolean =>
 export class LiveClients {
   readonly #submit: Submit;
   readonly #runCallback: RunCallback;
+  readonly #onMissing: (member: string) => void;
   readonly #clients = new Map<object, object>();
   /** What the fake gets in place of an argument. It is always the same, so that `off(listener)` finds the listener. */
   readonly #arguments = new Map<unknown, unknown>();
 
-  constructor(submit: Submit, runCallback: RunCallback) {
+  constructor(submit: Submit, runCallback: RunCallback, onMissing: (member: string) => void) {
+    this.#onMissing = onMissing;
     this.#submit = submit;
     this.#runCallback = runCallback;
   }
@@ -38,6 +41,7 @@ export class LiveClients {
       typeof fake === 'function'
         ? this.#step(label, undefined, fake)
         : viewOf(fake, (name, member) => {
+            if (!(name in fake || PROBED.includes(name))) this.#onMissing(`${label}.${name}`);
             if (typeof member === 'function') return this.#step(`${label}.${name}`, fake, member);
             return isObject(member) && isPart(member)
               ? this.of(member, `${label}.${name}`)

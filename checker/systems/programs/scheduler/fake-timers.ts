@@ -2,7 +2,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { UNSHOWN } from '../../../language/values/shape.ts';
 import { START } from '../runtime/virtual-host.ts';
 import type { Fake } from '../snapshots/fake.ts';
-import { LATENCY } from '../snapshots/sleeping-calls.ts';
+import { LATENCY } from '../tasks/time.ts';
 import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
 import { prunedStep, type State, type Step, withShared } from './state.ts';

@@ -1,8 +1,9 @@
+import { isImmutable } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { isLiteral } from '../../../language/values/flaws.ts';
 import { type Identity, nameOf } from './class-table.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './kinds.ts';
-import { type Leaf, type ObjectTree, type Property, type Tree, UNDEFINED } from './tree.ts';
+import { flaws, type Leaf, type ObjectTree, type Property, type Tree, UNDEFINED } from './tree.ts';
 
 /** The way out for every fake that cannot be copied. */
 export const COPY_REMEDY =
@@ -20,6 +21,8 @@ export interface CapturePolicy {
   flawOf?(instance: object, kind: KindName | undefined): string | undefined;
   /** Replaces the own properties of an object. */
   propertiesOf?(object: object, kind: KindName | undefined): PropertyDescriptorMap;
+  /** Whether properties will see the value as data, in which Immutable.js collections stand for Maps and Sets. */
+  readonly isShown?: boolean;
   readonly pins?: ReadonlyMap<object, number>;
 }
 
@@ -87,6 +90,8 @@ class Walk {
     const number = this.objects.get(object);
     if (number !== undefined) return ['ref', number];
     if (this.#path.length > MAX_DEPTH) this.#reject(`is nested more than ${MAX_DEPTH} levels deep`);
+    if (this.#policy.isShown && isImmutable(object))
+      this.#reject('is an Immutable.js collection, which a fake or a result cannot hold');
     this.objects.set(object, this.objects.size);
     const kind = kindOf(object);
     const tree = this.#headOf(object, kind);
@@ -98,7 +103,7 @@ class Walk {
     }
     const given = this.#policy.propertiesOf?.(object, kind);
     const fields = (given ? Object.keys(given) : keysOf(object, kind)).map((key) =>
-      this.#property(object, key, given?.[key] ?? Reflect.getOwnPropertyDescriptor(object, key)!),
+      this.#field(object, key, given?.[key] ?? Reflect.getOwnPropertyDescriptor(object, key)!),
     );
     if (fields.length > 0) tree.fields = fields;
     if (!Object.isExtensible(object)) tree.isClosed = Object.isFrozen(object) ? 'frozen' : true;
@@ -122,8 +127,29 @@ class Walk {
     return tree;
   }
 
-  #property(object: object, key: string | symbol, descriptor: PropertyDescriptor): Property {
+  /** Libraries attach their machinery to errors and hide it in other objects. It matters only if code uses it in the copy. */
+  #field(object: object, key: string | symbol, descriptor: PropertyDescriptor): Property {
     const name = typeof key === 'string' ? key : this.#identity(key);
+    const [count, depth] = [this.objects.size, this.#path.length];
+    let flaw = descriptor.get && flaws.get(descriptor.get);
+    try {
+      if (flaw === undefined) return this.#property(object, key, name, descriptor);
+    } catch (error) {
+      const isAttached = key !== name || !descriptor.enumerable || kindOf(object) === 'Error';
+      if (!isAttached || !(error instanceof ModelError)) throw error;
+      for (const [part, number] of this.objects) if (number >= count) this.objects.delete(part);
+      this.#path.length = depth;
+      flaw = error.message;
+    }
+    return [name, UNDEFINED, { enumerable: false, configurable: true, flaw }];
+  }
+
+  #property(
+    object: object,
+    key: string | symbol,
+    name: Property[0],
+    descriptor: PropertyDescriptor,
+  ): Property {
     const { get, set, enumerable = false, configurable = false, writable = false } = descriptor;
     if (get === undefined && set === undefined) {
       const value = this.#part(key, descriptor.value);

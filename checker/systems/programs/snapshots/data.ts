@@ -29,6 +29,7 @@ export const CLASS = UNSHOWN;
 
 /** The names under which properties see the contents of built-in objects. */
 const CONTENT_NAMES: Partial<Record<KindName, readonly string[]>> = {
+  AbortSignal: ['aborted', 'reason'],
   Date: ['time'],
   DOMException: ['message', 'name'],
   RegExp: ['source', 'flags'],
@@ -110,7 +111,7 @@ function objectData(tree: ObjectTree, dataOf: (tree: Tree) => unknown): unknown 
 
 /** The message, the cause and the nested errors of an error are not enumerable. */
 function isData([name, value, attributes]: Property, isError: boolean): boolean {
-  if (typeof name !== 'string') return false;
+  if (typeof name !== 'string' || attributes?.flaw) return false;
   if (isLeaf(value) && value[0] === 'identity' && !isSymbol(value)) return false;
   if (attributes?.accessors && isLeaf(value) && value[0] === 'undefined') return false;
   return isError || attributes?.enumerable !== false;

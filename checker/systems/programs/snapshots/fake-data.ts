@@ -45,6 +45,7 @@ export class FakeData {
       keyOf: (thing) => classes.keyOf(thing),
       allows: (method) => classes.has(method),
       flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
+      isShown: true,
       pins: new Map(this.#pinned.map((one, pin) => [one, pin])),
     };
     // The functions that the fake has now exist in every process. Later ones are closures, with state of their own.

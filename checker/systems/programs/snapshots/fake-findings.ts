@@ -1,5 +1,6 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { currentInspector } from '../../../language/inspector.ts';
+import { missingMember, synchronousMethod } from '../tasks/client-findings.ts';
 import type { Fake } from './fake.ts';
 import { partsOf } from './hidden-variables.ts';
 
@@ -19,18 +20,11 @@ export function fakeFindings(
     ...fake.choices.findings(),
     ...dateFindings(fake, readsClock),
     ...[...fake.missingMembers].sort().map(missingMember),
-    ...(Reflect.get(replaces ?? {}, name) ? synchronousFindings(fake) : []),
+    ...(Reflect.get(replaces ?? {}, name)
+      ? [...fake.synchronousMethods].sort().map((method) => synchronousMethod(`${name}.${method}`))
+      : []),
   ]);
 }
-
-const missingMember = (member: string): Finding => ({
-  code: 'missing-fake-member',
-  subject: member,
-  seen: `A task reads ${member}, which the fake does not have.`,
-  why: 'It is undefined. If the code calls it and catches the error, the rest of that code is untested.',
-  remedy:
-    'If it is a method, add it to the fake. If it is an optional property, add a getter that returns undefined, or accept this warning.',
-});
 
 function dateFindings(
   { name, recentDates, hasReadDate }: Fake,
@@ -48,17 +42,6 @@ function dateFindings(
         "Write the date relative to the virtual clock, such as new Date('2030-01-02') for tomorrow.",
     },
   ];
-}
-
-function synchronousFindings(fake: Fake): readonly Finding[] {
-  return [...fake.synchronousMethods].sort().map((method) => ({
-    code: 'synchronous-method-replaced',
-    subject: `${fake.name}.${method}`,
-    seen: `${fake.name}.${method} returns a value directly, but the code receives a promise, because every call of a fake is a step.`,
-    why: 'Code that uses the result without await sees a promise, which is always truthy, and takes the wrong branch.',
-    remedy:
-      "If the real method is asynchronous, declare the fake's method async. If it is synchronous, remove the object from replaces.",
-  }));
 }
 
 /** Reports the tasks that can reach a fake through an outer variable, directly or by way of a function that they call. */

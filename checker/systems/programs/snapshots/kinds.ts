@@ -1,4 +1,5 @@
 import { refuse } from '../runtime/runtime.ts';
+import { abortSignal } from './signals.ts';
 
 /** A kind of built-in object, whose contents are not in its properties. */
 export interface Kind<Instance extends object = object> {
@@ -179,6 +180,7 @@ const ALL = {
   URL: printable('URL'),
   URLSearchParams: printable('URLSearchParams'),
   Headers: headers,
+  AbortSignal: abortSignal,
   Timer: timer,
 };
 

@@ -1,6 +1,7 @@
+import { refuse } from '../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { clearProperties, KINDS, type Kind } from './kinds.ts';
-import { isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
+import { flaws, isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
 
 /**
  * Converts a tree back to a value.
@@ -46,13 +47,19 @@ export function rebuild(
   function define(object: object, [name, tree, attributes]: Property): void {
     // A key is a string or a symbol, and accessors are functions, as when they were captured.
     const key = valueFrom(name) as PropertyKey;
-    const { accessors, ...flags } = attributes ?? ORDINARY;
-    const [get, set] = accessors?.map(valueFrom) ?? [];
-    const descriptor = accessors ? { get, set } : { value: valueFrom(tree) };
+    const { accessors, flaw, ...flags } = attributes ?? ORDINARY;
+    const [get, set] = flaw ? rejecting(flaw) : (accessors?.map(valueFrom) ?? []);
+    const descriptor = accessors || flaw ? { get, set } : { value: valueFrom(tree) };
     Reflect.defineProperty(object, key, { ...flags, ...descriptor } as PropertyDescriptor);
   }
 
   return valueFrom(root);
+}
+
+function rejecting(flaw: string): readonly unknown[] {
+  const reject = () => refuse(flaw);
+  flaws.set(reject, flaw);
+  return [reject, reject];
 }
 
 const ORDINARY: NonNullable<Property[2]> = { enumerable: true, configurable: true, writable: true };

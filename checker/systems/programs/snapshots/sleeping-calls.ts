@@ -1,4 +1,5 @@
 import type { Outcome, Request, Waiting } from '../replay/event-log.ts';
+import { LATENCY } from '../tasks/time.ts';
 import type { Fields } from './data.ts';
 import type { Execution } from './fake-state.ts';
 
@@ -13,9 +14,6 @@ export interface Effect {
   /** For a call that sleeps longer than `LATENCY`: the alternative in which the sleep takes virtual time. */
   readonly slow?: Effect;
 }
-
-/** A sleep of up to so many milliseconds imitates latency. It takes no virtual time, because that would rule out interleavings. */
-export const LATENCY = 10;
 
 /** A call that fails after so many sleeps may have been polling. */
 const MIN_POLLS = 3;

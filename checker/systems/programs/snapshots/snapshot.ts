@@ -6,7 +6,7 @@ import { dataFrom } from './data.ts';
 import type { KindName } from './kinds.ts';
 import { rebuild } from './rebuild.ts';
 import { gettersOf, lossInCopy } from './round-trip.ts';
-import { isLeaf, type Tree } from './tree.ts';
+import { flaws, isLeaf, type Tree } from './tree.ts';
 
 export type { Data, Fields } from './data.ts';
 
@@ -96,9 +96,12 @@ export const dataIn = (snapshot: unknown): unknown =>
 /**
  * The data of a value that is never restored, such as the result of a task. It omits functions and whatever else properties cannot see.
  * @param place names the value in errors
+ * @param isShown see `CapturePolicy`
  */
-export const dataOf = (value: unknown, place: string): unknown =>
-  isShortPrimitive(value) ? value : dataFrom(capture(value, place, DATA_ONLY).tree, place);
+export const dataOf = (value: unknown, place: string, isShown = false): unknown =>
+  isShortPrimitive(value)
+    ? value
+    : dataFrom(capture(value, place, { ...DATA_ONLY, isShown }).tree, place);
 
 const DATA_ONLY: CapturePolicy = { keyOf: nameOf, allows: () => true, propertiesOf };
 
@@ -110,6 +113,7 @@ function propertiesOf(object: object, kind: KindName | undefined): PropertyDescr
     names.length > 0 || kind !== undefined
       ? names
           .filter((name) => !kind || name !== 'stack')
+          .filter((name) => !flaws.has(Object(Reflect.getOwnPropertyDescriptor(object, name)?.get)))
           .map((name) => [name, Reflect.get(object, name)])
       : Array.from(gettersOf(object), ([name, get]) => [name, primitiveFrom(object, get)]).filter(
           ([, value]) => value !== undefined,

@@ -35,7 +35,12 @@ export interface Attributes {
   readonly configurable: boolean;
   readonly writable?: boolean;
   readonly accessors?: readonly [get: Tree, set: Tree];
+  /** Why the value could not be copied. Code that reads the property of a copy is rejected with this message. */
+  readonly flaw?: string;
 }
+
+/** The getters of such properties, with their messages. */
+export const flaws = new WeakMap<object, string>();
 
 export const isLeaf = (tree: Tree): tree is Leaf => Array.isArray(tree);
 
