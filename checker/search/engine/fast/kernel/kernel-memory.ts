@@ -1,3 +1,4 @@
+import { sizeLimits } from '../size-limits.ts';
 import { type Kernel, type KernelHost, kernelIn, newMemory } from './kernel.ts';
 
 /** Sizes in bytes. */
@@ -7,10 +8,8 @@ export const WORD = 4;
 /** The size of the cache of recent fingerprints; see `recent` in `source/expand.ts`. */
 const RECENT = 2 ** 15;
 
-/** Twice `MAX_TABLE_BYTES`, so that the block that exceeds this limit still fits. Pages cost nothing until they are written. */
+/** Twice `sizeLimits.tableBytes`, so that the block that exceeds this limit still fits. Pages cost nothing until they are written. */
 const RESULT_REGION = 2 ** 27;
-
-const INITIAL_BUCKETS = 2 ** 12;
 
 /** The size of a slot in bytes. */
 export type SlotSize = 1 | 2 | 4;
@@ -54,7 +53,7 @@ export class KernelMemory {
     this.slots = new ARRAYS[slotSize](memory.buffer);
     this.slotSize = slotSize;
     this.#results = this.reserve(RESULT_REGION);
-    this.#maxId = slotSize === 4 ? 2 ** 31 - 1 : 2 ** (8 * slotSize) - 1;
+    this.#maxId = slotSize === 4 ? 2 ** 31 - 1 : sizeLimits.idsPerByte ** slotSize - 1;
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
     // Empty buckets point to address 0, which must not look like an entry of any memo table.
     this.ints[0] = -1;
@@ -63,7 +62,7 @@ export class KernelMemory {
     this.kernel.rowSize.value = this.rowSize;
     this.kernel.slotsEnd.value = this.offsetOf(slots);
     this.kernel.recent.value = this.reserve(8 * RECENT);
-    this.#rehash(INITIAL_BUCKETS);
+    this.#rehash(sizeLimits.buckets);
   }
 
   /** Empties the cache of recent fingerprints, which must hold only states that are in the visited set. */

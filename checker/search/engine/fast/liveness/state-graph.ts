@@ -1,7 +1,8 @@
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
 import { growingInts, widen } from '../memo/growing-ints.ts';
-import { INFO, MAX_BLOCK, PARENT } from '../search/expander.ts';
+import { INFO, PARENT } from '../search/expander.ts';
 import type { Search } from '../search/search.ts';
+import { sizeLimits } from '../size-limits.ts';
 
 /**
  * Builds the graph of the first `size` states of a search by expanding them again, yielding regularly. A transition leads to BEYOND if it was
@@ -24,7 +25,7 @@ export function* stateGraph(
   let block: number[] = [];
   for (let state = 0; state < size; state++) {
     if (isWanted(state)) block.push(state);
-    if (block.length < MAX_BLOCK && state < size - 1) continue;
+    if (block.length < sizeLimits.block && state < size - 1) continue;
     yield* edges.add(block, starts);
     block = [];
   }

@@ -1,11 +1,10 @@
-import { MAX_BLOCK } from './expander.ts';
+import { sizeLimits } from '../size-limits.ts';
 import type { Search } from './search.ts';
 
 /** The minimum number of states between two checks of the clock. Slices start small in case the model is slow. */
 const MIN_SLICE = 16;
 
-/** The limits on the size of a round. New states are checked at the end of each round. */
-const MIN_ROUND = 2 ** 9;
+/** The maximum size of a round. New states are checked at the end of each round. */
 const MAX_ROUND = 2 ** 17;
 
 /** The hooks of a search on disk. */
@@ -40,9 +39,10 @@ function* level(
   end: number,
   disk: Disk | undefined,
 ): Generator<void, void, void> {
+  const { minRound, block } = sizeLimits;
   for (let at = from; at < end && !search.isOver; ) {
-    const to = Math.min(end, at + Math.min(MAX_ROUND, Math.max(MIN_ROUND, search.size >>> 4)));
-    const size = Math.min(MAX_BLOCK, Math.max(MIN_SLICE, search.size >>> 6));
+    const to = Math.min(end, at + Math.min(MAX_ROUND, Math.max(minRound, search.size >>> 4)));
+    const size = Math.min(block, Math.max(MIN_SLICE, search.size >>> 6));
     for (; at < to && !search.isAborted; at += size) {
       search.expand(at, Math.min(to, at + size));
       search.frontier = search.size - Math.min(to, at + size);

@@ -1,4 +1,5 @@
 import { kernelIn, newMemory } from '../kernel/kernel.ts';
+import { sizeLimits } from '../size-limits.ts';
 
 /** The total number of regions in all shards, and the size of a line in bytes; see `kernel/source/visited-set.ts`. */
 const REGIONS = 2 ** 11;
@@ -16,9 +17,8 @@ const MAX_BATCH = 2 ** 12;
 const MAX_LOAD = 0.88;
 const DEVIATION = 6;
 
-/** A shard with more than `MIN_REGIONS` regions is split at this size in bytes, because one WebAssembly memory is limited to 4 GB. */
+/** Only a shard with more regions than this is split. */
 const MIN_REGIONS = REGIONS / 4;
-const SPLIT_BYTES = 2 ** 30;
 
 /** The number of bits by which fingerprints are compared. */
 export const FINGERPRINT_BITS = 91;
@@ -28,7 +28,7 @@ export class VisitedSet {
   readonly #shards: Shard[] = [new Shard(0, REGIONS, INITIAL_LINES)];
   readonly #splitBytes: number;
 
-  constructor(splitBytes = SPLIT_BYTES) {
+  constructor(splitBytes = sizeLimits.shardBytes) {
     this.#splitBytes = splitBytes;
   }
 
@@ -96,7 +96,7 @@ class Shard {
     const { regions, lines } = this.#kernel;
     const cells = CELLS_PER_LINE * lines.value;
     const max = MAX_LOAD * cells - DEVIATION * Math.sqrt(cells);
-    return this.size + more < regions.value * max;
+    return this.size + more < regions.value * max * sizeLimits.shardLoad;
   }
 
   get regions(): number {

@@ -5,14 +5,10 @@ import type { CompiledModel } from '../compiled-model.ts';
 import { whyUnreduced } from '../reduction/applicability.ts';
 import { familiesOf } from '../reduction/rising/windows.ts';
 import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
+import { sizeLimits } from '../size-limits.ts';
 import { entriesOf, kindOf } from './key-slots.ts';
 import { familyKeys, type Layout, LayoutChange, type Slots } from './slots.ts';
 
-/** The numbers of states at which a search considers splitting. Only counts decide, so that every run decides alike. */
-const REVIEWS = [2_000, 16_000, 128_000];
-/** The minimum and maximum number of slots for one collection. */
-const MIN_CAPACITY = 8;
-const MAX_CAPACITY = 512;
 /** A collection is split only if it has a distinct value for every this many states. */
 const STATES_PER_VALUE = 64;
 /** Split collections give no signatures, so finding a representative may try the whole symmetry group. */
@@ -31,7 +27,7 @@ export function initialLayout(configuration: Configuration, options: SearchOptio
   const isForced = options.engine === 'plain' && canSplit(configuration, options);
   const fields = isForced && model.kind === 'system' ? Object.entries(model.initial[0] ?? {}) : [];
   const split = fields.flatMap(([name, value]) =>
-    kindOf(value) && !familyKeys(value) ? [[name, MIN_CAPACITY]] : [],
+    kindOf(value) && !familyKeys(value) ? [[name, sizeLimits.minCapacity]] : [],
   );
   return { whole: [], split: Object.fromEntries(split) };
 }
@@ -48,7 +44,7 @@ export function splitReviewer(
   restored = 0,
 ): (states: number) => void {
   const isAutomatic = options.engine === 'auto' && canSplit(configuration, options);
-  const pending = isAutomatic ? REVIEWS.filter((states) => states > restored) : [];
+  const pending = isAutomatic ? sizeLimits.reviews.filter((states) => states > restored) : [];
   return (states) => {
     if (states < (pending[0] ?? Infinity)) return;
     pending.shift();
@@ -63,14 +59,14 @@ const worthSplitting = ({ fields, layout }: Slots, states: number) =>
     if (keys || split || layout.whole.includes(name)) return [];
     if (all.length < states / STATES_PER_VALUE || !all.every(kindOf)) return [];
     const { size } = ImmutableSet(all.flatMap((one) => entriesOf(one).map(([key]) => key)));
-    if (size > MAX_CAPACITY / 2 || size > all.length / 2) return [];
-    return [[name, size <= MIN_CAPACITY ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];
+    if (size > sizeLimits.maxCapacity / 2 || size > all.length / 2) return [];
+    return [[name, size <= sizeLimits.minCapacity ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];
   });
 
 /** The layout with which a search restarts. A collection that needs too many slots becomes a single slot. */
 export function layoutAfter({ whole, split }: Layout, { capacities }: LayoutChange): Layout {
   const all = Object.entries({ ...split, ...capacities });
-  const isSplit = ([, capacity]: readonly [string, number]) => capacity <= MAX_CAPACITY;
+  const isSplit = ([, capacity]: readonly [string, number]) => capacity <= sizeLimits.maxCapacity;
   return {
     whole: [...whole, ...all.filter((one) => !isSplit(one)).map(([name]) => name)],
     split: Object.fromEntries(all.filter(isSplit)),
