@@ -1,11 +1,31 @@
 import { expect, test } from 'vitest';
 import { runs } from '../reference/runs.ts';
-import { differencesIn } from './compare.ts';
+import { compare } from './compare.ts';
+import { FAMILIES } from './families.ts';
 
-test('all engines and options give the same results on random models', {
-  timeout: 300_000,
-}, async () => {
-  const found = new Map<number, readonly string[]>();
-  for (let seed = 0; seed < runs(192); seed++) found.set(seed, (await differencesIn(seed)) ?? []);
-  expect([...found].filter(([, differences]) => differences.length > 0)).toEqual([]);
+const { HOLDS_SEED = 1 } = process.env;
+
+test.each(FAMILIES)('the fast engine agrees with the oracle on $name', async (family) => {
+  const required = runs(5 * family.weight);
+  const first = 1000 * Number(HOLDS_SEED);
+  let compared = 0;
+  for (let seed = first; compared < required && seed < first + 1000; seed++) {
+    const { searches, difference } = await compare(family, seed);
+    expect(difference).toBeUndefined();
+    if (searches === family.trials) compared++;
+  }
+  expect(compared).toBe(required);
+});
+
+// A change to a generator or to `drawTrial` changes what a seed stands for. Then put each fault back, and find another seed with `--bail`.
+test.each([
+  {
+    name: 'numbers',
+    seed: 4,
+    fault: 'a decided property hides a new read from the property filter',
+  },
+  { name: 'collections', seed: 44, fault: 'a bound misses a new key of a split collection' },
+])('it also agrees on a model that differs if $fault', async ({ name, seed }) => {
+  const family = FAMILIES.find((one) => one.name === name)!;
+  expect(await compare(family, seed)).toEqual({ searches: family.trials });
 });

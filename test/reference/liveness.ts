@@ -31,8 +31,8 @@ export function expectedOf(
   property: Property<Subject>,
   most: number,
   round = 0,
+  system: TransitionSystem = transitionSystemOf(configuration),
 ): 'holds' | 'violated' | 'undecided' | undefined {
-  const system = transitionSystemOf(configuration);
   const goingRound: TransitionSystem = {
     ...system,
     initial: system.initial.map((state) => lowered(configuration, state, round)),

@@ -1,0 +1,35 @@
+import type { Spec } from '../../checker/index.ts';
+import type { Dice } from './dice.ts';
+import { collections } from './families/collections.ts';
+import { liveness } from './families/liveness.ts';
+import { numbers } from './families/numbers.ts';
+import { protocolLiveness } from './families/protocol-liveness.ts';
+import { protocols } from './families/protocols.ts';
+import { refinement } from './families/refinement.ts';
+import { risingNumbers } from './families/rising-numbers.ts';
+import { risingProtocols } from './families/rising-protocols.ts';
+import { structuredValues } from './families/structured-values.ts';
+import { symmetric } from './families/symmetric.ts';
+
+/** A kind of random model. */
+export interface Family {
+  readonly name: string;
+  readonly draw: (dice: Dice) => Spec;
+  /** The number of its models in each round of the fuzzer. Cheap families come more often. */
+  readonly weight: number;
+  /** The number of searches of each model, each with its own properties, options and size limits. They share one oracle. */
+  readonly trials: number;
+}
+
+export const FAMILIES: readonly Family[] = [
+  { name: 'numbers', draw: numbers, weight: 12, trials: 16 },
+  { name: 'collections', draw: collections, weight: 4, trials: 8 },
+  { name: 'structured-values', draw: structuredValues, weight: 1, trials: 4 },
+  { name: 'symmetric', draw: symmetric, weight: 3, trials: 8 },
+  { name: 'protocols', draw: protocols, weight: 8, trials: 10 },
+  { name: 'liveness', draw: liveness, weight: 6, trials: 6 },
+  { name: 'protocol-liveness', draw: protocolLiveness, weight: 3, trials: 4 },
+  { name: 'refinement', draw: refinement, weight: 2, trials: 8 },
+  { name: 'rising-numbers', draw: risingNumbers, weight: 2, trials: 4 },
+  { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 3 },
+];

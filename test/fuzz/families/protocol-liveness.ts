@@ -1,0 +1,32 @@
+// Protocols with liveness properties, and fairness for each process, message and timer.
+import { action, each, eachPair, type Spec, stepsOf } from '../../../checker/index.ts';
+import { type Dice, not } from '../dice.ts';
+import { livenessProperties, safetyProperties } from '../properties.ts';
+import { localAtom } from '../protocol-roles.ts';
+import { type Subject, tinyProtocol } from './protocols.ts';
+
+export function protocolLiveness(dice: Dice): Spec {
+  const { oneIn, pick } = dice;
+  const model = tinyProtocol(dice, !oneIn(4));
+  const terms = [
+    ...pick(
+      ['act0', 'deliver'],
+      [stepsOf('a'), stepsOf('b')],
+      [action('act0', 'b'), 'receive m', 'receive n'],
+    ),
+    ...(model.hasTimers ? ['tick', 'timer t'] : [pick('restart', 'heal', 'resume', 'loss')]),
+  ];
+  const overProcesses = () => {
+    const [one, other] = [localAtom(dice), localAtom(dice)];
+    if (oneIn(4))
+      return eachPair<Subject, 'a'>('a', (first, second) => !one(first) || other(second));
+    return each<Subject, 'a' | 'b'>(
+      pick('a', 'b'),
+      oneIn(2) ? model.processAtom() : not(model.processAtom()),
+    );
+  };
+  return model.specWith([
+    ...safetyProperties(dice, model, 2),
+    ...livenessProperties(dice, model, terms, overProcesses),
+  ]);
+}

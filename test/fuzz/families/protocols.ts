@@ -1,0 +1,233 @@
+// Protocols of two to four processes, with every kind of network and fault, timers, a history variable and bounds.
+import { Set } from 'immutable';
+import {
+  atMost,
+  atMostOverall,
+  each,
+  eachPair,
+  eachStep,
+  invariant,
+  messagesInFlight,
+  observe,
+  type ProcessId,
+  reachable,
+  reachableStep,
+  type Spec,
+  some,
+  spec,
+  stepInvariant,
+  value,
+} from '../../../checker/index.ts';
+import type { Protocol } from '../../../checker/language/model/protocol.ts';
+import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
+import type { About, AboutPair, AboutStep } from '../../../checker/language/property/property.ts';
+import type { EnvironmentDefinition } from '../../../checker/language/spec/environment.ts';
+import { FAULTS } from '../../../checker/language/spec/faults.ts';
+import { allOf, type Condition, type Dice, not, times } from '../dice.ts';
+import { type Properties, safetyProperties, type TinyModel } from '../properties.ts';
+import { type Local, localAtom, protocol, type RoleName, roleOf } from '../protocol-roles.ts';
+
+interface History {
+  readonly first: number;
+  readonly second: number;
+  readonly who: Set<ProcessId>;
+}
+
+type Locals = Record<RoleName, Local>;
+export type Subject = ProtocolSubject<Locals, History | undefined>;
+type World = Subject['world'];
+type Environment = EnvironmentDefinition<RoleName>;
+
+export interface TinyProtocol extends TinyModel<Subject> {
+  readonly hasTimers: boolean;
+  /** Draws a simple condition on one process. */
+  readonly processAtom: () => Condition<Local, About<World>>;
+}
+
+const NETWORKS: readonly Environment[] = [
+  {},
+  {},
+  { network: 'fifo' },
+  { network: 'fifo' },
+  { network: 'fifo', capacity: 1 },
+  { ignored: 'kept' },
+  { equalMessages: 'merged' },
+  { network: 'fifo', equalMessages: 'merged' },
+];
+
+const UNTIMED_FAULTS: readonly Environment[] = [
+  {},
+  {},
+  { faults: { loss: 1 } },
+  { faults: { loss: 'unlimited' } },
+  { faults: { duplication: 1 } },
+  { faults: { loss: 1, duplication: 1 } },
+  { faults: { crash: 1 } },
+  { faults: { crash: 1, restart: 1 } },
+  { faults: { crash: 1, restart: 1 }, connections: 'all' },
+  { faults: { crash: 'unlimited', restart: 'unlimited' }, connections: ['m'] },
+  { faults: { pause: 1 } },
+  { faults: { partition: 1 } },
+  { faults: { partition: 1 }, partitions: 'one-way' },
+  { faults: { byzantine: 1 } },
+];
+
+const TIMED_FAULTS: readonly Environment[] = [
+  {},
+  { faults: { crash: 1, restart: 1 } },
+  { faults: { pause: 1 } },
+  { faults: { jump: 1 }, jumpBy: 2 },
+  { drift: 1 },
+  { synchronous: true },
+  { synchronous: true, faults: { late: 1 } },
+  { synchronous: true, faults: { partition: 1 } },
+  { synchronous: true, faults: { pause: 1 } },
+  { synchronous: true, faults: { crash: 1 } },
+];
+
+function environmentOf({ oneIn, pick }: Dice, hasTimers: boolean): Environment {
+  const faults = pick(...(hasTimers ? TIMED_FAULTS : UNTIMED_FAULTS));
+  const only = [pick('a', 'b')];
+  return {
+    ...pick(...NETWORKS.filter(({ ignored }) => !(ignored && faults.synchronous))),
+    ...faults,
+    ...(!oneIn(3) && {
+      crashing: only,
+      pausing: only,
+      jumping: only,
+      partitioning: only,
+      lying: only,
+    }),
+  };
+}
+
+function observed(
+  dice: Dice,
+  model: Protocol<Locals, unknown>,
+): Protocol<Locals, unknown, History | undefined> {
+  const note = () => {
+    const [isNoted, field] = [localAtom(dice), dice.pick('first', 'second')];
+    return (_: Local, after: Local, self: ProcessId) =>
+      isNoted(after) ? value({ field, self }) : undefined;
+  };
+  const isOrdered = dice.oneIn(2);
+  return observe(model, {
+    initial: { first: 0, second: 0, who: Set<ProcessId>() },
+    note: { a: note(), b: note() },
+    record: (old: History, { field, self }: { field: 'first' | 'second'; self: ProcessId }) => {
+      if (field === 'first' || !isOrdered) return { ...old, [field]: Math.min(2, old[field] + 1) };
+      return old.first > 0 ? { ...old, second: 1, who: old.who.add(self) } : old;
+    },
+  });
+}
+
+function worldAtom({ below, oneIn, pick }: Dice, isObserved: boolean): (world: World) => boolean {
+  const [kind, field, count] = [pick('m', 'n'), pick('first', 'second'), below(3)];
+  if (isObserved && oneIn(2))
+    return pick<(world: World) => boolean>(
+      ({ history }) => history?.[field] === count,
+      ({ history }) => history?.[field] === 1,
+      ({ history }) => history?.who.isEmpty() === false,
+    );
+  return pick<(world: World) => boolean>(
+    ({ inFlight }) => inFlight.size === count,
+    ({ inFlight }) => inFlight.some(({ message }) => message.kind === kind),
+    ({ faults }) => FAULTS.some((fault) => faults[fault] > 0),
+  );
+}
+
+function processAtomOf(dice: Dice, isObserved: boolean): Condition<Local, About<World>> {
+  const [isLocal, isAround, ticks] = [localAtom(dice), worldAtom(dice, isObserved), dice.below(2)];
+  if (dice.oneIn(2)) return isLocal;
+  return dice.pick<Condition<Local, About<World>>>(
+    ({ peer }) => peer !== null,
+    (_, { world }) => isAround(world),
+    (_, { world, self }) => !world.isUp(self) || world.isPaused(self) || world.isByzantine(self),
+    ({ peer }, { world, self }) => peer !== null && world.isCut(peer, self),
+    (_, { world, self }) => world.remaining(self, 't') === ticks,
+    (_, { world, self }) => world.inFlight.some(({ to }) => to === self),
+  );
+}
+
+export function tinyProtocol(dice: Dice, isCyclic = false): TinyProtocol {
+  const { below, oneIn, pick } = dice;
+  const [hasTimers, isObserved, count] = [oneIn(3), oneIn(3), pick(1, 1, 1, 1, 2, 2, 2, 3)];
+  const environment = environmentOf(dice, hasTimers);
+  const features = { hasTimers, isCyclic, hasAlphabet: environment.faults?.byzantine === 1 };
+  const roles = {
+    a: { count, symmetric: true, role: roleOf(dice, features, count === 1 ? 1 : below(2)) },
+    b: { count: 1, role: roleOf(dice, features, pick(1, 1, 2)) },
+  };
+  const plain = protocol<Locals>({ name: 'protocol', roles: () => roles });
+  const model = isObserved ? observed(dice, plain) : plain;
+  const processAtom = () => processAtomOf(dice, isObserved);
+  const stateAtom = (): ((state: Subject['view']) => boolean) => {
+    const [name, holds] = [pick('a', 'b'), localAtom(dice)];
+    return oneIn(3) ? (state) => state[name].every(holds) : (state) => state[name].some(holds);
+  };
+  const atom = (): Condition<Subject['view'], World> => {
+    const [name, holds] = [pick('a', 'b'), processAtom()];
+    return oneIn(2)
+      ? stateAtom()
+      : (state, world) => state[name].some((local, self) => holds(local, { self, world }));
+  };
+  const isBeyond = allOf(1 + below(2), atom);
+  const isFinite = environment.equalMessages !== undefined || environment.capacity !== undefined;
+  const bounds = {
+    ...(!isFinite &&
+      (isCyclic || features.hasAlphabet || oneIn(2)) && {
+        flight: messagesInFlight<Subject>(1 + below(2)),
+      }),
+    ...(oneIn(4) && {
+      sum: atMost<Subject, RoleName>(2, pick('a', 'b'), ({ x, y }) => (x > 0 ? x + y : 0)),
+    }),
+    ...(oneIn(5) && {
+      whole: atMostOverall<Subject>(0, (state, world) =>
+        Number(state.b.some(({ x }) => x > 0) && isBeyond(state, world)),
+      ),
+    }),
+  };
+  const specWith = (properties: Properties<Subject>) =>
+    spec<Subject, unknown, string>(model, {
+      about: 'a tiny protocol',
+      properties,
+      bounds,
+      ...environment,
+    });
+  return { hasTimers, atom, stateAtom, processAtom, specWith };
+}
+
+/** Properties of each process, each pair and each step of a role. */
+const roleProperties = (dice: Dice, { processAtom }: TinyProtocol): Properties<Subject> =>
+  times(8, (index) => {
+    const { below, pick } = dice;
+    const [name, role, holds] = [`role ${index}`, pick('a', 'b'), allOf(1 + below(3), processAtom)];
+    const [first, second] = [processAtom(), localAtom(dice)];
+    const isPair = (one: Local, other: Local, { first: self, world }: AboutPair<World>) =>
+      first(one, { self, world }) && second(other);
+    const [from, cause] = [localAtom(dice), pick('act', 'deliver', 'timer', 'restart', undefined)];
+    const isStep = (before: Local, after: Local, { kind }: AboutStep) =>
+      from(before) && second(after) && kind === (cause ?? kind);
+    return pick(
+      () => invariant<Subject>(name, each(role, not(holds))),
+      () => invariant<Subject>(name, some(role, not(holds))),
+      () => reachable<Subject>(name, some(role, holds)),
+      () =>
+        invariant<Subject>(
+          name,
+          eachPair('a', (one, other, about) => !isPair(one, other, about)),
+        ),
+      () => reachable<Subject>(name, eachPair('a', isPair)),
+      () =>
+        stepInvariant<Subject>(
+          name,
+          eachStep(role, (before, after, about) => !isStep(before, after, about)),
+        ),
+      () => reachableStep<Subject>(name, eachStep(role, isStep)),
+    )();
+  });
+
+export function protocols(dice: Dice): Spec {
+  const model = tinyProtocol(dice, dice.oneIn(6));
+  return model.specWith([...safetyProperties(dice, model, 8), ...roleProperties(dice, model)]);
+}

@@ -1,0 +1,41 @@
+// State machines and protocols that are mapped to abstract systems of two flags, which allow most steps but not all.
+import { behaviour, refines, type Spec, system } from '../../../checker/index.ts';
+import type { Subject } from '../../../checker/language/model/subject.ts';
+import { allOf, asActions, type Dice, times } from '../dice.ts';
+import { safetyProperties, type TinyModel } from '../properties.ts';
+import { numberMachine } from './numbers.ts';
+import { tinyProtocol } from './protocols.ts';
+
+interface Flags {
+  readonly p: boolean;
+  readonly q: boolean;
+}
+
+const ALL: readonly Flags[] = [false, true].flatMap((p) => [false, true].map((q) => ({ p, q })));
+
+function abstractSystem({ oneIn, pick }: Dice) {
+  const flips = pick<readonly (keyof Flags)[][]>([['p'], ['q']], [['p'], ['q'], ['p', 'q']]);
+  const actions = flips.map((flags) => {
+    const blocked = oneIn(2) ? pick(...ALL) : undefined;
+    return (state: Flags) =>
+      !(state.p === blocked?.p && state.q === blocked.q) &&
+      Object.fromEntries(flags.map((flag) => [flag, !state[flag]]));
+  });
+  const initial = oneIn(4) ? ALL.slice(0, 2) : ALL;
+  return system({ name: 'flags', define: () => behaviour<Flags>(initial, asActions(actions)) });
+}
+
+function refining<S extends Subject>(dice: Dice, model: TinyModel<S>): Spec {
+  const refinements = times(4, (index) => {
+    const [p, q] = [allOf(1 + dice.below(2), model.atom), model.atom()];
+    return refines<S, unknown, Flags, unknown>(`refinement ${index}`, abstractSystem(dice), {
+      map: (state, world) => ({ p: p(state, world), q: q(state, world) }),
+    });
+  });
+  return model.specWith([...safetyProperties(dice, model, 2), ...refinements]);
+}
+
+export const refinement = (dice: Dice): Spec =>
+  dice.oneIn(3)
+    ? refining(dice, tinyProtocol(dice))
+    : refining(dice, numberMachine(dice, dice.oneIn(2)));

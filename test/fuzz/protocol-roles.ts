@@ -1,0 +1,116 @@
+// The random roles of tiny protocols.
+import { Record } from 'immutable';
+import { type Context, type Outcome, type ProcessId, vocabulary } from '../../checker/index.ts';
+import type { Send, TimerChange } from '../../checker/language/model/effects.ts';
+import { allOf, asActions, type Dice, times } from './dice.ts';
+
+export type RoleName = 'a' | 'b';
+type Timer = 't' | 'u';
+type Message = { readonly kind: 'm' | 'n'; readonly value: number };
+type Received = Message & { readonly from: ProcessId };
+type Known = Context<RoleName, Timer>;
+
+export interface Local {
+  readonly x: number;
+  readonly y: number;
+  readonly peer: ProcessId | null;
+}
+
+export const { protocol, role, send, sendAll, start, step, stop } = vocabulary<
+  Message,
+  RoleName,
+  Timer
+>();
+
+const FIRST: Local = { x: 0, y: 0, peer: null };
+const LocalRecord = Record(FIRST, 'Local');
+
+/** The features that the roles of a protocol have. */
+export interface Features {
+  readonly hasTimers: boolean;
+  readonly hasAlphabet: boolean;
+  /** Whether steps may lower a field, so that states recur. Otherwise each step raises one, and every execution ends. */
+  readonly isCyclic: boolean;
+}
+
+type Effect = (context: Known, message?: Received) => readonly (Send<Message> | TimerChange)[];
+type Reaction = (local: Local, context: Known, message?: Received) => Outcome<Local, Message>;
+
+export function localAtom({ pick }: Dice): (local: Local) => boolean {
+  const [field, value] = [pick('x', 'y'), pick(0, 1, 1, 2)];
+  return (local) => local[field] === value;
+}
+
+const messageOf = ({ pick }: Dice): Message => ({ kind: pick('m', 'n'), value: pick(1, 2) });
+
+function effectOf(dice: Dice, { hasTimers }: Features): Effect {
+  const { below, oneIn, pick } = dice;
+  const [to, message, next] = [pick('a', 'b'), messageOf(dice), messageOf(dice)];
+  const [timer, ticks] = [pick('t', 't', 'u'), below(3)];
+  if (hasTimers && oneIn(2))
+    return pick<Effect>(
+      () => [start(timer, ticks)],
+      () => [start(timer, ticks)],
+      () => [stop(timer)],
+    );
+  const others = ({ all, self }: Known) => all(to).filter((id) => id !== self);
+  return pick<Effect>(
+    () => [],
+    (context) => sendAll(others(context), message),
+    (context) => sendAll(others(context), message),
+    (context) => [...sendAll(others(context), message), ...sendAll(others(context), next)],
+    ({ self }, received) => [send(received?.from ?? self, message)],
+    (_, received) => (received ? [send(received.from, message)] : []),
+  );
+}
+
+function reactionOf(dice: Dice, features: Features, made: (local: Local) => Local): Reaction {
+  const { below, oneIn, pick } = dice;
+  const guard = allOf(pick(0, 0, 1), () => localAtom(dice));
+  const [field, value, effect] = [pick('x', 'y'), 1 + below(2), effectOf(dice, features)];
+  const [copies, remembers, branches] = [oneIn(3), oneIn(5), oneIn(8)];
+  const [resets, waits] = [features.isCyclic && oneIn(2), features.hasTimers && oneIn(5)];
+  return (local, context, message) => {
+    const { x, y, peer } = local;
+    const raised = copies && message ? message.value : value;
+    if (!guard(local, undefined) || (waits && context.remaining('t') === 1)) return false;
+    if (local[field] >= raised) return resets && step(made({ x, y, peer, [field]: 0 }));
+    const next = made({ x, y, peer: remembers && message ? message.from : peer, [field]: raised });
+    const taken = step(next, effect(context, message));
+    return branches ? [taken, step(made({ x, y, peer, [field]: 2 }))] : taken;
+  };
+}
+
+export function roleOf(dice: Dice, features: Features, actions: number) {
+  const { below, oneIn, pick } = dice;
+  const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
+  const spontaneous = () => {
+    const react = reactionOf(dice, features, made);
+    return (local: Local, context: Known) => react(local, context);
+  };
+  const handler = () => {
+    const react = reactionOf(dice, features, made);
+    return (local: Local, message: Received, context: Known) => react(local, context, message);
+  };
+  const [opening, starts, lie] = [
+    effectOf(dice, { ...features, hasTimers: false }),
+    below(12),
+    messageOf(dice),
+  ];
+  return role<Local>({
+    initial: (context) => {
+      if (starts === 0) return [step(made(FIRST)), step(made({ ...FIRST, y: 1 }))];
+      return starts === 1 ? step(made(FIRST), opening(context)) : made(FIRST);
+    },
+    actions: asActions(times(actions, spontaneous)),
+    on: { m: handler(), n: handler() },
+    ...(oneIn(2) && { durable: pick<readonly 'x'[] | 'everything'>(['x'], ['x'], 'everything') }),
+    ...(oneIn(3) && { recover: spontaneous() }),
+    ...(features.hasAlphabet && { alphabet: () => [lie] }),
+    ...(features.hasTimers && {
+      timers: { t: spontaneous(), u: spontaneous() },
+      initialTimers: pick({}, {}, { t: 1 }, { t: 2 }, { t: 1, u: 2 }),
+      durableTimers: pick([], ['t']),
+    }),
+  });
+}

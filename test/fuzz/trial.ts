@@ -1,0 +1,125 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { provideInspector } from '../../checker/language/inspector.ts';
+import { isLiveness } from '../../checker/language/property/property.ts';
+import type { Configuration } from '../../checker/language/spec/configuration.ts';
+import { NODE_INSPECTOR } from '../../checker/search/diagnostics/hidden-state/node-inspector.ts';
+import type { Exploration } from '../../checker/search/engine/engine.ts';
+import { fastEngine } from '../../checker/search/engine/fast/index.ts';
+import type { SizeLimits } from '../../checker/search/engine/fast/size-limits.ts';
+import type { SearchOptions } from '../../checker/search/engine/result.ts';
+import { withSizeLimits } from '../reference/size-limits.ts';
+import type { Dice } from './dice.ts';
+import type { Oracle } from './oracle.ts';
+
+// The engine inspects closures to decide whether it may call them speculatively.
+provideInspector(NODE_INSPECTOR);
+
+/** Only a faulty engine reaches these limits, which keep it from running forever. */
+const RUNAWAY = { states: 1000, seconds: 100 };
+
+/** One search by the fast engine, with some of a model's properties. */
+export interface Trial {
+  readonly configuration: Configuration;
+  readonly options: SearchOptions;
+  readonly sizeLimits: Partial<SizeLimits>;
+  /** Set for a search on disk. With `crashAt`, it is abandoned at that turn and then resumed. */
+  readonly disk?: { readonly mostKeys: number; readonly crashAt?: number };
+}
+
+export function drawTrial(dice: Dice, whole: Configuration, oracle: Oracle): Trial {
+  const { below, oneIn, pick } = dice;
+  const configuration = { ...whole, properties: drawProperties(dice, whole, oracle) };
+  const { states, depth } = oracle.unreduced;
+  const hasLiveness = configuration.properties.some(({ kind }) => isLiveness(kind));
+  const isOnDisk = !hasLiveness && oneIn(16);
+  const options: SearchOptions = {
+    engine: pick('auto', 'auto', 'fast', 'plain', 'plain'),
+    strategy: !isOnDisk && oneIn(6) ? 'dfs' : 'bfs',
+    seed: 1,
+    symmetry: !oneIn(3),
+    keepGoing: !oneIn(4),
+    limits: {
+      ...RUNAWAY,
+      ...(oneIn(12) && pick({ states: 1 + below(states + 1) }, { depth: 1 + below(depth + 1) })),
+    },
+  };
+  const disk = { mostKeys: pick(1, 4, 12, 1000), ...(oneIn(3) && { crashAt: 2 + below(10) }) };
+  const sizeLimits = oneIn(4) ? {} : drawSizeLimits(dice, states);
+  return { configuration, options, sizeLimits, ...(isOnDisk && { disk }) };
+}
+
+/** Most random properties are decided at once or never, so this prefers the others. It keeps few, so that they read little. */
+function drawProperties(
+  { below, oneIn }: Dice,
+  { properties }: Configuration,
+  { verdicts }: Oracle,
+) {
+  const decided = properties.filter(({ name }) => verdicts.has(name));
+  const rarity = 1 + below(3);
+  return decided.filter(({ name, kind }) => {
+    if (isLiveness(kind)) return !oneIn(3);
+    return oneIn(verdicts.get(name)?.distance ? rarity : kind === 'refinement' ? 2 : 12);
+  });
+}
+
+/** Each limit is drawn on its own, because a tiny value of one can hide the effect of another. */
+function drawSizeLimits({ below, oneIn, pick }: Dice, states: number): Partial<SizeLimits> {
+  const review = 1 + below(states);
+  return {
+    ...(oneIn(3) && { treeNodes: pick(2, 6, 16) }),
+    ...(oneIn(3) && { tableBytes: pick(0, 300, 1500) }),
+    ...(oneIn(3) && { minEntries: below(4) }),
+    ...(oneIn(2) && { buckets: pick(4, 16) }),
+    ...(oneIn(2) && { combinations: pick(1, 4, 16) }),
+    ...(oneIn(2) && { firstGrouping: pick(1, 4) }),
+    ...(oneIn(2) && { block: 1 + below(5) }),
+    ...(oneIn(2) && { minRound: 1 + below(6) }),
+    ...(oneIn(2) && { successors: pick(1, 4, 8) }),
+    ...(oneIn(2) && { idsPerByte: pick(1, 2, 3) }),
+    // A shard that grows writes several megabytes.
+    ...(oneIn(40) && { shardLoad: 1 / 2500, shardBytes: pick(0, 2 ** 30) }),
+    reviews: [review, 2 * review],
+    ...(oneIn(2) && { minCapacity: pick(1, 2), maxCapacity: pick(2, 8, 512) }),
+  };
+}
+
+export const runTrial = ({
+  configuration,
+  options,
+  sizeLimits,
+  disk,
+}: Trial): Promise<Exploration> =>
+  withSizeLimits(sizeLimits, () =>
+    disk ? exploreOnDisk(configuration, options, disk) : fastEngine.explore(configuration, options),
+  );
+
+class Crash extends Error {}
+
+async function exploreOnDisk(
+  configuration: Configuration,
+  options: SearchOptions,
+  { mostKeys, crashAt }: NonNullable<Trial['disk']>,
+): Promise<Exploration> {
+  const folder = mkdtempSync(join(tmpdir(), 'holds-fuzz-'));
+  // A checkpoint follows every round or only the last, so that none depends on the clock.
+  const explore = (interval: number, more: Partial<SearchOptions> = {}) =>
+    fastEngine.explore(configuration, {
+      ...options,
+      ...more,
+      disk: { folder, mostKeys, interval, isAlone: true },
+    });
+  let turns = 0;
+  const onTurn = () => {
+    if (++turns === crashAt) throw new Crash();
+  };
+  try {
+    return await explore(crashAt === undefined ? Infinity : 0, { onTurn });
+  } catch (error) {
+    if (!(error instanceof Crash)) throw error;
+    return await explore(Infinity);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
