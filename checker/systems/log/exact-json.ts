@@ -2,12 +2,15 @@
 export const exactNumber = (text: string): number | string =>
   /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? text : Number(text);
 
-/** Parses JSON. Numbers are as `exactNumber` reads them. */
-export function exactJson(text: string): unknown {
+/** Parses JSON. A number for which `staysNumber` is false becomes a string. By default, numbers are as `exactNumber` reads them. */
+export function exactJson(
+  text: string,
+  staysNumber = (token: string) => typeof exactNumber(token) === 'number',
+): unknown {
   let isQuoted = false;
   const exact = text.replace(/\\.|"|-?\d[\d.eE+-]*/g, (token) => {
     if (token === '"') isQuoted = !isQuoted;
-    return isQuoted || typeof exactNumber(token) === 'number' ? token : `"${token}"`;
+    return isQuoted || staysNumber(token) ? token : `"${token}"`;
   });
   return JSON.parse(exact);
 }

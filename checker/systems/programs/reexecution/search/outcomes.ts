@@ -82,22 +82,28 @@ export class Mask {
     }
   }
 
-  /** Returns a form that is equal for outcomes that differ only in ignored parts and in the order of rows. */
-  apply(form: Json, path = ''): Json {
+  /**
+   * Returns a form that is equal for outcomes that differ only in ignored parts and in the order of rows.
+   * @param within inside a row of a table, such as in a JSON column, an array has an order
+   */
+  apply(form: Json, path = '', within?: 'table' | 'row'): Json {
     if (!isObject(form)) {
       const isGenerated = form !== null && this.#generated.has(path);
       return isGenerated && !this.#stableValues.has(`${path} ${textOf(form)}`) ? ANY : form;
     }
     if (areRows(form)) {
-      const texts = form.map((row) => textOf(this.apply(row, path)));
-      return texts.sort().map((text) => JSON.parse(text));
+      const texts = form.map((row) => textOf(this.apply(row, path, within && 'row')));
+      return (within === 'row' ? texts : texts.sort()).map((text) => JSON.parse(text));
     }
     const all = Object.entries<Json>(form).filter(([key]) => !this.#ignored.has(inside(path, key)));
     const kept = all
       .filter(
         ([key]) => !this.#withGeneratedKeys.has(path) || this.#stableKeys.has(`${path} ${key}`),
       )
-      .map(([key, part]) => [key, this.apply(part, inside(path, key))] as const);
+      .map(
+        ([key, part]) =>
+          [key, this.apply(part, inside(path, key), key === '#set' ? 'table' : within)] as const,
+      );
     if (kept.length < all.length) kept.push([ANY, all.length - kept.length]);
     return Array.isArray(form) ? kept.map(([, item]) => item) : Object.fromEntries(kept);
   }

@@ -1,4 +1,6 @@
 import { ModelError } from '../../../../language/errors.ts';
+import { exactJson } from '../../../log/exact-json.ts';
+import { withDetails } from '../views.ts';
 import { nameOf, type Table, visibleTablesOf } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
 
@@ -13,13 +15,31 @@ export function viewQuery(tables: readonly Table[]): string {
   return `SELECT to_json(ARRAY[${parts}]::json[])`;
 }
 
+const digitsOf = (number: string) => number.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '');
+
+/** Whether a double has all the digits of this number. Only floating-point columns print an exponent. */
+function isExact(token: string): boolean {
+  const number = Number(token);
+  if (digitsOf(token) !== digitsOf(String(number))) return false;
+  return !/^-?\d{16,}$/.test(token) || BigInt(token) === BigInt(number);
+}
+
+/** Properties do arithmetic, so they get a long fraction rounded. */
+const suitsProperties = (token: string) =>
+  Math.abs(Number(token)) <= Number.MAX_SAFE_INTEGER || isExact(token);
+
 export async function readView(
   client: PostgresClient,
   tables: readonly Table[],
   query = viewQuery(tables),
 ): Promise<View> {
-  const rows = await client.json<readonly unknown[]>(query);
-  return Object.fromEntries(tables.map((table, index) => [nameOf(table), rows[index]]));
+  const text = String(await client.run(query));
+  const viewOf = (rows: unknown) =>
+    Object.fromEntries(tables.map((table, index) => [nameOf(table), Object(rows)[index]]));
+  // A double has room for any 15 digits.
+  if (!/[\d.]{16}/.test(text)) return viewOf(JSON.parse(text));
+  const exact = viewOf(exactJson(text, isExact));
+  return withDetails(viewOf(exactJson(text, suitsProperties)), { exact });
 }
 
 const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks
