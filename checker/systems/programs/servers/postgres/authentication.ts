@@ -7,6 +7,15 @@ const SASL_CONTINUE = 11;
 
 export const SUPPORTED_METHODS: readonly number[] = [CLEARTEXT, MD5, SASL, SASL_CONTINUE];
 
+/** SASLprep (RFC 4013). PostgreSQL uses a password as it is if it has a prohibited character, or one that Unicode 3.2 lacks, such as an emoji. */
+function saslPrep(password: string): string {
+  const mapped = password
+    .replace(/[\p{Zs}\u200b]/gu, ' ')
+    .replace(/\u034f|[\u180b-\u180d\ufe00-\ufe0f]|[\u00ad\u1806\u200c\u2060\ufeff\u200d]/g, '');
+  const isProhibited = /[\p{C}\p{Zl}\p{Zp}\ufffc\ufffd\u{1e000}-\u{1ffff}]/u.test(mapped);
+  return isProhibited || mapped === '' ? password : mapped.normalize('NFKC');
+}
+
 /** Answers a server's requests for a password. */
 export class Authenticator {
   readonly #crypto = process.getBuiltinModule('node:crypto');
@@ -51,7 +60,7 @@ export class Authenticator {
     const attribute = (name: string) =>
       attributes.find((one) => one.startsWith(`${name}=`))?.slice(2) ?? '';
     const salt = Buffer.from(attribute('s'), 'base64');
-    const password = this.#password.normalize('NFKC');
+    const password = saslPrep(this.#password);
     const salted = pbkdf2Sync(password, salt, Number(attribute('i')), 32, 'sha256');
     const clientKey = hmac(salted, 'Client Key');
     const storedKey = createHash('sha256').update(clientKey).digest();
