@@ -6,7 +6,7 @@ import { missingPostgres } from '../../servers.ts';
 import { backupFolder } from './backup-folder.ts';
 import { refusalOf } from './by-hand.ts';
 import { dumpOf, load } from './dumps.ts';
-import { type TestPostgres, testPostgres } from './test-postgres.ts';
+import { PASSWORD, type TestPostgres, testPostgres } from './test-postgres.ts';
 
 const test = anyTest.skipIf(missingPostgres);
 
@@ -15,10 +15,20 @@ const folder = backupFolder();
 
 beforeAll(async () => {
   db = await testPostgres();
+  await db.sql(
+    'postgres',
+    `CREATE ROLE owner LOGIN PASSWORD '${PASSWORD}'; GRANT SET ON PARAMETER session_replication_role TO owner`,
+  );
 });
 afterAll(() => db.stop());
 
 const ACCOUNTS = `CREATE TABLE accounts (id serial PRIMARY KEY, balance int); INSERT INTO accounts (balance) VALUES (100), (100)`;
+const HAND_OVER = 'GRANT USAGE ON SCHEMA public TO owner; ALTER TABLE accounts OWNER TO owner';
+/** Objects that Holds does not restore. */
+const UNSAVED = `CREATE TYPE mood AS ENUM ('glad'); CREATE MATERIALIZED VIEW total AS SELECT sum(balance) FROM accounts;
+  CREATE FUNCTION recount() RETURNS void LANGUAGE plpgsql AS 'BEGIN REFRESH MATERIALIZED VIEW total; END';
+  SELECT lo_unlink(oid) FROM pg_largeobject_metadata; SELECT lo_from_bytea(7, 'seed');
+  CREATE EXTENSION tcn; CREATE TABLE queue AS SELECT 'seed' AS body; ALTER EXTENSION tcn ADD TABLE queue`;
 const { backups } = folder;
 const fileIn = (message: string) => /psql YOUR_URL -f (\S+)/.exec(message)?.[1] ?? 'no file';
 
@@ -122,5 +132,88 @@ test.each(['SIGINT', 'SIGKILL'])(
     await renew();
     load(db.url, fileIn(message));
     expect(dumpOf(db.url)).toBe(before);
+  },
+);
+
+test.each([
+  [
+    'ALTER TABLE accounts ALTER balance SET DEFAULT 5',
+    'table public.accounts, default value for public.accounts.balance',
+  ],
+  ['ALTER TABLE accounts ENABLE ROW LEVEL SECURITY', 'table public.accounts'],
+  ['GRANT SELECT ON accounts TO PUBLIC', 'table public.accounts'],
+  [`COMMENT ON COLUMN accounts.id IS 'key'`, 'table public.accounts'],
+  [`ALTER TYPE mood ADD VALUE 'sad'`, 'type public.mood'],
+  ['ALTER SEQUENCE accounts_id_seq INCREMENT 2', 'sequence public.accounts_id_seq'],
+  ['ALTER FUNCTION recount SECURITY DEFINER', 'function public.recount()'],
+  ['SELECT recount()', 'materialized view public.total'],
+  [`SELECT lo_put(7, 0, 'lost')`, 'large object 7'],
+  ['DELETE FROM queue', 'table public.queue'],
+])('%s is reported, and the other rows are restored', async (sql, names) => {
+  await db.seed(`${ACCOUNTS}; ${UNSAVED}`);
+  const message = await check(`UPDATE accounts SET balance = 1; ${sql}`);
+  expect(message).toContain(`which Holds cannot undo: ${names}. Run migrations`);
+  expect(await db.sql('app_test', 'SELECT sum(balance) FROM accounts')).toEqual([{ sum: '200' }]);
+  expect(backups()).toEqual([]);
+});
+
+test('temporary objects and maintenance are no change of the schema', async () => {
+  const before = await seeded(UNSAVED);
+  const sql = `CREATE TEMP TABLE scratch (id serial PRIMARY KEY, note text DEFAULT '' CHECK (note <> 'x'));
+    SELECT recount(); TRUNCATE accounts RESTART IDENTITY; REINDEX TABLE accounts; ANALYZE`;
+  expect([await check(sql), dumpOf(db.url)]).toEqual(['accepted', before]);
+});
+
+test.each([
+  [
+    'DROP TABLE accounts',
+    'CREATE SEQUENCE accounts_id_seq; CREATE TABLE accounts (id int, balance int)',
+  ],
+  ['ALTER TABLE accounts DROP balance', 'ALTER TABLE accounts ADD balance int'],
+])('after %s, the rows are in a file', async (sql, repair) => {
+  await db.seed(ACCOUNTS);
+  const rows = await db.sql('app_test', 'TABLE accounts');
+  const message = await check(sql);
+  expect(message).toMatch(/cannot undo: table public.accounts.* could not restore accounts \(/);
+  await db.sql('app_test', repair);
+  load(db.url, fileIn(message));
+  expect(await db.sql('app_test', 'TABLE accounts')).toEqual(rows);
+});
+
+test('rows that a policy hides from their owner are left alone', async () => {
+  const before = await seeded(
+    `${HAND_OVER}; ALTER TABLE accounts ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY`,
+  );
+  expect(await check('SELECT 1', db.urlOf('app_test', 'owner'))).toContain('row-level security');
+  expect(dumpOf(db.url)).toBe(before);
+});
+
+test.each([
+  ['postgres', ''],
+  ['postgres', 'ANALYZE'],
+  ['owner', ''],
+  ['owner', 'ANALYZE'],
+])('plans stay as they are for the role %s, after "%s"', async (role, maintenance) => {
+  await db.seed(`${ACCOUNTS}; CREATE TABLE cards (account int REFERENCES accounts); INSERT INTO cards VALUES (1);
+    ${HAND_OVER}; ALTER TABLE cards OWNER TO owner; ${maintenance}`);
+  const plans = () => db.sql('app_test', 'EXPLAIN SELECT FROM accounts, cards WHERE id = 1');
+  const before = [await plans(), dumpOf(db.url)];
+  expect(await check('UPDATE accounts SET balance = 1', db.urlOf('app_test', role))).toBe(
+    'accepted',
+  );
+  expect([await plans(), dumpOf(db.url)]).toEqual(before);
+});
+
+test.each(['soft\u00adhyphen', 'no\u1680break', '\ufb01ne', '\ufb01ne\u0007', '\ufb01ne😀'])(
+  'Holds logs in with the password %j',
+  async (password) => {
+    await db.sql(
+      'postgres',
+      `DROP ROLE IF EXISTS unusual; CREATE ROLE unusual LOGIN SUPERUSER PASSWORD '${password}'`,
+    );
+    await db.seed('');
+    expect(await refusalOf({ db: postgres(db.urlOf('app_test', 'unusual', password)) })).toBe(
+      'accepted',
+    );
   },
 );

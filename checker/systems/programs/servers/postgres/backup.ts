@@ -13,6 +13,11 @@ type Saved = Part & { readonly original: string | undefined };
 const arrayOf = (queries: readonly string[]) =>
   `ARRAY[${queries.map((query) => `(${query})`)}]::text[]`;
 
+const vacuum = (tables: readonly Part[]) =>
+  tables.length > 0
+    ? [`VACUUM (INDEX_CLEANUP ON, PROCESS_TOAST false) ${tables.map(({ id }) => id)}`]
+    : [];
+
 const DUMP_SETTINGS = `SELECT format('SET client_encoding = UTF8; SET session_replication_role = replica; SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))`;
 
 /** The rows and sequences of a database. They are restored from temporary tables, and also kept in a file in case that fails. */
@@ -34,7 +39,7 @@ export class Backup {
     const stored = (await tablesOf(client)).filter(({ hasStorage }) => hasStorage);
     const sequences = await sequencesOf(client);
     const saving = [
-      ...stored.map((table, index) => saveTable(client, table, index)),
+      ...stored.map((table) => saveTable(client, table, stored)),
       ...sequences.map((sequence) => saveSequence(client, sequence)),
     ];
     const withChecksum = async (part: Part) => ({
@@ -59,15 +64,16 @@ export class Backup {
     const current = await this.#client.json<readonly string[]>('EXECUTE holds_probe');
     const changed = this.#parts.filter((_, index) => current[index] !== this.#restored[index]);
     if (changed.length === 0) return;
-    const tables = changed.filter(({ empty }) => empty);
+    const truncated = new Set(changed.flatMap(({ truncates = [] }) => truncates));
+    const stale = this.#parts.filter((part) => changed.includes(part) || truncated.has(part.id));
+    const emptied = stale.filter(({ id, empty }) => empty && !truncated.has(id));
+    const truncation = truncated.size > 0 ? `TRUNCATE ONLY ${[...truncated].join(', ONLY ')}` : '';
     // Without VACUUM, rows would land in other places each time, and a query without ORDER BY would not repeat its result.
-    const emptying = [
-      tables.map(({ empty }) => empty).join(';'),
-      `VACUUM (INDEX_CLEANUP ON, PROCESS_TOAST false) ${tables.map(({ id }) => id)}`,
-    ];
     this.#restored = await this.#client.json(
-      ...(tables.length > 0 ? emptying : []),
-      changed.map(({ refill }) => refill).join(';'),
+      emptied.map(({ empty }) => empty).join(';'),
+      ...vacuum(emptied),
+      [truncation, ...stale.map(({ refill }) => refill)].join(';'),
+      ...vacuum(stale.filter(({ needsRecount }) => needsRecount)),
       'EXECUTE holds_probe',
     );
   }

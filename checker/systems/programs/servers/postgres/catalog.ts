@@ -11,6 +11,10 @@ export interface Table {
   readonly columns: readonly string[];
   readonly generatedColumns: readonly string[];
   readonly primaryKey: readonly string[];
+  /** The table itself, and all from which foreign keys lead to it. */
+  readonly referrers: readonly string[];
+  /** The planner's estimate, which is -1 before the first ANALYZE or VACUUM. */
+  readonly estimatedRows: number;
   /** The triggers and rules that `session_replication_role` does not turn off, such as `TRIGGER audit` with the mode `ALWAYS`. */
   readonly alwaysEnabled: readonly { readonly name: string; readonly mode: string }[];
 }
@@ -20,10 +24,11 @@ export interface Sequence {
   readonly isOwned: boolean;
 }
 
-/** The relations of the application: not those of the system, of a session or of an extension. */
-const RELATIONS = `pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-  WHERE n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
-    AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')`;
+/** The relations that are not those of the system or of a session. */
+export const USER_RELATIONS = `pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+  WHERE n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'`;
+export const IS_OF_EXTENSION = `EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')`;
+const RELATIONS = `${USER_RELATIONS} AND NOT ${IS_OF_EXTENSION}`;
 
 const NAME_AND_OWNER = `c.oid::regclass::text AS id, pg_has_role(c.relowner, 'USAGE') AS "isOwned"`;
 const COLUMNS = 'pg_attribute a WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped';
@@ -34,7 +39,9 @@ const TABLES = `SELECT ${NAME_AND_OWNER}, c.relkind = 'r' AS "hasStorage", c.rel
     array(SELECT json_build_object('name', name, 'mode', CASE mode WHEN 'A' THEN 'ALWAYS' ELSE 'REPLICA' END) FROM (
       SELECT format('TRIGGER %I', tgname), tgenabled FROM pg_trigger WHERE tgrelid = c.oid
       UNION ALL SELECT format('RULE %I', rulename), ev_enabled FROM pg_rewrite WHERE ev_class = c.oid
-    ) hooks (name, mode) WHERE mode IN ('A', 'R')) AS "alwaysEnabled",
+    ) hooks (name, mode) WHERE mode IN ('A', 'R')) AS "alwaysEnabled", c.reltuples AS "estimatedRows",
+    array(WITH RECURSIVE chain (id) AS (SELECT c.oid UNION SELECT conrelid FROM pg_constraint JOIN chain ON confrelid = id)
+      SELECT id::regclass::text FROM chain) AS referrers,
     array(SELECT quote_ident(attname) FROM ${COLUMNS} AND EXISTS (
       SELECT FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p' AND attnum = ANY (conkey)) ORDER BY attnum) AS "primaryKey"
   FROM ${RELATIONS} AND c.relkind IN ('r', 'p') ORDER BY 1`;
@@ -42,18 +49,6 @@ const TABLES = `SELECT ${NAME_AND_OWNER}, c.relkind = 'r' AS "hasStorage", c.rel
 /** The volatile built-in functions listed here have no effect that waits for a commit. */
 const WRITING_FUNCTIONS = `SELECT DISTINCT lower(proname) AS name FROM pg_proc WHERE provolatile = 'v'
   AND proname !~ '^(random|gen_random_uuid|uuid_generate_v.*|uuidv.|clock_timestamp|system|nextval|currval|pg_(try_)?advisory_(un)?lock.*)$'`;
-
-/** Changes with the definition of any schema, table, column, index, constraint, trigger, function or type. */
-export const SCHEMA_FINGERPRINT = `WITH own AS (SELECT c.oid, c.relname FROM ${RELATIONS}),
-    schemas AS (SELECT oid FROM pg_namespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema')
-  SELECT md5(coalesce(string_agg(part, ',' ORDER BY part), '')) FROM (
-    SELECT oid || relname FROM own
-    UNION ALL SELECT concat_ws(' ', attrelid, attname, atttypid, attnotnull) FROM pg_attribute WHERE attrelid IN (SELECT oid FROM own)
-    UNION ALL SELECT oid::text FROM schemas
-    UNION ALL SELECT oid::text FROM pg_constraint WHERE connamespace IN (TABLE schemas)
-    UNION ALL SELECT oid::text FROM pg_trigger WHERE tgrelid IN (SELECT oid FROM own)
-    UNION ALL SELECT oid || md5(prosrc) FROM pg_proc WHERE pronamespace IN (TABLE schemas)
-    UNION ALL SELECT oid::text FROM pg_type WHERE typnamespace IN (TABLE schemas)) parts (part)`;
 
 /** Changes whenever a relation is created or dropped, and is cheap enough to follow every execution. Built-in objects have lower ids. */
 export const RELATIONS_CHECKSUM = `SELECT sum(oid::bigint + relnatts) FROM pg_class

@@ -9,7 +9,6 @@ import { poll } from '../waiting.ts';
 import { Backup } from './backup.ts';
 import {
   RELATIONS_CHECKSUM,
-  SCHEMA_FINGERPRINT,
   sequencesOf,
   type Table,
   visibleTablesOf,
@@ -18,10 +17,14 @@ import {
 import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
 import * as guards from './guards.ts';
+import { watchUnsaved } from './inventory.ts';
 import { lockWaits, PREPARE_WAITS } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
+
+/** The most changed objects that an error names. */
+const MOST_NAMED = 8;
 
 /** A real PostgreSQL database: Holds restores it between executions, and asks it who waits for whom. */
 export class PostgresDatabase<Task extends Actor> implements Database<Task>, Backends {
@@ -35,7 +38,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
   #tables: readonly Table[] = [];
   #writingFunctions: ReadonlySet<string> = new Set();
   #backup: Backup | undefined;
-  #schema: string | undefined;
+  #changedObjects = async (): Promise<readonly string[]> => [];
   #relations: string | undefined;
   #mayHaveOtherSchema = false;
 
@@ -92,7 +95,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
     await this.#client.run(`PREPARE holds_view AS ${viewQuery(this.#tables)}`);
-    this.#schema = await this.#client.run(SCHEMA_FINGERPRINT);
+    this.#changedObjects = await watchUnsaved(this.#client);
     this.#relations = await this.#client.run(
       `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
       'EXECUTE holds_relations',
@@ -201,17 +204,20 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
 
   async #requireRestored(backup: Backup): Promise<void> {
     const lost = await withAdvice(backup.file, backup.finish());
-    if (lost.length > 0)
-      throw new ModelError(
-        `${this.endpoint.label}: Holds could not restore ${lost.join(', ')}, so there is no verdict. Correct that cause first. ${backup.file.advice}`,
-      );
+    if (lost.length === 0) return this.#requireSameSchema();
+    const cause = await this.#requireSameSchema().catch(({ message }) => message);
+    throw new ModelError(
+      `${cause ?? `${this.endpoint.label}: there is no verdict.`} Holds could not restore ${lost.join(', ')}. Correct that first. ${backup.file.advice}`,
+    );
   }
 
   async #requireSameSchema(): Promise<void> {
-    this.#mayHaveOtherSchema = (await this.#client.run(SCHEMA_FINGERPRINT)) !== this.#schema;
-    if (!this.#mayHaveOtherSchema) return;
+    const changed = await this.#changedObjects();
+    this.#mayHaveOtherSchema = changed.length > 0;
+    if (changed.length === 0) return;
+    const more = changed.length > MOST_NAMED ? ` and ${changed.length - MOST_NAMED} more` : '';
     throw new ModelError(
-      `${this.endpoint.label}: the code has changed the schema, which Holds cannot undo. It has restored the rows of the unchanged tables. Run migrations before the check, or say how to reset the database: postgres(url, { reset }).`,
+      `${this.endpoint.label}: the code has changed the schema, or data outside ordinary tables, which Holds cannot undo: ${changed.slice(0, MOST_NAMED).join(', ')}${more}. Run migrations before the check, or say how to reset the database: postgres(url, { reset }).`,
     );
   }
 }

@@ -6,7 +6,7 @@ import { literal } from './sql.ts';
 
 export interface Part {
   readonly id: string;
-  /** A cheap query whose result changes whenever the part does. */
+  /** A cheap query whose result changes whenever the part does, or autovacuum changes its statistics. */
   readonly probe: string;
   /** A query whose result depends only on the contents. */
   readonly checksum: string;
@@ -14,21 +14,39 @@ export interface Part {
   readonly empty?: string;
   /** The statements that replace the contents with the saved ones. */
   readonly refill: string;
-  /** The same for `psql`, without Holds's temporary tables. */
+  /** The tables to truncate together with this one, instead of emptying and vacuuming it. */
+  readonly truncates?: readonly string[];
+  /** Whether VACUUM must count the rows again after a refill. */
+  readonly needsRecount?: boolean;
+  /** The statements of `refill` for `psql`, without Holds's temporary tables. */
   readonly dump: string;
 }
 
 /** With these settings, the text of a value is exact, and every session reads it in the same way. */
 const EXACT_TEXT = `SET LOCAL DateStyle = ISO; SET LOCAL IntervalStyle = postgres`;
 
+/**
+ * VACUUM records that a table is empty, and with other statistics a statement gets another plan and takes other locks. This returns the
+ * statements that put them back, or nothing if the role may not write to the catalog.
+ */
+const statisticsOf = (id: string) => `SELECT string_agg(concat(
+    format('UPDATE pg_class SET relpages = %s, reltuples = %s, relallvisible = %s WHERE oid = %s', relpages, reltuples, relallvisible, oid),
+    CASE WHEN relname NOT IN (SELECT tablename FROM pg_stats) THEN '; DELETE FROM pg_statistic WHERE starelid = ' || oid END), ';')
+  FROM pg_class WHERE (oid = ${id} OR oid IN (SELECT indexrelid FROM pg_index WHERE indrelid = ${id})) AND has_table_privilege('pg_class', 'UPDATE')`;
+
 /** Copies the rows to a temporary table. */
 export async function saveTable(
   client: PostgresClient,
   table: Table,
-  index: number,
+  all: readonly Table[],
 ): Promise<Part> {
-  const { id, columns, alwaysEnabled } = table;
-  const copy = `pg_temp.holds_copy_${index}`;
+  const { id, columns, alwaysEnabled, referrers, estimatedRows } = table;
+  const copy = `pg_temp.holds_copy_${all.indexOf(table)}`;
+  const oid = `${literal(id)}::regclass`;
+  const statistics = await client.run(statisticsOf(oid));
+  const isPlain = (name: string) => all.find(({ id }) => id === name)?.alwaysEnabled.length === 0;
+  // TRUNCATE is slower, but it is the only way for another role to make a table look as if it had never been analysed.
+  const isTruncated = !statistics && estimatedRows < 0 && referrers.every(isPlain);
   const cells = columns.map((column) => `format('%L', ${column})`);
   const rows = await client.json<readonly string[]>(
     `CREATE TABLE ${copy} AS SELECT ${columns} FROM ONLY ${id}; ${EXACT_TEXT};
@@ -44,10 +62,12 @@ export async function saveTable(
   const insert = `INSERT INTO ${id} ${columns.length > 0 ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE`;
   return {
     id,
-    probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) FROM ONLY ${id}`,
+    probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) || (SELECT ':' || reltuples FROM pg_class WHERE oid = ${oid}) FROM ONLY ${id}`,
     checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
     empty: quietly(remove),
-    refill: quietly(remove, `${insert} TABLE ${copy}`),
+    refill: quietly(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
+    truncates: isTruncated ? referrers : [],
+    needsRecount: !statistics && estimatedRows > 0,
     dump: quietly(remove, ...rows.map((row) => `${insert} ${row ? `VALUES (${row})` : 'SELECT'}`)),
   };
 }
