@@ -91,6 +91,17 @@ export function distinguish(specs: readonly Spec[]): void {
 /** The path of the picture of a counterexample. */
 export const pictureOf = (spec: string, variant: string): string => `${pathOf(spec, variant)}.svg`;
 
+/** The committed counterexample of a variant; undefined if the file is missing or is not a trace. */
+export async function committedTrace(spec: string, variant: string, files: Files) {
+  const { traceFromJson } = await import('../../output/render/trace-json.ts');
+  try {
+    return traceFromJson(files.read(`${pathOf(spec, variant)}.json`) ?? '');
+  } catch {
+    // The comparison of the files reports what is wrong with this one.
+    return undefined;
+  }
+}
+
 /**
  * The counterexample files that no check writes any more: of removed or renamed variants, and of `--show`. Only files that Holds has
  * written are returned: traces whose content matches their path, and their charts.

@@ -1,3 +1,4 @@
+import type { Configuration } from '../../language/spec/configuration.ts';
 import { DEEP } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -27,8 +28,10 @@ import {
   subjectOf,
 } from '../../output/report/regression.ts';
 import { resultsOf, type SpecResults } from '../../output/report/spec-results.ts';
+import { violates } from '../../search/engine/combined-result.ts';
+import type { Files } from '../outside/files.ts';
 import { compared, meaningOfTrace } from './compared-files.ts';
-import { filesOf, obsoleteFiles } from './counterexample-files.ts';
+import { committedTrace, filesOf, obsoleteFiles } from './counterexample-files.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
 import { isFile, type Loaded, specNamed, specsFor } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
@@ -169,7 +172,13 @@ async function checked(
   const prefix = `${subjectOf(selection)}  `;
   // `check NAME` must find the violation of a variant, and it skips the scope `deep`.
   const configurations = configuredScopes(spec, selection, variant === undefined);
-  const searched = await searchScopes(configurations, request, tools, signal, prefix);
+  const search = (scopes: readonly Configuration[]) =>
+    searchScopes(scopes, request, tools, signal, prefix);
+  // An update must not depend on the files that it replaces.
+  const first = request.update ? undefined : await scopeOfTrace(configurations, tools.io.files);
+  const early = first && (await search([first]));
+  const isFound = early !== undefined && violates(early.result, early.violates);
+  const searched = isFound ? early : await search(configurations);
   const change = variant === undefined ? undefined : spec.variants[variant];
   // Otherwise the correct form is the spec itself, which is checked before its variants.
   const isMixed = change && changesModel(change) && Object.keys(change.set).length > 0;
@@ -191,6 +200,23 @@ async function checked(
   const all = filesOf(withRuleComments(trace, spec.file, files.read));
   const hasMeaning = meaningOfTrace(trace, spec, files);
   return { answer, command, files: await compared(all, request.update, files, hasMeaning) };
+}
+
+/**
+ * The scope of a variant's committed trace, if earlier scopes would have to be exhausted to get there. A variant that declares its search is
+ * left out, because its limit must suffice for all scopes together.
+ */
+async function scopeOfTrace(configurations: readonly Configuration[], files: Files) {
+  const [first, second] = configurations;
+  if (first?.variant === undefined || first.search !== undefined || second === undefined)
+    return undefined;
+  const trace = await committedTrace(first.spec, first.variant, files);
+  // An earlier version may have had fewer settings.
+  const settings = Object.entries(trace?.parameters ?? {});
+  const scope = configurations.find(({ parameters }) =>
+    settings.every(([name, value]) => parameters[name] === value),
+  );
+  return scope === first ? undefined : scope;
 }
 
 function exitCode(done: readonly Regression[], shared: readonly ComparedFile[]): ExitCode {
