@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import {
+  lstatSync,
   mkdirSync,
   readFileSync,
   realpathSync,
@@ -7,7 +8,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 
 /** The least age of the last change of a source file, in milliseconds. Some file systems record times in seconds. */
 const SETTLED = 1000;
@@ -44,14 +45,21 @@ export class KeptScripts {
    * Keeps a text, unless a file that it was made of changed during the bundling or just before.
    * @param files the paths of these files
    * @param begun the time before the first of them was read, in milliseconds since 1970
+   * @param places further paths, which may be missing or be links to folders
    */
-  keep(name, text, files, begun) {
-    const paths = [...new Set(files.flatMap((path) => [path, ...settingsOf(path)]))];
-    if (paths.some((path) => changedAt(path) > begun - SETTLED)) return;
+  keep(name, text, files, begun, places = []) {
     const file = this.#fileOf(name);
     // Renamed when complete, because other processes may read or write the same entry.
     const draft = `${file}.${process.pid}.${performance.now()}`;
     try {
+      const near = [...files, ...files.flatMap(manifestsOf), ...places];
+      const tsconfigs = [...new Set(files.flatMap(tsconfigsOf))];
+      const paths = [...new Set([...near, ...tsconfigs])];
+      // The bundler does not report which files a tsconfig.json extends.
+      if (tsconfigs.some((path) => contentOf(path).includes('"extends"'))) return;
+      // Folders above the project, such as the home folder, change all the time, so only files count there.
+      const watched = new Set([...near, ...tsconfigs.filter(statOf)]);
+      if ([...watched].some((path) => changedAt(path) > begun - SETTLED)) return;
       mkdirSync(this.#folder, { recursive: true });
       writeFileSync(draft, `${JSON.stringify({ paths, digest: digestOf(paths, text) })}\n${text}`);
       renameSync(draft, file);
@@ -65,18 +73,19 @@ export class KeptScripts {
   }
 }
 
-/**
- * The paths that decide how the imports of a module are resolved, whether they exist or not: `package.json`, `tsconfig.json`,
- * `node_modules` and its lock file, in each folder from the module's up to that of its package.
- */
-function settingsOf(path) {
-  const found = [];
-  for (let at = dirname(path); ; at = dirname(at)) {
-    const manifest = join(at, 'package.json');
-    const packages = join(at, 'node_modules');
-    found.push(manifest, join(at, 'tsconfig.json'), packages, join(packages, '.package-lock.json'));
-    if (at === dirname(at) || statOf(manifest)?.isFile()) return found;
-  }
+/** The places of a module's `package.json`, up to the one that exists. */
+function manifestsOf(path) {
+  const folder = dirname(path);
+  const manifest = join(folder, 'package.json');
+  return folder === path ? [] : [manifest, ...(statOf(manifest) ? [] : manifestsOf(folder))];
+}
+
+/** The places of the compiler's settings for a module, up to those that exist. The bundler ignores them for a package. */
+function tsconfigsOf(path) {
+  const folder = dirname(path);
+  if (folder === path || path.includes(`${sep}node_modules${sep}`)) return [];
+  const places = ['tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name));
+  return places.some(statOf) ? places : [...places, ...tsconfigsOf(folder)];
 }
 
 /** A digest of a text and of the contents of some paths; of a folder only its real path counts. */
@@ -104,7 +113,8 @@ function contentOf(path) {
 function changedAt(path) {
   const stat = statOf(path);
   // Changes inside `node_modules` show in the files that are read from it.
-  if (stat !== undefined) return stat.isFile() ? stat.ctimeMs : 0;
+  if (stat !== undefined)
+    return Math.max(...[stat, lstatSync(path)].map((one) => (one.isDirectory() ? 0 : one.ctimeMs)));
   const folder = dirname(path);
   return folder === path ? 0 : (statOf(folder)?.ctimeMs ?? changedAt(folder));
 }

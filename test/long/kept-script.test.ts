@@ -135,16 +135,13 @@ test('a program is bundled again if its package.json has changed', async () => {
   expect(said()).toBe('other\n');
 });
 
-test.each(['./answer', './answer.js', './answer.ts?x'])(
-  'one that imports %s is not kept, since another file may come to be that',
-  async (path) => {
-    programIs(`import { answer } from '${path}';\nconsole.log(answer);\n`);
-    await settled();
-    expect(said()).toBe('41\n');
-    haveEsbuild(false);
-    expect(said()).toContain('esbuild');
-  },
-);
+test('a program is not cached if the files that an import may mean are not known', async () => {
+  programIs(`import { answer } from './answer.ts?x';\nconsole.log(answer);\n`);
+  await settled();
+  expect(said()).toBe('41\n');
+  haveEsbuild(false);
+  expect(said()).toContain('esbuild');
+});
 
 test('a program is bundled again if a tsconfig.json appears', async () => {
   await settled();

@@ -1,0 +1,38 @@
+import { existsSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { isInPackage } from './fallbacks.mjs';
+import { OWN_PACKAGES } from './program-bundle.mjs';
+
+/** The endings that the bundler tries for an import that names no existing file. */
+const ENDINGS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs', '.css', '.json'];
+
+/**
+ * The paths, existing or not, that decide which file an import means. The result is undefined if they are not known: for an alias, a
+ * pattern, or a link to the user's own code.
+ * @param imported an entry of `imports` in esbuild's metafile
+ */
+export function placesOf(importer, { path, original = path, external }) {
+  if (isBuiltin(original) || original === '<runtime>') return [];
+  const file = resolve(path);
+  if (!original.startsWith('.') && !isAbsolute(original)) {
+    const name = original.split('/', original.startsWith('@') ? 2 : 1).join('/');
+    const places = packagePlaces(name, dirname(importer));
+    const isPackage = isInPackage(file) && existsSync(places.at(-1));
+    return external || isPackage || isInPackage(importer) ? places : undefined;
+  }
+  const named = resolve(dirname(importer), original);
+  // A package gains files only with a new version, which shows in its package.json.
+  if (named === file || (isInPackage(importer) && isInPackage(file))) return [];
+  const stems = [named, named.replace(/\.[cm]?jsx?$/, ''), join(named, 'index')];
+  const places = stems.flatMap((stem) => ENDINGS.map((ending) => stem + ending));
+  return !external && places.includes(file) ? [named, ...places] : undefined;
+}
+
+/** The folders in which the bundler looks for a package, up to the one that exists. */
+function packagePlaces(name, folder) {
+  const place = join(folder, 'node_modules', name);
+  if (existsSync(place)) return [join(place, 'package.json'), place];
+  const isRoot = folder === dirname(folder);
+  return [place, ...(isRoot ? [join(OWN_PACKAGES, name)] : packagePlaces(name, dirname(folder)))];
+}
