@@ -35,7 +35,7 @@ test('annotations', () => {
 test('the last annotation that GitHub shows tells of the others', () => {
   const lines = (failures: number) =>
     toAnnotations(Array.from({ length: failures }, () => suite)).split('\n');
-  expect(lines(10).join()).not.toContain('more are');
+  expect(lines(10).join()).not.toContain('title=Holds::');
   expect(lines(12)[9]).toBe("::error title=Holds::3 more annotations are in this step's log.");
   expect(lines(12).filter((line) => line !== '')).toHaveLength(13);
 });

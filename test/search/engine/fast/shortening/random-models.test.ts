@@ -19,29 +19,39 @@ import {
 const MOST_STATES = 100;
 
 // `check` replays every path through the reference semantics, and throws if one does not decide its property.
-test.each<[string, fc.Arbitrary<Spec>]>([
-  ['protocols', protocolTables.map(protocolSpecOf)],
-  ['state-machine models', systemTables.map(systemSpecOf)],
-  ['refinements', fc.oneof(refiningProtocols, refiningSystems)],
-  ['symmetric protocols', symmetricTables.map(symmetricSpecOf)],
-  ['symmetric state-machine models', symmetricSystemTables.map(symmetricSystemOf)],
-])('counterexamples of small random %s are shortened to the least length', async (_, specs) => {
-  await fc.assert(
-    fc.asyncProperty(specs, fc.nat(), async (spec, seed) => {
-      const configuration = configure(spec);
-      const findings = explore(configuration, MOST_STATES);
-      fc.pre(findings !== undefined && findings.states > 3);
-      const limits = { states: findings.states >> 1, depth: 50 };
-      for (const options of [
-        searching('dfs', { keepGoing: true, symmetry: true }),
-        searching('random', { keepGoing: true, seed, limits }),
-      ])
-        for (const { name, status, path } of (await check(configuration, options)).properties) {
-          const least = findings.distances[name];
-          if (status === 'violated' && least !== undefined) expect(path?.steps.length).toBe(least);
-          expect(path?.removed ?? 1).toBeGreaterThan(0);
-        }
-    }),
-    { numRuns: runs(4) },
-  );
-});
+test.each<[string, fc.Arbitrary<Spec>, number]>([
+  ['protocols', protocolTables.map(protocolSpecOf), runs(6)],
+  ['state-machine models', systemTables.map(systemSpecOf), runs(32)],
+  ['refinements', fc.oneof(refiningProtocols, refiningSystems), runs(8)],
+  ['symmetric protocols', symmetricTables.map(symmetricSpecOf), runs(6)],
+  ['symmetric state-machine models', symmetricSystemTables.map(symmetricSystemOf), runs(12)],
+])(
+  'counterexamples of small random %s are shortened to the least length',
+  async (_, specs, numRuns) => {
+    let compared = 0;
+    await fc.assert(
+      fc.asyncProperty(specs, fc.nat(), async (spec, seed) => {
+        const configuration = configure(spec);
+        const findings = explore(configuration, MOST_STATES);
+        fc.pre(findings !== undefined && findings.states > 3);
+        const limits = { states: findings.states >> 1, depth: 50 };
+        const before = compared;
+        for (const options of [
+          searching('dfs', { keepGoing: true, symmetry: true }),
+          searching('random', { keepGoing: true, seed, limits }),
+        ])
+          for (const { name, status, path } of (await check(configuration, options)).properties) {
+            const least = findings.distances[name];
+            expect(path?.removed ?? 1).toBeGreaterThan(0);
+            if (status !== 'violated' || least === undefined) continue;
+            expect(path?.steps.length).toBe(least);
+            compared++;
+          }
+        // A model without a counterexample does not count as a run.
+        fc.pre(compared > before);
+      }),
+      { numRuns },
+    );
+    expect(compared).toBeGreaterThanOrEqual(numRuns);
+  },
+);
