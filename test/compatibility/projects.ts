@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Ended, folder } from '../commands/cli/started.ts';
+import { type Ended, ended, folder } from '../commands/cli/started.ts';
 
 /** A copy of a project that was written for an earlier version, in a folder of its own, with the present checker. */
 export function projectOf(version: string): string {
@@ -18,14 +18,5 @@ export function projectOf(version: string): string {
 }
 
 /** Runs an npm script of a project: `check lock-server -- --format json`. */
-export function npmRun(project: string, line: string): Promise<Ended> {
-  const child = spawn('npm', ['run', '--silent', ...line.split(' ')], { cwd: project });
-  const said = { out: '', err: '' };
-  child.stdout.on('data', (data) => {
-    said.out += data;
-  });
-  child.stderr.on('data', (data) => {
-    said.err += data;
-  });
-  return new Promise((ended) => child.on('close', (code) => ended({ code, ...said })));
-}
+export const npmRun = (project: string, line: string): Promise<Ended> =>
+  ended(spawn('npm', ['run', '--silent', ...line.split(' ')], { cwd: project }));

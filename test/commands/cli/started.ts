@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { TestRunner } from 'vitest';
 
 /** A folder for the files of all tests in this process. */
 export const folder = mkdtempSync(join(tmpdir(), 'holds-'));
@@ -62,9 +63,17 @@ export function started(
     // npm writes to standard error, too.
     env: { ...process.env, npm_config_loglevel: 'silent', ...env },
   });
+  return ended(child, meanwhile);
+}
+
+/** Collects the output of a process until it ends. If the test times out first, the process is killed, so that it does not slow down the others. */
+export function ended(child: ChildProcess, meanwhile: Meanwhile = () => {}): Promise<Ended> {
+  TestRunner.getCurrentTest()?.context.signal.addEventListener('abort', () =>
+    child.kill('SIGKILL'),
+  );
   const said = { out: '', err: '' };
   for (const [name, stream] of [['out', child.stdout] as const, ['err', child.stderr] as const])
-    stream.on('data', (data) => {
+    stream?.on('data', (data) => {
       said[name] += data;
       meanwhile(child, said);
     });
