@@ -1,5 +1,6 @@
 import { afterAll, describe, test } from 'vitest';
 import { missingPostgres, missingRedis } from '../../servers.ts';
+import * as clocks from './clock-situations.ts';
 import * as postgres from './postgres-situations.ts';
 import * as node from './process-situations.ts';
 import * as redis from './redis-situations.ts';
@@ -12,6 +13,12 @@ if (missing === undefined) {
   const setup = await startServers();
   await setup.seed();
   afterAll(setup.stop);
-  for (const [name, declare] of Object.entries({ ...postgres, ...redis, ...node, ...serial }))
+  for (const [name, declare] of Object.entries({
+    ...postgres,
+    ...redis,
+    ...node,
+    ...serial,
+    ...clocks,
+  }))
     describe(name, () => declare(setup));
 } else test.skip(missing, () => {});

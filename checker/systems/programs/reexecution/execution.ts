@@ -127,7 +127,7 @@ export class Execution implements Scene {
     const failCall = this.fakes.unwinder();
     const proceed = () => stage.refusal === undefined && ((unwinds && failCall()) || fireTimer());
     do await stage.quiescence.reach(servers, proceed, this.lastTask?.name ?? 'The code');
-    while (await this.serverMoves.endExpiredWaits());
+    while ((await this.serverMoves.endExpiredWaits()) || (await this.timerMoves.updateServers()));
     if (stage.refusal !== undefined) throw stage.refusal;
     this.serverMoves.noteRequests();
   }

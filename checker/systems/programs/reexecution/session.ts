@@ -1,3 +1,4 @@
+import type { Finding } from '../../../language/findings/finding.ts';
 import { requireGlobals } from '../runtime/globals.ts';
 import {
   currentOwner,
@@ -75,6 +76,11 @@ export class Session {
     }
   }
 
+  /** What the servers have found in all executions so far. */
+  get findings(): readonly Finding[] {
+    return [...this.#world.servers.clock.findings.values()];
+  }
+
   /** Lets `drive` take the moves of a new execution, and then restores the servers. */
   execute<Result>(mode: Mode, drive: (execution: Execution) => Promise<Result>): Promise<Result> {
     return this.#world.servers.watch(() => this.#execute(mode, drive));
@@ -89,6 +95,7 @@ export class Session {
       const fakes = new LiveFakes(this.#program, stage, this.#world.replaced);
       this.#world.rejectReused(fakes.byName);
       present.execution = new Execution(this.#program, stage, this.#world.servers, fakes);
+      this.#world.servers.clock.origin = stage.origin + stage.time;
       this.#world.servers.hold();
       return await drive(present.execution);
     } finally {

@@ -2,7 +2,9 @@ import type { ModelError } from '../../../language/errors.ts';
 import { HOLDS, runAs } from '../runtime/live-context.ts';
 import type { RandomChoices } from '../runtime/random-choices.ts';
 import type { Runtime } from '../runtime/runtime.ts';
+import { builtIn } from '../runtime/shared.ts';
 import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
+import { isCalledByUser } from './own-choices.ts';
 import type { Quiescence } from './quiescence.ts';
 import { StepLog } from './step-log.ts';
 
@@ -28,7 +30,13 @@ export interface Owner extends Runtime {
 /** Changes timestamps in seconds as well as those in milliseconds. */
 const VARIED_START = 1001;
 
-const realDate = (): number => runAs(HOLDS, Date.now);
+const timerFunctions = () => [
+  setTimeout,
+  setInterval,
+  AbortSignal.timeout,
+  builtIn?.('node:timers').setTimeout,
+  builtIn?.('node:timers/promises').setTimeout,
+];
 
 /** What the tasks and fakes of one execution share: the clock, the log, and the first reason to reject the code. */
 export class Stage {
@@ -36,17 +44,23 @@ export class Stage {
   readonly mode: Mode;
   readonly quiescence: Quiescence;
   readonly hasServers: boolean;
+  /** Beside servers, the clock starts at the real date, because code compares it with theirs. */
+  readonly origin = runAs(HOLDS, Date.now);
   /** The virtual milliseconds that have passed. */
-  time = 0;
+  time: number;
+  /** The value of `time` when the execution began. */
+  readonly start: number;
   refusal: ModelError | undefined;
   readonly #hosts: VirtualHost[] = [];
+  readonly #isOwn = new Map<number, () => boolean>();
+  #timers = 0;
 
   constructor(mode: Mode, quiescence: Quiescence, hasServers: boolean) {
     this.mode = mode;
     this.quiescence = quiescence;
     this.hasServers = hasServers;
     this.log = new StepLog(mode.isLogged);
-    if (mode.isVaried) this.time = VARIED_START;
+    this.time = this.start = mode.isVaried ? VARIED_START : 0;
   }
 
   readonly refuse = (error: ModelError): void => {
@@ -58,21 +72,29 @@ export class Stage {
    * @param callOf labels each new timer
    */
   newHost(seed: string, callOf: () => string): VirtualHost {
-    let count = 0;
     const { choices, isVaried } = this.mode;
     const options: HostOptions = {
       seed: isVaried ? `varied ${seed}` : seed,
       time: () => this.time,
-      origin: this.hasServers ? realDate : undefined,
-      identify: () => {
+      origin: this.hasServers ? this.origin : undefined,
+      identify: (kind) => {
         this.quiescence.noteEvent();
-        return [count++, callOf()];
+        if (this.hasServers && kind !== 'immediate')
+          this.#isOwn.set(this.#timers, isCalledByUser(timerFunctions()));
+        return [this.#timers++, callOf()];
       },
       ...(choices && { onChoice: choices.note }),
     };
     const host = new VirtualHost(options);
     this.#hosts.push(host);
     return host;
+  }
+
+  /** Beside servers: whether the user's code has started this timer itself, and not a driver or another package. */
+  isOwnTimer = (id: number): boolean => this.#isOwn.get(id)?.() === true;
+
+  get hasReadDate(): boolean {
+    return this.#hosts.some(({ hasReadDate }) => hasReadDate);
   }
 
   /** The hooks of the runtime, for an owner that answers `fetch` in its own way. */

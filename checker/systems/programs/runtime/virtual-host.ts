@@ -12,7 +12,7 @@ export interface HostOptions {
   /** The virtual time of the executor. It is called only when the code depends on the clock. */
   readonly time: () => number;
   /** The date at the virtual time 0. Default: `START`. Code that talks to a real server needs a clock that agrees with the server's. */
-  readonly origin?: (() => number) | undefined;
+  readonly origin?: number | undefined;
   /** Gives the id and the label of each new timer. By default, ids count from 0. */
   readonly identify?: TimerOwner['identify'];
   /** Is told when the code draws a number that it may branch on, with the name of the function. */
@@ -77,7 +77,7 @@ export class VirtualHost {
 
   /** The result of `Date.now()`. */
   now(): number {
-    return (this.#origin?.() ?? START) + this.elapsed();
+    return (this.#origin ?? START) + this.elapsed();
   }
 
   /** The next number of a fixed sequence, at least 0 and less than 1. Saved traces depend on the sequence. */

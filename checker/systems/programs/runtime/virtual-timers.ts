@@ -35,7 +35,7 @@ export interface TimerOwner {
   /** Moves the clock forward to a time, unless it is there already. */
   advanceTo(time: number): void;
   /** Returns the id and the label of a new timer. */
-  identify(): readonly [id: number, call: string];
+  identify(kind: TimerKind): readonly [id: number, call: string];
 }
 
 const LONGEST_WAIT = 2 ** 31 - 1;
@@ -64,7 +64,7 @@ export class VirtualTimers {
 
   /** Starts a timer and returns its id. */
   start(kind: TimerKind, callback: () => void, milliseconds = 0): number {
-    const [id, call] = this.#owner.identify();
+    const [id, call] = this.#owner.identify(kind);
     const wait = milliseconds > LONGEST_WAIT ? 1 : Math.max(0, milliseconds || 0);
     this.#entries.set(id, { kind, wait, call, callback, due: 0, hasRef: true, turn: 0 });
     this.refresh(id);

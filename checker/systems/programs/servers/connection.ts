@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { Channel } from './channel.ts';
+import type { ServerClock } from './clock.ts';
 import type { Confinement } from './confinement.ts';
 import type { Actor, Connection, Scheduler } from './contract.ts';
 import type { Activity } from './waiting.ts';
@@ -11,6 +12,7 @@ export interface Tap<Task extends Actor> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
   readonly confinement: Confinement;
+  readonly clock: ServerClock;
   /** For each crashed task, how many more of its requests fail. Some code retries forever. */
   readonly crashed: WeakMap<Task, number>;
   isHolding: boolean;
@@ -84,6 +86,11 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   /** Lets a subclass change a response before the executor sees it. */
   protected translate(response: WireResponse): WireResponse {
     return response;
+  }
+
+  /** Lets a subclass change a request of the client on its way to the server. */
+  protected rewrite(request: Wire): Wire {
+    return request;
   }
 
   /** Whether the request in flight is only the first half of a step. */
@@ -217,7 +224,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     this.flight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
     this.user = request.task ?? this.user;
     this.tap.hasChanged = true;
-    this.tap.scheduler.runAs(undefined, () => this.channel.toServer(wire));
+    this.tap.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
   }
 
   #passResponse({ request, response, isScheduled }: Flight<Task, Wire>): 'delivered' | undefined {

@@ -4,6 +4,7 @@
  */
 
 import type { ModelError } from '../../../language/errors.ts';
+import type { ServerClock } from './clock.ts';
 
 /** One incarnation of a task, compared by identity. */
 export interface Actor {
@@ -61,6 +62,8 @@ export interface Connection<Task extends Actor = Actor> {
   /** The request that `send` would send. There is none while another is pending, or if its task has crashed. */
   readonly next: Request<Task> | undefined;
   readonly pending: Pending<Task> | undefined;
+  /** The timeout of the session that will end the wait of `pending` when virtual time passes. */
+  readonly timeout?: { readonly wait: number; readonly due: number } | undefined;
   /** The oldest notification or published message that the client has not received. */
   readonly message: Response | undefined;
   /** Whether `next` is a write that the server would commit at once, and that `send` can leave uncommitted. */
@@ -98,6 +101,9 @@ export interface Servers<Task extends Actor = Actor> {
   readonly isBusy: boolean;
   /** The first thing that the code was not allowed to do in this execution, such as using TLS or a server outside the world. */
   readonly refusal: ModelError | undefined;
+  readonly clock: ServerClock;
+  /** The time on `clock` at which a server will next do something by itself, such as end a wait or announce an expiry, or Infinity. */
+  readonly nextDeadline: number;
 
   /** Runs an execution in such a way that code which it leaves running cannot reach a server outside the world either. */
   watch<Result>(execution: () => Result): Result;
@@ -124,8 +130,8 @@ export interface Servers<Task extends Actor = Actor> {
    * code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
    */
   crash(task: Task): Promise<void>;
-  /** Lets keys age. Returns a phrase for each clock that cannot follow, such as `now() in PostgreSQL`. */
-  passTime(milliseconds: number): Promise<readonly string[]>;
+  /** Moves `clock` forward, which lets keys expire and waiting statements time out. */
+  passTime(milliseconds: number): Promise<void>;
   /** Skips one value of each sequence, so that this execution gets other ids. */
   advanceSequences(): Promise<void>;
   /** The committed rows and the keys of each server, by its name in the world, as JSON values. */

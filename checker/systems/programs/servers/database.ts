@@ -18,8 +18,8 @@ export interface Database<Task extends Actor> {
   readonly peer: string | undefined;
   /** Why Holds's own connection has ended, if it has. */
   readonly failure: ModelError | undefined;
-  /** Its clock, if time cannot be made to pass there. */
-  readonly fixedClock?: string;
+  /** The virtual time at which it will next do something by itself, or Infinity. */
+  readonly nextDeadline: number;
 
   connect(): Promise<void>;
   /** Lets other checks know that the connections tapped so far are waiting for their turn. */
@@ -41,6 +41,9 @@ export interface Database<Task extends Actor> {
   tapSocket(socket: Socket, first?: Buffer): TappedConnection<Task> | undefined;
   /** Updates `isBlocked` and `blockers` of the requests in flight, from a single look at the server. */
   findBlocked(): Promise<void>;
+  /** Updates `nextDeadline`, once each request has its response or is blocked. */
+  findDeadlines(): Promise<void>;
+  /** Follows the virtual clock, which has just moved by this much. It may leave a deadline for the next call. */
   passTime(milliseconds: number): Promise<void>;
   advanceSequences?(): Promise<void>;
   view(): Promise<unknown>;

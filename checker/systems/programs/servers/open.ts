@@ -1,6 +1,7 @@
 import { DeadlinePassed, ModelError } from '../../../language/errors.ts';
 import { shared } from '../runtime/shared.ts';
 import { beforeExit } from './before-exit.ts';
+import { ServerClock } from './clock.ts';
 import { Confinement } from './confinement.ts';
 import type { Tap } from './connection.ts';
 import type { Actor, Scheduler, Servers } from './contract.ts';
@@ -64,6 +65,7 @@ export async function open<Task extends Actor>(
     scheduler,
     activity: new Activity(),
     confinement: new Confinement(),
+    clock: new ServerClock(),
     crashed: new WeakMap(),
     isHolding: false,
     hasChanged: false,

@@ -1,4 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
+import type { ServerClock } from './clock.ts';
 import type { Tap, TappedConnection } from './connection.ts';
 import type { Actor, Connection, Servers } from './contract.ts';
 import { onCycles } from './cycles.ts';
@@ -52,9 +53,17 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
     return this.#network.refusal ?? this.#tap.confinement.refusal;
   }
 
+  get clock(): ServerClock {
+    return this.#tap.clock;
+  }
+
+  get nextDeadline(): number {
+    return Math.min(...this.#databases.map(({ nextDeadline }) => nextDeadline));
+  }
+
   hold(): void {
     if (this.interruption) throw this.interruption;
-    this.#tap.isHolding = true;
+    this.#tap.isHolding = this.#tap.hasChanged = true;
     this.isDirty = true;
   }
 
@@ -102,9 +111,17 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
     this.#tap.hasChanged = true;
   }
 
-  async passTime(milliseconds: number): Promise<readonly string[]> {
-    await Promise.all(this.#databases.map((database) => database.passTime(milliseconds)));
-    return [...new Set(this.#databases.flatMap(({ fixedClock }) => fixedClock ?? []))];
+  /** A statement that times out releases its locks, so the deadlines pass one at a time. */
+  async passTime(milliseconds: number): Promise<void> {
+    const { clock } = this;
+    const end = clock.elapsed + milliseconds;
+    while (clock.elapsed < end || this.nextDeadline <= end) {
+      const step = Math.max(0, Math.min(end, this.nextDeadline) - clock.elapsed);
+      clock.elapsed += step;
+      for (const database of this.#databases) await database.passTime(step);
+      this.#tap.hasChanged = true;
+      await this.#awaitResponses();
+    }
   }
 
   async advanceSequences(): Promise<void> {
@@ -130,6 +147,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
       this.release();
       this.#network.refusal = undefined;
       this.#hasThrownRefusal = false;
+      this.clock.elapsed = 0;
       await this.#restoreData();
     }
   }
@@ -177,6 +195,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
       if (await this.#areAllBlocked(open)) break;
       await this.#removeClosed();
     }
+    for (const database of this.#databases) await database.findDeadlines();
     for (const connection of this.connections)
       if (!connection.flight || connection.flight.response) await connection.flushMessages();
     this.#tap.hasChanged = false;

@@ -15,11 +15,14 @@ import {
   queryMessage,
 } from './messages.ts';
 import type { Sql } from './sql.ts';
+import { SessionTimeouts, type Timeout } from './timeouts.ts';
+import type { Uses } from './uses.ts';
 
 /** What a connection needs from its database. */
 export interface Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
+  readonly uses: Uses;
   mayWrite(sql: Sql): boolean;
   noteSchemaChange(): void;
   cancel(pid: number): Promise<unknown>;
@@ -29,7 +32,12 @@ export interface Backends {
 const ERRORS = {
   crash: ['08006', 'the task has crashed'],
   deadlock: ['40P01', 'deadlock detected'],
+  lock_timeout: ['55P03', 'canceling statement due to lock timeout'],
+  statement_timeout: ['57014', 'canceling statement due to statement timeout'],
 } as const;
+
+/** The default of `deadlock_timeout`. A shorter timeout ends a deadlock before the server looks for one. */
+const DEADLOCK_DETECTION = 1000;
 
 const MARK = 'holds_session';
 const SESSION = `SELECT json_build_object(
@@ -57,6 +65,7 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   /** A connection to another database is never tapped. */
   readonly isInWorld = true;
   readonly codec: PostgresCodec;
+  readonly timeouts = new SessionTimeouts((sql) => this.channel.inject(this.#query(sql)));
   readonly #backends: Backends;
   #deferral: Deferral | undefined;
   #listens = false;
@@ -91,6 +100,27 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
     return this.#deferral?.commit !== undefined && this.next !== undefined;
   }
 
+  get timeout(): Timeout | undefined {
+    return this.flight?.isBlocked ? this.timeouts.running : undefined;
+  }
+
+  /** Ends the wait of the request in flight with the error of its timeout. */
+  async expire(): Promise<void> {
+    const { flight, timeout } = this;
+    if (flight === undefined || timeout === undefined) return;
+    if (timeout.name === undefined)
+      throw new ModelError(
+        `${flight.request.task?.name} waits for a lock in "${flight.request.text}", whose lock_timeout or statement_timeout cannot follow virtual time, because the same request sets the timeout, catches its error or calls pg_sleep. Send the SET as a request of its own, and catch the error in the client.`,
+      );
+    await this.timeOut();
+    flight.response = this.errorFor(flight.request, timeout.name);
+  }
+
+  override abortAsVictim(): Promise<void> {
+    const isEarlier = this.timeout?.name && this.timeout.wait < DEADLOCK_DETECTION;
+    return isEarlier ? this.expire() : super.abortAsVictim();
+  }
+
   async adopt(): Promise<boolean> {
     const isOwn = ({ bytes, shape }: WireResponse) => bytes.includes(MARK) || shape === '25P02';
     const response = await this.channel.inject(this.#query(SESSION), isOwn);
@@ -123,6 +153,7 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
         this.codec.requestOf([message('E', `${MARK}\0\0\0\0\0`), message('S')]),
       );
     if (this.isInTransaction) await this.channel.inject(this.#query('ROLLBACK'));
+    await this.timeouts.restore();
     if (this.#mayHoldSessionLocks)
       await this.channel.inject(this.#query('SELECT pg_advisory_unlock_all()'));
     this.#mayHoldSessionLocks = false;
@@ -150,10 +181,19 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   }
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
+    if (this.codec.status !== 'E' && !this.codec.needsSync)
+      await this.timeouts.prepare(this.#backends.uses.sourceOf(request.sql), this.isInTransaction);
     if (deferCommit) {
       await this.channel.inject(this.#query('BEGIN'));
       this.#deferral = {};
     }
+    return request;
+  }
+
+  protected override rewrite(request: PostgresRequest): PostgresRequest {
+    const { uses } = this.#backends;
+    uses.note(request.sql, this.tap.clock);
+    this.timeouts.noteSent(uses.sourceOf(request.sql), this.tap.clock.elapsed);
     return request;
   }
 

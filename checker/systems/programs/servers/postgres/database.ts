@@ -18,9 +18,10 @@ import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
 import * as guards from './guards.ts';
 import { watchUnsaved } from './inventory.ts';
-import { lockWaits, PREPARE_WAITS } from './lock-waits.ts';
+import { awaitedLock, lockWaits, PREPARE_WAITS } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
+import { Uses } from './uses.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
 
 /** The most changed objects that an error names. */
@@ -30,7 +31,7 @@ const MOST_NAMED = 8;
 export class PostgresDatabase<Task extends Actor> implements Database<Task>, Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly fixedClock = 'now() in PostgreSQL';
+  readonly uses = new Uses();
   readonly #tap: Tap<Task>;
   readonly #reset: (() => unknown) | undefined;
   #connections: readonly PostgresConnection<Task>[] = [];
@@ -92,6 +93,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     await this.#callReset();
     this.#tables = await visibleTablesOf(this.#client);
     this.#writingFunctions = await writingFunctionsOf(this.#client);
+    await this.uses.load(this.#client);
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
     await this.#client.run(`PREPARE holds_view AS ${viewQuery(this.#tables)}`);
@@ -150,7 +152,30 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     }
   }
 
-  async passTime(): Promise<void> {}
+  get nextDeadline(): number {
+    return Math.min(...this.#open.map(({ timeout }) => timeout?.due ?? Infinity));
+  }
+
+  async findDeadlines(): Promise<void> {
+    for (const { flight, timeouts, codec } of this.#open)
+      if (flight?.isBlocked && timeouts.isLimited)
+        timeouts.noteWait(await awaitedLock(this.#client, codec.pid), this.#tap.clock.elapsed);
+  }
+
+  async passTime(): Promise<void> {
+    const { clock } = this.#tap;
+    if (
+      this.#open.some(
+        (one) => one.isInTransaction && !one.flight && one.timeouts.isIdleTooLong(clock.elapsed),
+      )
+    )
+      clock.warn(
+        'idle_in_transaction_session_timeout',
+        'To explore the end of the connection, add a scope with loss: 1.',
+      );
+    const due = this.#open.filter(({ timeout }) => timeout && timeout.due <= clock.elapsed);
+    await due.sort((one, other) => one.timeouts.turn - other.timeouts.turn)[0]?.expire();
+  }
 
   async advanceSequences(): Promise<void> {
     const owned = (await sequencesOf(this.#client)).filter(({ isOwned }) => isOwned);

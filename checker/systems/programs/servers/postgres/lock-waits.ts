@@ -28,6 +28,10 @@ const WAITS_FOR_HOLDERS = `WITH locks AS MATERIALIZED (TABLE pg_locks)
     WHERE holder.granted AND ${tagOf('holder')} = ${tagOf('waiter')} AND holder.pid = ANY (pg_blocking_pids(waiter.pid)))), '{}')
   FROM locks waiter WHERE NOT waiter.granted`;
 
+/** Identifies the lock for which a process waits. A wait for a safe snapshot has none. */
+export const awaitedLock = (client: PostgresClient, pid: number): Promise<string | undefined> =>
+  client.run(`SELECT ${tagOf('pg_locks')} FROM pg_locks WHERE pid = ${pid} AND NOT granted`);
+
 const hasCycle = (pids: readonly number[], waits: Waits): boolean =>
   onCycles(pids, (pid) => waits[pid] ?? []).length > 0;
 

@@ -34,7 +34,7 @@ const TOKEN = new RegExp(
 
 /** Clients send these when they connect, or depending on their caches. */
 const HOUSEKEEPING =
-  /^(select version \( \)$|show |deallocate |select .* from pg_catalog \. pg_type )/;
+  /^(select version \( \)$|show (?!\w+_timeout)|deallocate |select .* from pg_catalog \. pg_type )/;
 const SETTING = /^(set (?!constraints)|savepoint |release )/;
 const FORBIDDEN =
   /^(copy|refresh|prepare transaction|(create|alter|drop) (database|role|user(?! mapping)|group|tablespace|subscription|system))\b/;

@@ -55,14 +55,15 @@ function forbiddenName(name: string, args: readonly Buffer[]): string | undefine
 
 const formatArgs = (args: readonly Buffer[]) => args.map((arg) => printable(arg.toString()));
 
+export const hashOf = (script: Buffer): string =>
+  process.getBuiltinModule('node:crypto').createHash('sha1').update(script).digest('hex');
+
 /** A client sends a script the first time and its hash later, so both must look the same. */
 function describe(name: string, args: readonly Buffer[]): Pick<WireRequest, 'text' | 'shape'> {
   if (!/^EVAL(SHA)?(_RO)?$/.test(name))
     return { text: [name, ...formatArgs(args)].join(' '), shape: name };
   const [script = Buffer.alloc(0), , ...rest] = args;
-  const hash = name.startsWith('EVALSHA')
-    ? script.toString().toLowerCase()
-    : process.getBuiltinModule('node:crypto').createHash('sha1').update(script).digest('hex');
+  const hash = name.startsWith('EVALSHA') ? script.toString().toLowerCase() : hashOf(script);
   const shape = `script ${hash.slice(0, 6)}`;
   return { text: [shape, ...formatArgs(rest)].join(' '), shape };
 }

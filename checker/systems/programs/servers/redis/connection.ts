@@ -6,6 +6,7 @@ import { RedisCodec, responseOf } from './codec.ts';
 import { mayLeaveDatabase, type RedisRequest, requestOf, withoutTimeout } from './commands.ts';
 import { MARK } from './keys.ts';
 import { type Command, ErrorReply } from './resp.ts';
+import { inVirtualTime, isOpaque } from './translation.ts';
 
 /** What a connection needs from its server. A client can switch between the server's databases. */
 export interface RedisServer {
@@ -15,6 +16,10 @@ export interface RedisServer {
   /** The name in the world of the database with this number, if it has one. */
   nameOf(database: string): string | undefined;
   call(command: Command): Promise<unknown>;
+  /** Whether a database has virtual lifetimes, which it has from the saving of its keys on. */
+  isVirtual(database: string): boolean;
+  /** Gives the keys of a database real lifetimes until the next response. */
+  thaw(database: string): Promise<void> | undefined;
 }
 
 const CRASHED = 'ERR the task has crashed';
@@ -25,10 +30,12 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   readonly holdsLocks = false;
   readonly canDeferCommit = false;
   readonly hasDeferredCommit = false;
-  /** The server's id for this connection, once it has sent a blocking command. */
+  /** The server's id for this connection, once it has sent a blocking command or WATCH. */
   id: string | undefined;
   readonly #codec: RedisCodec;
   readonly #server: RedisServer;
+  /** The last MULTI with the commands after it, and the virtual time for which they were translated. */
+  #transaction = { requests: [] as RedisRequest[], time: 0 };
 
   constructor(socket: Socket, tap: Tap<Task>, server: RedisServer) {
     const codec = new RedisCodec();
@@ -43,6 +50,14 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
 
   get isInWorld(): boolean {
     return this.#server.nameOf(this.#codec.database) !== undefined;
+  }
+
+  get isSubscriber(): boolean {
+    return this.#codec.isSubscriber;
+  }
+
+  get isWatching(): boolean {
+    return this.#codec.isWatching;
   }
 
   /** In version 2 of the protocol, a subscriber may not ask, and the error names the commands that it may send. */
@@ -81,9 +96,33 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   }
 
   protected async prepare(request: RedisRequest): Promise<RedisRequest> {
-    if (request.timeout === undefined) return request;
+    const isExec = request.name === 'EXEC' && this.#codec.isInMulti;
+    if (isExec && this.#transaction.time !== this.tap.clock.elapsed) await this.#queueAgain();
+    if ((isExec ? this.#transaction.requests : [request]).some(isOpaque))
+      await this.#server.thaw(this.#codec.database);
+    if (request.timeout === undefined && request.name !== 'WATCH') return request;
     this.id ??= (await this.#inject('CLIENT', 'ID'))?.text.match(/^→ (\d+)$/)?.[1];
-    return withoutTimeout(request);
+    return request.timeout === undefined ? request : withoutTimeout(request);
+  }
+
+  protected override rewrite(request: RedisRequest): RedisRequest {
+    const { clock } = this.tap;
+    if (!this.#codec.isInMulti) this.#transaction = { requests: [], time: clock.elapsed };
+    this.#transaction.requests.push(request);
+    if (!this.#server.isVirtual(this.#codec.database)) return request;
+    // The client may use the hash of its own script after the check. It hears of a syntax error from the translated one.
+    if (/^EVAL(_RO)?$/.test(request.name))
+      this.#server.call(['SCRIPT', 'LOAD', ...request.args.slice(0, 1)]).catch(() => undefined);
+    return inVirtualTime(request, clock);
+  }
+
+  /** Translates a queued transaction for the present time. DISCARD ends a WATCH, so a transaction that is doomed stays as it is. */
+  async #queueAgain(): Promise<void> {
+    const own = this.id && (await this.#server.call(['CLIENT', 'LIST', 'ID', this.id]));
+    if (/ flags=\w*d/.test(String(own))) return;
+    await this.#inject('DISCARD');
+    for (const request of this.#transaction.requests)
+      await this.channel.inject(this.rewrite(request));
   }
 
   protected async cancel(): Promise<void> {

@@ -6,16 +6,19 @@ import type { Actor } from '../contract.ts';
 import type { Database } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { RedisClient } from './client.ts';
-import { RedisConnection } from './connection.ts';
+import { RedisConnection, type RedisServer } from './connection.ts';
 import * as guards from './guards.ts';
-import { ageKeys, backUp } from './keys.ts';
-import { type Command, encode, stringOf } from './resp.ts';
+import { agePendingEntries, backUp } from './keys.ts';
+import { Lifetimes } from './lifetimes.ts';
+import { type Command, encode, itemsOf, stringOf } from './resp.ts';
+import { UNSEEN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
 
 /** One numbered database of a real Redis server. */
 export class RedisDatabase<Task extends Actor> implements Database<Task> {
   readonly name: string;
   readonly endpoint: Endpoint;
+  nextDeadline = Infinity;
   readonly #tap: Tap<Task>;
   readonly #world: readonly RedisDatabase<Task>[];
   #connections: readonly RedisConnection<Task>[] = [];
@@ -23,6 +26,10 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   #databaseWithData: string | undefined;
   #restoration: readonly Command[] = [];
   #file: BackupFile | undefined;
+  /** Restores the keys with virtual lifetimes, as each execution needs them. */
+  #reset: readonly Command[] | undefined;
+  #publishesExpiry = false;
+  #isThawed = false;
 
   /** @param world all Redis databases of the check */
   constructor(
@@ -48,6 +55,15 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   get #client(): RedisClient {
     this.#ownClient ??= new RedisClient(this.endpoint);
     return this.#ownClient;
+  }
+
+  get #lifetimes(): Lifetimes {
+    return new Lifetimes(this.#client, this.#tap.clock);
+  }
+
+  /** Whether a client may hear that a key expires. Otherwise the exact moment does not matter. */
+  get #isExpiryHeard(): boolean {
+    return this.#publishesExpiry && this.#open.some(({ isSubscriber }) => isSubscriber);
   }
 
   get #open(): readonly RedisConnection<Task>[] {
@@ -82,17 +98,26 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
     this.#client.control.sendOnDeath(script, fallback);
     // A server that is short of memory refuses the transaction as a whole, so it is tried while the keys are still there.
     await this.restore();
+    await this.#lifetimes.freeze();
+    this.#reset = await backUp(this.#client, 'ABSTTL');
+    const events = await this.#client
+      .call(['CONFIG', 'GET', 'notify-keyspace-events'])
+      .catch(() => undefined);
+    this.#publishesExpiry = events === undefined || /[Axh]/.test(stringOf(itemsOf(events)[1]));
   }
 
   async restore(): Promise<void> {
-    await this.#client.pipeline(this.#restoration);
+    this.nextDeadline = Infinity;
+    await this.#client.pipeline(this.#reset ?? this.#restoration);
   }
 
   restoreBeforeExit(): void {
+    this.#reset = undefined;
     this.restore().catch(() => undefined);
   }
 
   async close(): Promise<void> {
+    this.#reset = undefined;
     try {
       if (this.#file === undefined) return;
       await withAdvice(this.#file, this.restore());
@@ -105,12 +130,18 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   tapSocket(socket: Socket, first?: Buffer): RedisConnection<Task> | undefined {
     if (first && first.toString('latin1', 0, 1) !== '*') return undefined;
     const { address } = this.endpoint;
-    const nameOf = (number: string) =>
+    const find = (number: string) =>
       this.#world.find(
         ({ endpoint }) => endpoint.address === address && endpoint.database === number,
-      )?.name;
-    const call = (command: Command) => this.#client.call(command);
-    const server = { address, nameOf, call, databaseWithData: () => this.#databaseWithData };
+      );
+    const server: RedisServer = {
+      address,
+      nameOf: (number) => find(number)?.name,
+      call: (command) => this.#client.call(command),
+      databaseWithData: () => this.#databaseWithData,
+      isVirtual: (number) => find(number)?.isVirtual === true,
+      thaw: (number) => find(number)?.thaw(),
+    };
     const connection = new RedisConnection(socket, this.#tap, server);
     this.#connections = [...this.#open, connection];
     return connection;
@@ -126,8 +157,25 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
       if (flight && !flight.response) flight.isBlocked = blocked.includes(id);
   }
 
-  passTime(milliseconds: number): Promise<void> {
-    return ageKeys(this.#client, milliseconds);
+  get isVirtual(): boolean {
+    return this.#reset !== undefined;
+  }
+
+  /** Changing a lifetime would abort a WATCH, so a script then sees the virtual one. */
+  async thaw(): Promise<void> {
+    if (!this.#open.some(({ isWatching }) => isWatching)) await this.#lifetimes.thaw();
+    this.#isThawed = true;
+  }
+
+  async findDeadlines(): Promise<void> {
+    if (this.#isThawed && (await this.#lifetimes.freeze())) this.#tap.clock.warn(...UNSEEN_SCRIPT);
+    this.#isThawed = false;
+    this.nextDeadline = this.#isExpiryHeard ? await this.#lifetimes.next() : Infinity;
+  }
+
+  async passTime(milliseconds: number): Promise<void> {
+    await this.#lifetimes.expire(this.#isExpiryHeard);
+    await agePendingEntries(this.#client, milliseconds);
   }
 
   view(): Promise<unknown> {

@@ -1,6 +1,7 @@
 /** Saves, restores and ages the keys of a database. */
 
 import type { RedisClient } from './client.ts';
+import { EXPIRY } from './lifetimes.ts';
 import { type Command, itemsOf } from './resp.ts';
 
 /** A database that is not empty must have this key. Properties do not see it. */
@@ -9,16 +10,22 @@ export const MARK = 'holds:test';
 export const forEachKey = (body: string) =>
   `local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do ${body} end return all`;
 
-const DUMP = forEachKey(
-  `all[#all + 1] = { key, math.max(0, redis.call('PTTL', key)), redis.call('DUMP', key) }`,
-);
+const DUMP = `${EXPIRY} ${forEachKey(`local ttl = ARGV[1] and expiry(redis.call, key) or redis.call('PTTL', key)
+  all[#all + 1] = { key, math.max(0, ttl), redis.call('DUMP', key), ARGV[1] }`)}`;
 
-const AGE = forEachKey(`local left = redis.call('PTTL', key)
-  if left >= 0 then redis.call('PEXPIRE', key, ('%d'):format(left - ARGV[1])) end`);
+/** Claiming an entry that has been deleted would remove it from the pending ones. */
+const AGE =
+  forEachKey(`if redis.call('TYPE', key).ok == 'stream' then for _, group in ipairs(redis.call('XINFO', 'GROUPS', key)) do
+  for _, entry in ipairs(redis.call('XPENDING', key, group[2], '-', '+', group[6])) do
+    if redis.call('XRANGE', key, entry[1], entry[1])[1] then
+      redis.call('XCLAIM', key, group[2], entry[2], 0, entry[1], 'IDLE', entry[3] + ARGV[1], 'JUSTID') end end end end`);
 
-/** Returns the transaction that restores the present keys, with the time to live that they have now. */
-export async function backUp(client: RedisClient): Promise<readonly Command[]> {
-  const dumps = itemsOf(await client.call(['EVAL', DUMP, '0']));
+/** Returns the transaction that restores the present keys, with the time to live that they have now, or with their dates of expiry. */
+export async function backUp(
+  client: RedisClient,
+  ...mode: [] | ['ABSTTL']
+): Promise<readonly Command[]> {
+  const dumps = itemsOf(await client.call(['EVAL', DUMP, '0', ...mode]));
   const restores = dumps.map((dump) => [
     'RESTORE',
     ...itemsOf(dump).filter((part) => Buffer.isBuffer(part)),
@@ -26,6 +33,7 @@ export async function backUp(client: RedisClient): Promise<readonly Command[]> {
   return [['MULTI'], ['FLUSHDB'], ...restores, ['EXEC']];
 }
 
-export async function ageKeys(client: RedisClient, milliseconds: number): Promise<void> {
+/** Adds to the idle time of the entries of streams that consumers have not acknowledged. */
+export async function agePendingEntries(client: RedisClient, milliseconds: number): Promise<void> {
   await client.call(['EVAL', AGE, '0', String(Math.ceil(milliseconds))]);
 }

@@ -1,0 +1,113 @@
+/**
+ * Makes the timeouts of a session follow virtual time. Holds adds twelve days to each, so that none fires in real time, while the server
+ * still tracks the value through transactions and savepoints. Holds then ends a wait itself when the original value has passed.
+ */
+
+import type { WireResponse } from '../wire.ts';
+import { cellsOf, messagesIn } from './messages.ts';
+
+const SHIFT = 2 ** 30;
+const NAMES = ['lock_timeout', 'statement_timeout', 'idle_in_transaction_session_timeout'] as const;
+const UNITS: Readonly<Record<string, number>> = { s: 1e3, min: 6e4, h: 3.6e6, d: 8.64e7 };
+
+/** After such a statement, the session may have other timeouts. */
+const MAY_SET = /_timeout|\b(set_config|reset|discard)\b/;
+/** Such a statement reads or sets a timeout itself, so Holds does not know which one applies. */
+const NAMES_TIMEOUT = /\b(lock|statement)_timeout\b/;
+/** Such a statement needs the real timeouts: it takes real time, or catches their error. */
+const NEEDS_REAL = /\b(pg_sleep\w*|lock_not_available|55p03)\b/;
+
+/** The timeout that will end a wait. */
+export interface Timeout {
+  /** It is undefined if Holds cannot tell the timeout, or cannot imitate it. */
+  readonly name: 'lock_timeout' | 'statement_timeout' | undefined;
+  readonly wait: number;
+  readonly due: number;
+}
+
+let statements = 0;
+
+export class SessionTimeouts {
+  /** Orders the statements by when they were sent, which unlike the order of a pool's connections is repeatable. */
+  turn = 0;
+  /** The timeout of the statement that is waiting, if any. */
+  running: Timeout | undefined;
+  readonly #run: (sql: string) => Promise<WireResponse | undefined>;
+  /** In milliseconds, where 0 means none. */
+  #values: Partial<Record<(typeof NAMES)[number], number>> = {};
+  /** A session that has no timeouts and never mentions them is asked only once. */
+  #mustAsk = true;
+  #mayChange = false;
+  #isShifted = false;
+  #source = '';
+  #sentAt = 0;
+  #lock: string | undefined;
+
+  /** @param run sends a query of which the client learns nothing */
+  constructor(run: (sql: string) => Promise<WireResponse | undefined>) {
+    this.#run = run;
+  }
+
+  /** Whether a real server would have ended a transaction that has been idle since the last statement. */
+  isIdleTooLong(time: number): boolean {
+    return time - this.#sentAt >= (this.#values.idle_in_transaction_session_timeout || Infinity);
+  }
+
+  /** Whether the last statement may time out. */
+  get isLimited(): boolean {
+    const { lock_timeout, statement_timeout } = this.#values;
+    return Boolean(lock_timeout || statement_timeout) || NAMES_TIMEOUT.test(this.#source);
+  }
+
+  noteSent(source: string, time: number): void {
+    this.turn = ++statements;
+    this.#mayChange ||= MAY_SET.test(source);
+    [this.#source, this.#sentAt, this.#lock, this.running] = [source, time, undefined, undefined];
+  }
+
+  /** Prepares the session for a statement. */
+  async prepare(source: string, isInTransaction: boolean): Promise<void> {
+    if (!this.#mustAsk && !this.#mayChange) return;
+    const isReal = NAMES_TIMEOUT.test(source) || NEEDS_REAL.test(source);
+    await this.#shiftBy(isReal ? 0 : SHIFT, isInTransaction);
+  }
+
+  /** Gives the session its own timeouts back, outside a transaction. */
+  async restore(): Promise<void> {
+    if (this.#isShifted) await this.#shiftBy(0, false);
+    this.#isShifted = false;
+  }
+
+  /** Notes that the statement waits. `lock_timeout` counts from the beginning of the wait for each lock. */
+  noteWait(lock: string | undefined, time: number): void {
+    if (this.running !== undefined && lock === this.#lock) return;
+    this.#lock = lock;
+    const timeout = (name: NonNullable<Timeout['name']>, start: number): Timeout => {
+      const wait = this.#values[name] || Infinity;
+      return { name, wait, due: start + wait };
+    };
+    const ofLock = timeout('lock_timeout', lock === undefined ? Infinity : time);
+    const ofStatement = timeout('statement_timeout', this.#sentAt);
+    const first = ofLock.due < ofStatement.due ? ofLock : ofStatement;
+    if (NAMES_TIMEOUT.test(this.#source))
+      this.running = { name: undefined, wait: 1, due: time + 1 };
+    else this.running = NEEDS_REAL.test(this.#source) ? { ...first, name: undefined } : first;
+  }
+
+  /** Unlike SELECT, SHOW and SET do not make a transaction take its snapshot. */
+  async #shiftBy(shift: number, isInTransaction: boolean): Promise<void> {
+    const response = await this.#run(NAMES.map((name) => `SHOW ${name}`).join(';'));
+    const rows = messagesIn(response?.bytes ?? Buffer.alloc(0)).filter(({ type }) => type === 'D');
+    const changes = NAMES.flatMap((name, index) => {
+      const text = String(rows[index] ? cellsOf(rows[index].body)[0] : 0);
+      const present = Number.parseInt(text, 10) * (UNITS[text.replace(/\d+/, '')] ?? 1);
+      const value = present % SHIFT;
+      this.#values[name] = value;
+      if (value === 0 || present === value + shift) return [];
+      return `SET ${isInTransaction ? 'LOCAL' : ''} ${name} = ${value + shift}`;
+    });
+    this.#mustAsk = Object.values(this.#values).some(Boolean);
+    this.#isShifted ||= changes.length > 0;
+    if (changes.length > 0) await this.#run(changes.join(';'));
+  }
+}

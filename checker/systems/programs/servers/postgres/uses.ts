@@ -1,0 +1,69 @@
+/** Finds out what a statement uses, directly or through the functions, views, policies, defaults and triggers of the database. */
+
+import type { ServerClock } from '../clock.ts';
+import type { PostgresClient } from './client.ts';
+import type { Sql } from './sql.ts';
+
+interface Definition {
+  readonly name: string;
+  readonly source: string;
+  /** Whether it runs only when its table is written. */
+  readonly isOnWrite: boolean;
+}
+
+/** Built-in objects have lower ids. */
+const DEFINITIONS = `SELECT lower(name) AS name, lower(source) AS source, "isOnWrite" FROM (
+    SELECT proname::text, pg_get_functiondef(oid), false, oid FROM pg_proc WHERE prokind <> 'a' AND oid >= 16384
+    UNION ALL SELECT relname, source, on_write, oid FROM pg_class JOIN (
+      SELECT oid, pg_get_viewdef(oid), false FROM pg_class WHERE relkind = 'v' AND oid >= 16384
+      UNION ALL SELECT polrelid, pg_get_expr(polqual, polrelid), false FROM pg_policy
+      UNION ALL SELECT adrelid, pg_get_expr(adbin, adrelid), true FROM pg_attrdef
+      UNION ALL SELECT tgrelid, tgfoid::regproc::text, true FROM pg_trigger WHERE NOT tgisinternal
+    ) parts (oid, source, on_write) USING (oid)) objects (name, source, "isOnWrite") WHERE source IS NOT NULL`;
+
+const CLOCK =
+  /\b(now|(clock|statement|transaction)_timestamp|timeofday) ?\(|\b(current_(date|time|timestamp)|localtime(stamp)?)\b|'now'/;
+const RANDOM = /\b(random(_normal)? ?\(|tablesample\b)/;
+const REMEDY = 'Pass the time from the code as a parameter, such as new Date().';
+
+/** Most timestamps from defaults and triggers are only stored, so a shorter lag is not reported. */
+const LAG_OF_STAMPS = 1000;
+
+export class Uses {
+  #definitions = new Map<string, readonly Definition[]>();
+  readonly #sources = new WeakMap<Sql, string>();
+
+  async load(client: PostgresClient): Promise<void> {
+    this.#definitions = new Map();
+    for (const one of await client.rows<Definition>(DEFINITIONS))
+      this.#definitions.set(one.name, [...(this.#definitions.get(one.name) ?? []), one]);
+  }
+
+  /** The statement in lower case, followed by the definitions that it may run. */
+  sourceOf(sql: Sql): string {
+    const source = this.#sources.get(sql) ?? this.#expand(sql, false);
+    this.#sources.set(sql, source);
+    return source;
+  }
+
+  /** Notes the real clock and the random numbers that a statement uses. */
+  note(sql: Sql, clock: ServerClock): void {
+    const source = this.sourceOf(sql);
+    if (RANDOM.test(source)) clock.noteRandom('random() in PostgreSQL');
+    if (CLOCK.test(source)) clock.noteReading('now() in PostgreSQL', REMEDY);
+    else if (sql.writes && clock.elapsed >= LAG_OF_STAMPS && CLOCK.test(this.#expand(sql, true)))
+      clock.noteReading(
+        'now() in a default or a trigger',
+        `${REMEDY} If the timestamp is only stored, accept this warning.`,
+      );
+  }
+
+  #expand({ shape, text }: Sql, isWriting: boolean): string {
+    const sources = new Set([`${shape} ${text}`.toLowerCase()]);
+    for (const source of sources)
+      for (const name of source.match(/[\p{L}\w$]+/gu) ?? [])
+        for (const one of this.#definitions.get(name) ?? [])
+          if (isWriting || !one.isOnWrite) sources.add(one.source);
+    return [...sources].join('\n');
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Makes the lifetimes of keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the far future, so
+ * nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read a lifetime.
+ */
+
+import type { ServerClock } from '../clock.ts';
+import { poll } from '../waiting.ts';
+import type { RedisClient } from './client.ts';
+import { type Command, itemsOf, stringOf } from './resp.ts';
+
+/** The date that stands for the beginning of an execution. It lies in the year 2286. */
+const EPOCH = 1e13;
+
+/** Reads a date of expiry with any `call`. Before version 7, Redis only tells the time that is left. */
+export const EXPIRY = `local function expiry(call, ...)
+  if redis.REDIS_VERSION_NUM then return call('PEXPIRETIME', ...) end
+  local left, time = call('PTTL', ...), call('TIME')
+  return type(left) == 'number' and left >= 0 and left + time[1] * 1000 + math.floor(time[2] / 1000) or left end`;
+
+/**
+ * Shadows `redis` in the script that follows, and takes the clock from the end of `ARGV`. Invalid arguments stay as they are, so that the
+ * server rejects them. It is one line, which keeps the line numbers in the script's errors.
+ */
+export const PRELUDE = `local redis = (function() ${EXPIRY}
+  local elapsed = tonumber(table.remove(ARGV))
+  local now, date = ${EPOCH} + elapsed, tonumber(table.remove(ARGV)) + elapsed
+  local function deadline(amount, isPrecise, isAbsolute)
+    amount = tonumber(amount)
+    if not amount or amount <= 0 or amount % 1 ~= 0 then return nil end
+    local left = amount * (isPrecise and 1 or 1000) - (isAbsolute and date or 0)
+    return ('%.0f'):format(left > 0 and now + left or 1) end
+  local function reading(value, isPrecise, isAbsolute)
+    if type(value) == 'table' then for i, one in ipairs(value) do value[i] = reading(one, isPrecise, isAbsolute) end end
+    if type(value) ~= 'number' or value < 0 then return value end
+    value = value - (value < ${EPOCH} and date - elapsed or now) + (isAbsolute and date or 0)
+    return isPrecise and value or math.floor(value / 1000 + 0.5) end
+  local FIRST_OPTION = { SET = 3, GETEX = 2, HGETEX = 2, HSETEX = 2, MSETEX = 2 }
+  local function translated(call) return function(command, ...)
+    local name, args = tostring(command):upper(), { ... }
+    local hash, p, rest = name:match('^(H?)(P?)(.*)$')
+    if name == 'TIME' then return { ('%d'):format(date / 1000), ('%d'):format(date % 1000 * 1000) }
+    elseif rest == 'TTL' or rest == 'EXPIRETIME' then
+      return reading(hash == '' and expiry(call, ...) or call('HPEXPIRETIME', ...), p == 'P', rest ~= 'TTL')
+    elseif rest == 'EXPIRE' or rest == 'EXPIREAT' then
+      local at = deadline(args[2], p == 'P', rest == 'EXPIREAT')
+      if at then command, args[2] = hash .. 'PEXPIREAT', at end
+    elseif name == 'SETEX' or name == 'PSETEX' then
+      local at = #args == 3 and deadline(args[2], p == 'P')
+      if at then command, args = 'SET', { args[1], args[3], 'PXAT', at } end
+    elseif name == 'RESTORE' then
+      local at = deadline(args[2], true, table.concat(args, ' ', 4):upper():find('ABSTTL'))
+      if at then args[2], args[#args + 1] = at, 'ABSTTL' end
+    elseif FIRST_OPTION[name] then
+      for i = FIRST_OPTION[name] + (name == 'MSETEX' and 2 * (tonumber(args[1]) or 0) or 0), #args - 1 do
+        local option = tostring(args[i]):upper()
+        if option == 'FIELDS' then break end
+        local isLifetime = option:match('^[EP]X$') or option:match('^[EP]XAT$')
+        local at = isLifetime and deadline(args[i + 1], option:match('^P'), #option == 4)
+        if at then args[i], args[i + 1] = 'PXAT', at end end
+    else return call(command, ...) end
+    return call(command, unpack(args)) end end
+  return setmetatable({ call = translated(redis.call), pcall = translated(redis.pcall) }, { __index = redis }) end)(); `.replace(
+  /\s+/g,
+  ' ',
+);
+
+/** Hash fields have lifetimes from version 7.4 on. */
+const LIST = `${EXPIRY} local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do
+  local date = expiry(redis.call, key)
+  if date >= 0 then all[#all + 1] = { date, redis.call('PTTL', key), key } end
+  if (redis.REDIS_VERSION_NUM or 0) >= 0x70400 and redis.call('TYPE', key).ok == 'hash' then for _, field in ipairs(redis.call('HKEYS', key)) do
+    local function ask(command) return redis.pcall(command, key, 'FIELDS', 1, field)[1] or -1 end
+    if ask('HPTTL') >= 0 then all[#all + 1] = { ask('HPEXPIRETIME'), ask('HPTTL'), key, field } end end end end return all`;
+
+interface Lifetime {
+  readonly date: number;
+  /** The real milliseconds until that date. */
+  readonly left: number;
+  readonly key: Buffer;
+  readonly field: Buffer | undefined;
+}
+
+const commandOn = ({ key, field }: Lifetime, name: string, ...amount: number[]): Command =>
+  field === undefined
+    ? [name, key, ...amount.map(String)]
+    : [`H${name}`, key, ...amount.map(String), 'FIELDS', '1', field];
+
+/** The lifetimes in one database. */
+export class Lifetimes {
+  readonly #client: RedisClient;
+  readonly #clock: ServerClock;
+
+  constructor(client: RedisClient, clock: ServerClock) {
+    this.#client = client;
+    this.#clock = clock;
+  }
+
+  /** Turns real lifetimes into virtual ones, and returns whether there were any. */
+  freeze(): Promise<boolean> {
+    return this.#change((one) =>
+      one.date >= EPOCH ? undefined : commandOn(one, 'PEXPIREAT', this.#now + one.left),
+    );
+  }
+
+  /** Turns virtual lifetimes into real ones, for a script that cannot be translated. */
+  thaw(): Promise<boolean> {
+    return this.#change((one) => commandOn(one, 'PEXPIRE', Math.ceil(one.date - this.#now)));
+  }
+
+  /** The virtual time of the next expiry, or Infinity. */
+  async next(): Promise<number> {
+    await this.freeze();
+    return ((await this.#list())[0]?.date ?? Infinity) - EPOCH;
+  }
+
+  /** @param isAnnounced whether to let the server itself expire each one, which takes a millisecond but publishes the right event */
+  async expire(isAnnounced: boolean): Promise<void> {
+    await this.freeze();
+    for (const one of await this.#list()) {
+      if (one.date > this.#now) return;
+      await this.#client.call(commandOn(one, 'PEXPIRE', Number(isAnnounced)));
+      const exists = one.field ? ['HEXISTS', one.key, one.field] : ['EXISTS', one.key];
+      const isGone = async () => stringOf(await this.#client.call(exists)) === '0';
+      await poll(isGone, { seconds: 10, interval: 1 });
+    }
+  }
+
+  get #now(): number {
+    return EPOCH + this.#clock.elapsed;
+  }
+
+  async #change(commandFor: (lifetime: Lifetime) => Command | undefined): Promise<boolean> {
+    const commands = (await this.#list()).map(commandFor).filter((one) => one !== undefined);
+    if (commands.length > 0) await this.#client.pipeline(commands);
+    return commands.length > 0;
+  }
+
+  async #list(): Promise<readonly Lifetime[]> {
+    return itemsOf(await this.#client.call(['EVAL', LIST, '0']))
+      .map((item): Lifetime => {
+        const [date, left, key = Buffer.alloc(0), field] = itemsOf(item).filter(Buffer.isBuffer);
+        return { date: Number(stringOf(date)), left: Number(stringOf(left)), key, field };
+      })
+      .sort((one, other) => one.date - other.date || one.key.compare(other.key));
+  }
+}

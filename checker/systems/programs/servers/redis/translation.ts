@@ -1,0 +1,53 @@
+/** Rewrites the commands and scripts that may set or read a lifetime, so that they run behind the prelude of `lifetimes.ts`. */
+
+import type { ServerClock } from '../clock.ts';
+import { hashOf, type RedisRequest } from './commands.ts';
+import { PRELUDE } from './lifetimes.ts';
+import { encode } from './resp.ts';
+
+const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
+const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;
+const REAL_CLOCK = /^(OBJECT IDLETIME|XINFO CONSUMERS|LASTSAVE)\b|^X(ADD|TRIM) .* MINID /i;
+
+export const UNSEEN_SCRIPT = [
+  'the clock of a Redis script or function that was loaded before the check',
+  'Send the script with EVAL, or load it in a task. If it uses neither lifetimes nor TIME, accept this warning.',
+] as const;
+
+/** The scripts that clients have sent, by hash. A client sends each only once, even if it serves several checks. */
+const sources = new Map<string, Buffer>();
+
+function sourceOf({ name, args: [first, second] }: RedisRequest): Buffer | undefined {
+  if (name.startsWith('EVALSHA')) return sources.get(String(first).toLowerCase());
+  const isLoad = name === 'SCRIPT' && String(first).toUpperCase() === 'LOAD';
+  const source = isLoad ? second : /^EVAL(_RO)?$/.test(name) ? first : undefined;
+  if (source !== undefined) sources.set(hashOf(source), source);
+  return isLoad ? undefined : source;
+}
+
+/** Whether a request runs Lua code whose source Holds has not seen, and which the server does not reveal. */
+export const isOpaque = (request: RedisRequest): boolean =>
+  /^(FCALL|EVALSHA)/.test(request.name) && sourceOf(request) === undefined;
+
+/** Returns the request to send in place of this one, and notes what it uses that Holds cannot control. */
+export function inVirtualTime(request: RedisRequest, clock: ServerClock): RedisRequest {
+  const { name, args, text } = request;
+  const source = sourceOf(request)?.toString('latin1');
+  const [random] = RANDOM.exec(source ?? name) ?? [];
+  if (random) clock.noteRandom(`${random} in Redis`);
+  if (REAL_CLOCK.test(text))
+    clock.noteReading(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
+  if (isOpaque(request)) clock.noteReading(...UNSEEN_SCRIPT);
+  const isTimed = TIMED.test(name) || (name === 'SET' && args.length > 3);
+  if (source === undefined && !isTimed) return request;
+  // A line with flags must stay the first.
+  const [, flags = '', body = 'return redis.pcall(unpack(ARGV))'] =
+    source?.match(/^(#!.*\n)?([\s\S]*)$/) ?? [];
+  const bytes = encode([
+    name.endsWith('_RO') ? 'EVAL_RO' : 'EVAL',
+    Buffer.from(flags + PRELUDE + body, 'latin1'),
+    ...(isTimed ? ['0', name, ...args] : args.slice(1)),
+    ...[clock.origin, clock.elapsed].map(String),
+  ]);
+  return { ...request, bytes };
+}

@@ -1,0 +1,486 @@
+import type { Redis } from 'ioredis';
+import type pg from 'pg';
+import { expect, onTestFinished, test } from 'vitest';
+import {
+  added,
+  checkSituation,
+  END,
+  each,
+  holds,
+  isRejected,
+  type Query,
+  type Setup,
+  type Situation,
+  sleep,
+  violates,
+} from './setup.ts';
+
+/** Blocks the process, which lets real time pass and virtual time stand still. */
+const stall = (milliseconds: number) =>
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+
+async function warningsOf(situation: Situation): Promise<readonly string[]> {
+  const { outcome, counterexample, diagnostics } = await checkSituation(situation);
+  expect([counterexample?.text, outcome]).toEqual([undefined, 'holds']);
+  return diagnostics
+    .filter(({ severity }) => severity === 'warning')
+    .map(({ code, subject }) => `${code}: ${subject}`);
+}
+
+/** Checks a single task, which must return `result` with exactly these warnings. */
+function returns(world: Situation['world']) {
+  return (name: string, ann: () => unknown, result: unknown, ...warnings: string[]): void =>
+    test(name, async () => {
+      const end: Situation['end'] = ({ ann }) => expect(ann).toEqual({ at: 'done', result });
+      expect(await warningsOf({ world, runs: { ann }, end })).toEqual(warnings);
+    });
+}
+
+export function dates({ db, rows }: Setup): void {
+  const world = { db };
+  returns(
+    world,
+  )("Date.now() moves only with virtual time, and starts near the server's clock", async () => {
+    const start = Date.now();
+    const [row] = await rows('SELECT now()');
+    stall(5);
+    const still = Date.now() - start;
+    await sleep(30);
+    return [still, Date.now() - start, row?.['now'] >= start && row?.['now'] - start < 60_000];
+  }, [0, 30, true]);
+  test('a cache that expires between executions is rejected with the name of the clock', async () => {
+    let expires: number | undefined;
+    let executions = 0;
+    async function ann(): Promise<void> {
+      // The cache is renewed until the search has seen it warm.
+      if (++executions <= 2) expires = Date.now() + 1;
+      if (Date.now() >= Number(expires)) await rows('SELECT 1');
+      await rows('SELECT id FROM jobs');
+      stall(2);
+    }
+    await expect(
+      checkSituation({ world, runs: { ann, bob: () => rows('SELECT') } }),
+    ).rejects.toThrow(/different course.*reads the clock.*may therefore have expired/s);
+  });
+}
+
+const ADD = 'UPDATE accounts SET balance = balance + 1 WHERE id = 1';
+const LOCK = "SET LOCAL lock_timeout = '5s'";
+const codeOf = (work: Promise<unknown>) =>
+  work.then(
+    () => 'ok',
+    ({ code }) => code,
+  );
+
+export function timeouts({ db, transaction }: Setup): void {
+  const world = { db };
+  /** Waits for a lock that the same task holds, and returns the error and the length of the wait. */
+  const blocked = (wait: () => Promise<unknown>) => () =>
+    transaction(async (query) => {
+      await query(ADD);
+      const start = Date.now();
+      return [await codeOf(wait()), Date.now() - start];
+    });
+  const after = (...statements: string[]) =>
+    blocked(() =>
+      transaction(async (query) => {
+        for (const statement of [...statements, ADD]) await query(statement);
+      }),
+    );
+  const ends = returns(world);
+  ends('SET LOCAL', after(LOCK), ['55P03', 5000]);
+  ends('set_config', after("SELECT set_config('statement_timeout', '1min', true)"), [
+    '57014',
+    60_000,
+  ]);
+  ends('the earlier of two', after(LOCK, 'SET LOCAL statement_timeout = 4000'), ['57014', 4000]);
+  ends(
+    'a savepoint',
+    after(LOCK, 'SAVEPOINT a', 'SET lock_timeout = 0', 'SELECT 1', 'ROLLBACK TO a'),
+    ['55P03', 5000],
+  );
+  isRejected(
+    'a function with a timeout of its own',
+    { world, runs: { ann: after(`DO $$ BEGIN SET LOCAL lock_timeout = '1h'; ${ADD}; END $$`) } },
+    'Send the SET as a request of its own',
+  );
+}
+
+export function timeoutsWithoutWaits({ db, transaction }: Setup): void {
+  const ends = returns({ db });
+  ends(
+    'an idle transaction is warned of',
+    () =>
+      transaction(async (query) => {
+        await query("SET LOCAL idle_in_transaction_session_timeout = '1min'");
+        await query(ADD);
+        await sleep(60_000);
+      }),
+    undefined,
+    'clock-stands-still: idle_in_transaction_session_timeout',
+  );
+  ends(
+    'the code reads its own value, and may still choose the isolation level',
+    () =>
+      transaction(async (query) => {
+        await query(LOCK);
+        await query('LOCK accounts');
+        await query('SET TRANSACTION ISOLATION LEVEL SERIALIZABLE');
+        return query('SHOW lock_timeout');
+      }),
+    [{ lock_timeout: '5s' }],
+  );
+  ends(
+    'pg_sleep takes real time',
+    () =>
+      codeOf(
+        transaction((query) =>
+          query('SET LOCAL statement_timeout = 200').then(() => query('SELECT pg_sleep(20)')),
+        ),
+      ),
+    '57014',
+  );
+}
+
+export function timeoutsFromLogin({ db, database, newPool, transaction }: Setup): void {
+  const world = { db };
+  function poolWith(options: pg.PoolConfig = {}): pg.Pool {
+    const own = newPool(options);
+    onTestFinished(() => own.end());
+    return own;
+  }
+  test.each([
+    ['a startup option', 'SELECT', { lock_timeout: 2000 }],
+    ['a role', 'ALTER ROLE postgres SET lock_timeout = 2000', {}],
+    ['a database', 'ALTER DATABASE app_test SET lock_timeout = 2000', {}],
+  ])('%s, which the session has again after the check', async (_, setting, options) => {
+    await database.sql('postgres', setting);
+    onTestFinished(async () => {
+      await database.sql(
+        'postgres',
+        'ALTER ROLE postgres RESET ALL; ALTER DATABASE app_test RESET ALL',
+      );
+    });
+    const own = poolWith(options);
+    const outer = poolWith({ options: '-c lock_timeout=0' });
+    const ann = () => transaction((query) => query(ADD).then(() => codeOf(own.query(ADD))), outer);
+    const end: Situation['end'] = ({ ann }) => ann.result === '55P03';
+    expect(await warningsOf({ world, runs: { ann }, end })).toEqual([]);
+    expect((await own.query('SHOW lock_timeout')).rows).toEqual([{ lock_timeout: '2s' }]);
+  });
+}
+
+export function timeoutsBetweenTasks({ db, transaction, pool }: Setup): void {
+  const world = { db };
+  const holding = (names: string, limit: number, hold: () => unknown) =>
+    each(names, () =>
+      codeOf(
+        transaction(async (query) => {
+          await query(`SET LOCAL lock_timeout = ${limit}`);
+          await query(ADD);
+          await hold();
+        }),
+      ),
+    );
+  const end = added(2);
+  violates(
+    END,
+    'a holder that sleeps',
+    { world, end, runs: holding('ann bob', 300, () => sleep(900)) },
+    '55P03',
+  );
+  test('real time ends no wait, and a warning says that a slow holder was not explored', async () => {
+    const runs = holding('ann bob', 5, () => pool.query('SELECT 1').then(() => stall(10)));
+    expect((await warningsOf({ world, end, runs, set: { interruptions: 1 } })).toSorted()).toEqual([
+      'timer-never-first: ann',
+      'timer-never-first: bob',
+    ]);
+  });
+  holds('lock_timeout starts again for each lock', {
+    world,
+    end: added(3),
+    runs: holding('ann bob cem', 300, () => sleep(200)),
+    set: { interruptions: 0 },
+  });
+  const crossing = (name: string) => async (query: Query) => {
+    await query('SET LOCAL lock_timeout = 100');
+    for (const id of name === 'ann' ? [1, 2] : [2, 1])
+      await query('UPDATE accounts SET balance = 0 WHERE id = $1', id);
+  };
+  holds('a short timeout ends a deadlock before the server finds it', {
+    world,
+    runs: each('ann bob', (name) => codeOf(transaction(crossing(name)))),
+    end: ({ ann, bob }) => ann.result !== '40P01' && bob.result !== '40P01',
+    set: { interruptions: 1 },
+  });
+}
+
+export function realClocks({ db, cache, io: [one], rows, database }: Setup): void {
+  const ends = returns({ db, cache });
+  const later = (wait: number, use: () => Promise<unknown>) => async () => {
+    await rows('SELECT now()');
+    await sleep(wait);
+    await use();
+  };
+  const NOW = 'clock-stands-still: now() in PostgreSQL';
+  const stamp = () => rows('INSERT INTO events DEFAULT VALUES');
+  ends(
+    'now() before time passes',
+    later(5000, () => rows('SELECT * FROM events')),
+    undefined,
+  );
+  ends(
+    'now() after it',
+    later(50, () => rows('SELECT CURRENT_TIMESTAMP')),
+    undefined,
+    NOW,
+  );
+  ends('a default after a short wait', later(50, stamp), undefined);
+  ends(
+    'a default',
+    later(5000, stamp),
+    undefined,
+    'clock-stands-still: now() in a default or a trigger',
+  );
+  ends(
+    'OBJECT IDLETIME',
+    later(50, () => one.object('IDLETIME', 'a')),
+    undefined,
+    'clock-stands-still: OBJECT in Redis',
+  );
+  ends(
+    'SRANDMEMBER',
+    () => one.srandmember('codes'),
+    null,
+    'random-not-explored: SRANDMEMBER in Redis',
+  );
+  ends(
+    'random()',
+    () => rows('SELECT WHERE random() > 1'),
+    [],
+    'random-not-explored: random() in PostgreSQL',
+  );
+  test('now() in a function that a view calls', async () => {
+    await database.sql(
+      'app_test',
+      "CREATE FUNCTION today() RETURNS date LANGUAGE sql AS 'SELECT now()'; CREATE VIEW due AS SELECT today()",
+    );
+    onTestFinished(
+      async () => void (await database.sql('app_test', 'DROP FUNCTION today CASCADE')),
+    );
+    const runs = { ann: later(50, () => rows('TABLE due')) };
+    expect(await warningsOf({ world: { db }, runs })).toEqual([NOW]);
+  });
+  ends(
+    "a timeout of the code beside a request is warned of, unlike a pool's timers",
+    () => Promise.race([rows('SELECT'), sleep(5000)]),
+    [{}],
+    'timer-never-first: ann',
+  );
+}
+
+export function lifetimes({ cache, io: [one] }: Setup): void {
+  const world = { cache };
+  const ends = returns(world);
+  const lua = (code: string) => one.eval(`return redis.call(${code})`, 1, 'k');
+  const existing = (give: () => Promise<unknown>) => () => one.set('k', 1).then(give);
+  const ways: Record<string, () => Promise<unknown>> = {
+    'SET PX': () => one.set('k', 1, 'PX', 2000, 'NX'),
+    'SET PXAT': () => one.set('k', 1, 'PXAT', Date.now() + 2000),
+    SETEX: () => one.setex('k', 2, 1),
+    PSETEX: () => one.psetex('k', 2000, 1),
+    EXPIRE: existing(() => one.expire('k', 9).then(() => one.expire('k', 2, 'LT'))),
+    PEXPIREAT: existing(() => one.pexpireat('k', Date.now() + 2000)),
+    GETEX: existing(() => one.getex('k', 'EX', 2)),
+    RESTORE: existing(async () => one.restore('k', 2000, await one.dumpBuffer('k'), 'REPLACE')),
+    RENAME: () => one.set('old', 1, 'EX', 2).then(() => one.rename('old', 'k')),
+    MULTI: () => one.multi().incr('k').expire('k', 2).exec(),
+    'a script': () => lua("'set', KEYS[1], 1, 'ex', 2"),
+    'a script with flags': () =>
+      one.eval("#!lua\nreturn redis.call('SETEX', KEYS[1], ARGV[#ARGV], 1)", 1, 'k', 2),
+    EVALSHA: async () =>
+      one.evalsha(String(await one.script('LOAD', "redis.pcall('PSETEX', 'k', 2000, 1)")), 0),
+  };
+  for (const [name, give] of Object.entries(ways))
+    ends(`a lifetime from ${name} follows virtual time exactly`, async () => {
+      await sleep(7000);
+      await give();
+      await sleep(1000);
+      const expiry = (await one.pexpiretime('k')) - Date.now();
+      const left = [expiry, await one.ttl('k'), await lua("'PTTL', KEYS[1]")];
+      await sleep(999);
+      const before = await one.exists('k');
+      await sleep(1);
+      return [...left, before, await one.ttl('k')];
+    }, [1000, 1, 1000, 1, -2]);
+}
+
+export function realTime({ cache, io: [one] }: Setup): void {
+  const ends = returns({ cache });
+  ends(
+    'the shortest timers let keys expire',
+    async () => {
+      await one.set('k', 1, 'PX', 3);
+      let polls = 0;
+      for (; await one.exists('k'); polls++) await sleep(1);
+      return polls;
+    },
+    3,
+  );
+  ends(
+    'real time expires nothing',
+    () =>
+      one
+        .set('k', 1, 'PX', 1)
+        .then(() => stall(5))
+        .then(() => one.get('k')),
+    '1',
+  );
+  ends(
+    'a bad lifetime is still an error',
+    () => one.set('k', 1, 'EX', 0).catch(({ message }) => message),
+    "ERR invalid expire time in 'set' command",
+  );
+  ends(
+    'TIME in a script',
+    async () => {
+      await sleep(5000);
+      const time = "local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000";
+      return Number(await one.eval(time, 0)) - Date.now();
+    },
+    0,
+  );
+}
+
+export function lifetimesInTransactions({ cache, io: [one, two] }: Setup): void {
+  const world = { cache };
+  const ends = returns(world);
+  const watching = (wait: number) => async () => {
+    await one.set('k', 1, 'EX', 600);
+    await one.watch('k');
+    await sleep(wait);
+    return one.multi().incr('k').ttl('k').exec();
+  };
+  ends('a key that ages aborts no WATCH', watching(20_000), [
+    [null, 2],
+    [null, 580],
+  ]);
+  ends('a key that expires does', watching(600_000), null);
+  holds('a pause before EXEC hides no conflict', {
+    world,
+    runs: {
+      async ann() {
+        await one.watch('n');
+        const n = Number(await one.get('n'));
+        const replies = await one
+          .multi()
+          .set('n', n + 1)
+          .setex('k', 5, 1)
+          .exec();
+        if (replies === null) await one.multi().incr('n').setex('k', 5, 1).exec();
+      },
+      bob: () => two.incr('n'),
+    },
+    end: ({ cache }) => cache['n'] === '2',
+    set: { pause: 1, interruptions: 1 },
+  });
+  holds('a transaction gives its lifetime at EXEC', {
+    world,
+    runs: { ann: () => one.multi().setex('k', 5, 1).exec() },
+    end: ({ cache }) => cache['k'] === '1',
+    set: { pause: 1 },
+  });
+}
+
+export function lifetimesFromSetup({ cache, io: [one] }: Setup): void {
+  const world = { cache };
+  test('keys from before the check expire in virtual time, and get their real lifetimes back', async () => {
+    await one.multi().set('holds:test', 1).set('k', 1, 'EX', 600).exec();
+    onTestFinished(async () => void (await one.flushdb()));
+    const ann = async () => [await one.get('k'), await sleep(600_000).then(() => one.get('k'))];
+    const end: Situation['end'] = ({ ann }) => String(ann.result) === '1,';
+    expect(await warningsOf({ world, runs: { ann }, end })).toEqual([]);
+    expect(Math.ceil((await one.ttl('k')) / 600)).toBe(1);
+  });
+  test('a script whose source Holds has not seen gives lifetimes too, with a warning', async () => {
+    const hash = String(
+      await one.script(
+        'LOAD',
+        "redis.call('SET', 'k', 1, 'EX', 600, 'NX') return redis.call('TTL', 'k')",
+      ),
+    );
+    const minutes = async () => Math.round(Number(await one.evalsha(hash, 0)) / 60);
+    const ann = async () => [await minutes(), await sleep(300_000).then(minutes)];
+    const end: Situation['end'] = ({ ann }) => String(ann.result) === '10,5';
+    expect(await warningsOf({ world, runs: { ann }, end })).toEqual([
+      expect.stringContaining('loaded before the check'),
+    ]);
+  });
+}
+
+export function expiry({ cache, io: [one], newRedis }: Setup): void {
+  const world = { cache };
+  test('an expiry is announced at its time', async () => {
+    const subscriber = newRedis();
+    onTestFinished(async () => {
+      subscriber.disconnect();
+      await one.config('SET', 'notify-keyspace-events', '');
+    });
+    await one.config('SET', 'notify-keyspace-events', 'Ex');
+    await subscriber.psubscribe('__keyevent@*__:expired');
+    async function ann() {
+      const start = Date.now();
+      await one.set('session', 1, 'PX', 5000);
+      await new Promise((resolve) => subscriber.once('pmessage', resolve));
+      return Date.now() - start;
+    }
+    const end: Situation['end'] = ({ ann }) => ann.result === 5000;
+    expect(await warningsOf({ world, runs: { ann }, end })).toEqual([]);
+  });
+  test('a field of a hash expires', async ({ skip }) => {
+    if ((await one.command('INFO', 'HEXPIRE'))[0] === null) skip('this needs Redis 7.4');
+    async function ann() {
+      await one.hset('locks', 'a', 1, 'b', 1);
+      await one.call('HEXPIRE', 'locks', 30, 'FIELDS', 1, 'a');
+      await sleep(10_000);
+      const left = await one.call('HPTTL', 'locks', 'FIELDS', 2, 'a', 'b');
+      await sleep(20_000);
+      return [left, await one.hkeys('locks')];
+    }
+    const end: Situation['end'] = ({ ann }) => String(ann.result) === '20000,-1,b';
+    expect(await warningsOf({ world, runs: { ann }, end })).toEqual([]);
+  });
+}
+
+export function idleTime({ cache, io: [one, two] }: Setup): void {
+  const world = { cache };
+  async function consume(name: string, client: Redis): Promise<void> {
+    if (await client.setnx('ready', 1))
+      await client
+        .multi()
+        .xadd('jobs', '1-1', 'job', 1)
+        .xgroup('CREATE', 'jobs', 'all', '0')
+        .xreadgroup('GROUP', 'all', name, 'STREAMS', 'jobs', '>')
+        .exec();
+    else if (
+      String(await client.xautoclaim('jobs', 'all', name, 600_000, '0').catch(() => '')).search(
+        'job,1',
+      ) < 0
+    )
+      return;
+    await client.multi().incr('handled').xack('jobs', 'all', '1-1').exec();
+  }
+  const consumers: Situation = {
+    world,
+    runs: { ann: () => consume('ann', one), bob: () => consume('bob', two) },
+    end: ({ cache }) => cache['handled'] === '1',
+    set: { interruptions: 1 },
+  };
+  holds('an entry of a stream that is acknowledged at once', consumers);
+  violates(
+    END,
+    'an entry that is claimed during a pause',
+    { ...consumers, set: { pause: 1 } },
+    'XAUTOCLAIM',
+  );
+}
