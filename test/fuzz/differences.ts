@@ -5,7 +5,10 @@ import { isWitness } from '../../checker/search/semantics/judge.ts';
 import type { Oracle } from './oracle.ts';
 import type { Trial } from './trial.ts';
 
-/** The ways in which the result of a search contradicts the oracle, one sentence each. */
+/**
+ * The ways in which the result of a search contradicts the oracle, one sentence each.
+ * @throws ModelError if one of its paths is not an execution of the model
+ */
 export function differencesOf(trial: Trial, found: Exploration, oracle: Oracle): readonly string[] {
   const { properties } = trial.configuration;
   const isViolated = (index: number) =>
@@ -18,6 +21,8 @@ export function differencesOf(trial: Trial, found: Exploration, oracle: Oracle):
     found.stopped === 'states'
       ? states < oracle.unreduced.states
       : found.stopped === 'depth' && depth !== undefined;
+  // A wrong step can leave all counts intact, for example if it mirrors the right one.
+  for (const path of found.samples?.slice(0, 4) ?? []) oracle.replay(path);
   return [
     found.failure && `a function threw: ${found.failure.error.message}`,
     found.asymmetry && `the symmetry was rejected: ${found.asymmetry}`,

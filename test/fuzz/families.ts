@@ -2,6 +2,7 @@ import type { Spec } from '../../checker/index.ts';
 import type { Dice } from './dice.ts';
 import { collections } from './families/collections.ts';
 import { liveness } from './families/liveness.ts';
+import { networks } from './families/networks.ts';
 import { numbers } from './families/numbers.ts';
 import { protocolLiveness } from './families/protocol-liveness.ts';
 import { protocols } from './families/protocols.ts';
@@ -22,14 +23,15 @@ export interface Family {
 }
 
 export const FAMILIES: readonly Family[] = [
-  { name: 'numbers', draw: numbers, weight: 12, trials: 16 },
-  { name: 'collections', draw: collections, weight: 4, trials: 8 },
-  { name: 'structured-values', draw: structuredValues, weight: 1, trials: 4 },
-  { name: 'symmetric', draw: symmetric, weight: 3, trials: 8 },
-  { name: 'protocols', draw: protocols, weight: 8, trials: 10 },
-  { name: 'liveness', draw: liveness, weight: 6, trials: 6 },
-  { name: 'protocol-liveness', draw: protocolLiveness, weight: 3, trials: 4 },
-  { name: 'refinement', draw: refinement, weight: 2, trials: 8 },
-  { name: 'rising-numbers', draw: risingNumbers, weight: 2, trials: 4 },
-  { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 3 },
+  { name: 'numbers', draw: numbers, weight: 9, trials: 20 },
+  { name: 'collections', draw: collections, weight: 4, trials: 6 },
+  { name: 'structured-values', draw: structuredValues, weight: 1, trials: 3 },
+  { name: 'symmetric', draw: symmetric, weight: 2, trials: 6 },
+  { name: 'protocols', draw: protocols, weight: 8, trials: 6 },
+  { name: 'networks', draw: networks, weight: 6, trials: 4 },
+  { name: 'liveness', draw: liveness, weight: 4, trials: 6 },
+  { name: 'protocol-liveness', draw: protocolLiveness, weight: 4, trials: 3 },
+  { name: 'refinement', draw: refinement, weight: 3, trials: 10 },
+  { name: 'rising-numbers', draw: risingNumbers, weight: 3, trials: 1 },
+  { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
 ];

@@ -24,7 +24,7 @@ import { formulaName } from './properties.ts';
 
 /** Smaller models say little, and larger ones take the reference semantics too long. */
 const MIN_STATES = 6;
-const MAX_STATES = 80;
+const MAX_STATES = 70;
 
 /** Liveness under rising numbers is decided on a model in which they wrap around at this value, which exceeds every window. */
 const WRAP_AROUND = 5;
@@ -99,14 +99,17 @@ export class Oracle {
     return this.#reduced;
   }
 
-  /**
-   * Whether a path violates or witnesses a property.
-   * @throws ModelError if it is not an execution of the model
-   */
+  /** @throws ModelError if the path is not an execution of the model */
+  replay(path: Path): readonly Run[] {
+    const system = this.#system;
+    const starts = system.initial.map((start): Run => ({ system, start, steps: [] }));
+    return runsOf(this.#configuration, path, starts);
+  }
+
+  /** Whether a path violates or witnesses a property. */
   confirms(property: Property<Subject>, path: Path): boolean {
     const [configuration, system] = [this.#configuration, this.#system];
-    const starts = system.initial.map((start): Run => ({ system, start, steps: [] }));
-    return runsOf(configuration, path, starts).some((run) => {
+    return this.replay(path).some((run) => {
       if (isLiveness(property.kind))
         return (
           typeof examineLasso(configuration, property, run, path.loop ?? path.steps.length) !==

@@ -63,11 +63,12 @@ export const livenessProperties = <S extends Subject>(
   terms: readonly FairTerm[],
   overProcesses?: () => OverState<S>,
 ): Properties<S> =>
-  times(2 + dice.below(3), (index): Properties<S> => {
+  times(3 + dice.below(3), (index): Properties<S> => {
     const name = `liveness ${index}`;
+    const strengths = dice.pick([weak], [strong], [weak, strong]);
     const fairness = terms
-      .filter(() => !dice.oneIn(4))
-      .map((term) => dice.pick(weak, weak, strong)(term));
+      .filter(() => !dice.oneIn(6))
+      .map((term) => dice.pick(...strengths)(term));
     const kind = dice.below(4);
     const declared = (trigger: OverState<S>, goal: OverState<S>) =>
       [eventually, alwaysEventually, eventuallyAlways][kind]?.<S>(name, goal, { fairness }) ??

@@ -6,9 +6,9 @@ import { allOf, asActions, type Dice, times } from './dice.ts';
 
 export type RoleName = 'a' | 'b';
 type Timer = 't' | 'u';
-type Message = { readonly kind: 'm' | 'n'; readonly value: number };
+export type Message = { readonly kind: 'm' | 'n'; readonly value: number };
 type Received = Message & { readonly from: ProcessId };
-type Known = Context<RoleName, Timer>;
+export type Known = Context<RoleName, Timer>;
 
 export interface Local {
   readonly x: number;
@@ -22,7 +22,7 @@ export const { protocol, role, send, sendAll, start, step, stop } = vocabulary<
   Timer
 >();
 
-const FIRST: Local = { x: 0, y: 0, peer: null };
+export const FIRST: Local = { x: 0, y: 0, peer: null };
 const LocalRecord = Record(FIRST, 'Local');
 
 /** The features that the roles of a protocol have. */
@@ -81,7 +81,20 @@ function reactionOf(dice: Dice, features: Features, made: (local: Local) => Loca
   };
 }
 
-export function roleOf(dice: Dice, features: Features, actions: number) {
+/** Draws the two roles of a protocol. Role `a` has `count` processes, and role `b` has one. */
+export type DrawRoles = (
+  dice: Dice,
+  features: Features,
+  count: number,
+) => Readonly<{ [Name in RoleName]: ReturnType<typeof role<Local>> }>;
+
+/** Roles whose handlers and actions are all random. */
+export const reactingRoles: DrawRoles = (dice, features, count) => ({
+  a: reactingRole(dice, features, count === 1 ? 1 : dice.below(2)),
+  b: reactingRole(dice, features, dice.pick(1, 1, 2)),
+});
+
+function reactingRole(dice: Dice, features: Features, actions: number) {
   const { below, oneIn, pick } = dice;
   const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
   const spontaneous = () => {
@@ -94,7 +107,7 @@ export function roleOf(dice: Dice, features: Features, actions: number) {
   };
   const [opening, starts, lie] = [
     effectOf(dice, { ...features, hasTimers: false }),
-    below(12),
+    below(8),
     messageOf(dice),
   ];
   return role<Local>({

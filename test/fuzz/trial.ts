@@ -8,7 +8,7 @@ import { NODE_INSPECTOR } from '../../checker/search/diagnostics/hidden-state/no
 import type { Exploration } from '../../checker/search/engine/engine.ts';
 import { fastEngine } from '../../checker/search/engine/fast/index.ts';
 import type { SizeLimits } from '../../checker/search/engine/fast/size-limits.ts';
-import type { SearchOptions } from '../../checker/search/engine/result.ts';
+import type { SearchLimits, SearchOptions } from '../../checker/search/engine/result.ts';
 import { withSizeLimits } from '../reference/size-limits.ts';
 import type { Dice } from './dice.ts';
 import type { Oracle } from './oracle.ts';
@@ -31,24 +31,24 @@ export interface Trial {
 export function drawTrial(dice: Dice, whole: Configuration, oracle: Oracle): Trial {
   const { below, oneIn, pick } = dice;
   const configuration = { ...whole, properties: drawProperties(dice, whole, oracle) };
-  const { states, depth } = oracle.unreduced;
   const hasLiveness = configuration.properties.some(({ kind }) => isLiveness(kind));
-  const isOnDisk = !hasLiveness && oneIn(16);
+  const isOnDisk = !hasLiveness && oneIn(12);
   const options: SearchOptions = {
     engine: pick('auto', 'auto', 'fast', 'plain', 'plain'),
     strategy: !isOnDisk && oneIn(6) ? 'dfs' : 'bfs',
     seed: 1,
     symmetry: !oneIn(3),
     keepGoing: !oneIn(4),
-    limits: {
-      ...RUNAWAY,
-      ...(oneIn(12) && pick({ states: 1 + below(states + 1) }, { depth: 1 + below(depth + 1) })),
-    },
+    limits: { ...RUNAWAY, ...(oneIn(isOnDisk ? 2 : 12) && drawLimit(dice, oracle)) },
   };
-  const disk = { mostKeys: pick(1, 4, 12, 1000), ...(oneIn(3) && { crashAt: 2 + below(10) }) };
-  const sizeLimits = oneIn(4) ? {} : drawSizeLimits(dice, states);
+  const disk = { mostKeys: pick(1, 1, 4, 12, 1000), ...(oneIn(6) && { crashAt: 2 + below(10) }) };
+  const sizeLimits = oneIn(4) ? {} : drawSizeLimits(dice, oracle.unreduced.states);
   return { configuration, options, sizeLimits, ...(isOnDisk && { disk }) };
 }
+
+/** A limit that cuts the search short, or one that just suffices. */
+const drawLimit = ({ below, pick }: Dice, { unreduced: { states, depth } }: Oracle): SearchLimits =>
+  pick({ states }, { states }, { states: 1 + below(states) }, { depth: 1 + below(depth + 1) });
 
 /** Most random properties are decided at once or never, so this prefers the others. It keeps few, so that they read little. */
 function drawProperties(

@@ -2,12 +2,13 @@
 import { action, each, eachPair, type Spec, stepsOf } from '../../../checker/index.ts';
 import { type Dice, not } from '../dice.ts';
 import { livenessProperties, safetyProperties } from '../properties.ts';
-import { localAtom } from '../protocol-roles.ts';
+import { localAtom, reactingRoles } from '../protocol-roles.ts';
+import { scriptedRoles } from './networks.ts';
 import { type Subject, tinyProtocol } from './protocols.ts';
 
 export function protocolLiveness(dice: Dice): Spec {
   const { oneIn, pick } = dice;
-  const model = tinyProtocol(dice, !oneIn(4));
+  const model = tinyProtocol(dice, pick(reactingRoles, scriptedRoles), !oneIn(4));
   const terms = [
     ...pick(
       ['act0', 'deliver'],

@@ -25,7 +25,14 @@ import type { EnvironmentDefinition } from '../../../checker/language/spec/envir
 import { FAULTS } from '../../../checker/language/spec/faults.ts';
 import { allOf, type Condition, type Dice, not, times } from '../dice.ts';
 import { type Properties, safetyProperties, type TinyModel } from '../properties.ts';
-import { type Local, localAtom, protocol, type RoleName, roleOf } from '../protocol-roles.ts';
+import {
+  type DrawRoles,
+  type Local,
+  localAtom,
+  protocol,
+  type RoleName,
+  reactingRoles,
+} from '../protocol-roles.ts';
 
 interface History {
   readonly first: number;
@@ -67,7 +74,9 @@ const UNTIMED_FAULTS: readonly Environment[] = [
   { faults: { crash: 1, restart: 1 }, connections: 'all' },
   { faults: { crash: 'unlimited', restart: 'unlimited' }, connections: ['m'] },
   { faults: { pause: 1 } },
+  { faults: { pause: 'unlimited' } },
   { faults: { partition: 1 } },
+  { faults: { partition: 'unlimited' }, partitions: 'both' },
   { faults: { partition: 1 }, partitions: 'one-way' },
   { faults: { byzantine: 1 } },
 ];
@@ -112,7 +121,11 @@ function observed(
   };
   const isOrdered = dice.oneIn(2);
   return observe(model, {
-    initial: { first: 0, second: 0, who: Set<ProcessId>() },
+    initial: ({ a, b }) => ({
+      first: Number(a.merge(b).some(({ y }) => y > 0)),
+      second: 0,
+      who: Set<ProcessId>(),
+    }),
     note: { a: note(), b: note() },
     record: (old: History, { field, self }: { field: 'first' | 'second'; self: ProcessId }) => {
       if (field === 'first' || !isOrdered) return { ...old, [field]: Math.min(2, old[field] + 1) };
@@ -149,15 +162,13 @@ function processAtomOf(dice: Dice, isObserved: boolean): Condition<Local, About<
   );
 }
 
-export function tinyProtocol(dice: Dice, isCyclic = false): TinyProtocol {
+export function tinyProtocol(dice: Dice, drawRoles: DrawRoles, isCyclic = false): TinyProtocol {
   const { below, oneIn, pick } = dice;
   const [hasTimers, isObserved, count] = [oneIn(3), oneIn(3), pick(1, 1, 1, 1, 2, 2, 2, 3)];
   const environment = environmentOf(dice, hasTimers);
   const features = { hasTimers, isCyclic, hasAlphabet: environment.faults?.byzantine === 1 };
-  const roles = {
-    a: { count, symmetric: true, role: roleOf(dice, features, count === 1 ? 1 : below(2)) },
-    b: { count: 1, role: roleOf(dice, features, pick(1, 1, 2)) },
-  };
+  const { a, b } = drawRoles(dice, features, count);
+  const roles = { a: { count, symmetric: true, role: a }, b: { count: 1, role: b } };
   const plain = protocol<Locals>({ name: 'protocol', roles: () => roles });
   const model = isObserved ? observed(dice, plain) : plain;
   const processAtom = () => processAtomOf(dice, isObserved);
@@ -228,6 +239,6 @@ const roleProperties = (dice: Dice, { processAtom }: TinyProtocol): Properties<S
   });
 
 export function protocols(dice: Dice): Spec {
-  const model = tinyProtocol(dice, dice.oneIn(6));
+  const model = tinyProtocol(dice, reactingRoles, dice.oneIn(6));
   return model.specWith([...safetyProperties(dice, model, 8), ...roleProperties(dice, model)]);
 }

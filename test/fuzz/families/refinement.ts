@@ -3,6 +3,7 @@ import { behaviour, refines, type Spec, system } from '../../../checker/index.ts
 import type { Subject } from '../../../checker/language/model/subject.ts';
 import { allOf, asActions, type Dice, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
+import { reactingRoles } from '../protocol-roles.ts';
 import { numberMachine } from './numbers.ts';
 import { tinyProtocol } from './protocols.ts';
 
@@ -37,5 +38,5 @@ function refining<S extends Subject>(dice: Dice, model: TinyModel<S>): Spec {
 
 export const refinement = (dice: Dice): Spec =>
   dice.oneIn(3)
-    ? refining(dice, tinyProtocol(dice))
+    ? refining(dice, tinyProtocol(dice, reactingRoles))
     : refining(dice, numberMachine(dice, dice.oneIn(2)));

@@ -50,6 +50,7 @@ function changeOf({ below, pick }: Dice): Change {
     (state) => ({ held: state.held.filter((epoch) => epoch >= state[one]) }),
     ({ issued }) => ({ issued: issued.next }),
     ({ issued }) => ({ used: issued }),
+    ({ issued }) => ({ issued: issued.next, used: issued.next }),
     () => ({ n }),
   );
 }
@@ -60,7 +61,7 @@ export function risingNumbers(dice: Dice): Spec {
     times(4 + below(3), () => {
       const guard = allOf(pick(0, 0, 1), () => atomOf(dice));
       const first = changeOf(dice);
-      const second: Change = oneIn(3) ? changeOf(dice) : () => ({});
+      const second: Change = oneIn(2) ? changeOf(dice) : () => ({});
       return (state: State) => guard(state, undefined) && { ...first(state), ...second(state) };
     }),
   );
