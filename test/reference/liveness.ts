@@ -121,7 +121,8 @@ function speaksOf(term: FairTerm, transition: Transition, configuration: Configu
       transition.action === term.action &&
       (term.of === undefined || isAbout(transition, term.of, configuration))
     );
-  if (model.kind !== 'protocol' || (kind !== 'act' && kind !== 'deliver')) return false;
+  if (model.kind !== 'protocol' || (kind !== 'act' && kind !== 'timer' && kind !== 'deliver'))
+    return false;
   return isOfRole(transition.process, term.role, model.processes);
 }
 
@@ -142,6 +143,7 @@ function isAbout(transition: Transition, of: Json, { model }: Configuration): bo
 const isCalled = (transition: Transition, name: string): boolean =>
   !('action' in transition) &&
   (transition.kind === name ||
+    (transition.kind === 'timer' && name === `timer ${transition.timer}`) ||
     (transition.kind === 'deliver' && name === `receive ${transition.message.kind}`));
 
 const hasAction = (model: ModelInstance, name: string): boolean =>
