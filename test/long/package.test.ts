@@ -12,8 +12,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { EXAMPLES, follow, importsFrom, pages } from '../pages.ts';
+import { missingPostgres } from '../servers.ts';
+import { testPostgres } from './servers/test-postgres.ts';
 
 /** The projects of users, outside of the repository. */
 const folder = mkdtempSync(join(tmpdir(), 'holds-users-'));
@@ -230,6 +232,98 @@ test('models need no module of Node, so that a browser can run them', () => {
   const entry = join(installed, 'dist/index.js');
   done(project, `${esbuild} ${entry} --bundle --platform=browser --outfile=bundle.js`);
 });
+
+test('a CommonJS spec shares one copy of Holds with the command', { timeout: 120_000 }, () => {
+  const spec = `const holds = require('holds');
+const { one } = require('./one.mjs');
+if (one !== holds.spec) throw new Error('Holds was loaded twice.');
+module.exports = require('./specs/lock-server.ts');`;
+  written('packed', { 'own.cjs': spec, 'one.mjs': "export { spec as one } from 'holds';" });
+  expect(done(project, 'npx --no holds check own.cjs')).toContain('HOLDS  lock-server');
+  expect(done(project, 'node --print require.resolve("holds")')).toContain(
+    process.features.require_module ? 'dist/index.js' : 'index.cjs',
+  );
+  for (const name of ['own.cjs', 'one.mjs']) rmSync(join(project, name));
+});
+
+/** The settings of a new NestJS project. */
+const NEST = {
+  'package.json': JSON.stringify({
+    jest: {
+      testRegex: '\\.spec\\.[jt]s$',
+      transform: { '\\.ts$': 'ts-jest' },
+      testTimeout: 120_000,
+    },
+  }),
+  'tsconfig.json': JSON.stringify({
+    compilerOptions: { module: 'commonjs', target: 'ES2021', strict: true, skipLibCheck: true },
+  }),
+};
+
+const JEST = `jest@30.5.2 ts-jest@29.4.15 typescript@5.9.3 @types/jest@30.0.0 pg@${devDependencies.pg} @types/pg@${devDependencies['@types/pg']}`;
+
+const bookingTest = (url: string) => `
+import 'holds/jest';
+import { atEnd, inEveryOrder, postgres, spec } from 'holds';
+import { Pool } from 'pg';
+
+const pool = new Pool({ connectionString: '${url}' });
+afterAll(() => pool.end());
+const count = async () => (await pool.query('SELECT * FROM bookings')).rowCount;
+async function book(guest: string) {
+  if ((await count()) === 0) await pool.query('INSERT INTO bookings VALUES ($1)', [guest]);
+}
+
+test('two guests book one slot', async () => {
+  const runs = { ann: () => book('ann'), bob: () => book('bob') };
+  const model = inEveryOrder({ name: 'booking', world: { db: postgres('${url}') }, runs });
+  const oneBooking = atEnd('one booking', async () => expect(await count()).toBe(1));
+  const booking = spec(model, { about: 'two guests, one slot', properties: [oneBooking] });
+  await expect(booking).toBeViolated({ by: 'one booking' });
+});
+`;
+
+/** Needs the modules of Node.js and the real `process`, which all test files share. */
+const SANDBOX_TEST = `
+const { inEveryOrder, invariant, spec } = require('holds');
+const { check } = require('holds/check');
+const { setTimeout } = require('node:timers/promises');
+
+async function ann({ store }) {
+  await setTimeout(3_600_000);
+  Promise.reject(new Error('forgotten'));
+  await store.get();
+}
+const store = { get: async () => 1 };
+
+test.each([[{ store }], [() => ({ store })]])('an unhandled rejection is found', async (world) => {
+  const model = inEveryOrder({ name: 'late', world, runs: { ann } });
+  const { counterexample } = await check(spec(model, { about: 'x', properties: [invariant('true', () => true)] }));
+  expect(counterexample.text).toContain('ann dies of an uncaught Error: forgotten');
+});
+`;
+
+test.skipIf(missingPostgres)(
+  'plain Jest with CommonJS finds a race on a real server, in the oldest supported Node.js',
+  { timeout: 600_000 },
+  async () => {
+    const database = await testPostgres();
+    onTestFinished(database.stop);
+    await database.seed('CREATE TABLE bookings (guest text)');
+    const place = written('nest', {
+      ...NEST,
+      'booking.spec.ts': bookingTest(database.url),
+      'first.spec.js': SANDBOX_TEST,
+      'second.spec.js': SANDBOX_TEST,
+    });
+    done(place, `npm install --no-audit ${PACKED} ${JEST}`);
+    const jest = 'npx --yes --package=node@20.15.0 node node_modules/jest/bin/jest.js';
+    const out = done(place, `${jest} --runInBand --no-cache --no-colors`);
+    expect(out).toContain('5 passed, 5 total');
+    expect(out).not.toContain('Warning');
+    expect(done(place, 'npx tsc --noEmit --module node16')).toBe('');
+  },
+);
 
 /** Published packages, each with the version that has a reported race, and the one that corrects it. */
 const RACES = {

@@ -3,8 +3,8 @@
 // at each installation that the package has a script.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { buildSync } from 'esbuild';
+import { dirname, join, posix, relative } from 'node:path';
+import { build, buildSync } from 'esbuild';
 
 const FROM = 'checker';
 const TO = 'dist';
@@ -77,6 +77,49 @@ function licencesOf({ inputs }) {
     return `${name}: ${license}\n\n${file ? readFileSync(join(path, file), 'utf8') : ''}`;
   });
   return `/*!\n${texts.join('\n')}*/\n`;
+}
+
+await buildCommonJs(join(TO, 'commonjs'));
+
+/**
+ * Jest, and Node.js before 20.19, cannot require an ES module. They get one bundle, in which each entry point is evaluated when it is first
+ * required.
+ */
+async function buildCommonJs(folder) {
+  const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const entries = Object.values(exports).flatMap(({ require: file, default: module }) =>
+    file ? [[posix.basename(file, '.cjs'), posix.join('../..', module)]] : [],
+  );
+  // Modules find the kernel and other files relative to their own places.
+  const withOwnUrl = ({ path }) => {
+    const place = JSON.stringify(relative(folder, path).replaceAll('\\', '/'));
+    const url = `require('node:url').pathToFileURL(require('node:path').join(__dirname, ${place})).href`;
+    const code = readFileSync(path, 'utf8');
+    if (!code.includes('import.meta.url')) return undefined;
+    return { contents: `const $url = ${url};\n${code.replaceAll('import.meta.url', '$$url')}` };
+  };
+  const loaders = entries.map(([name, module]) => `exports.${name} = () => require('${module}');`);
+  mkdirSync(folder);
+  await build({
+    stdin: { contents: loaders.join('\n'), resolveDir: folder },
+    outfile: join(folder, 'holds.cjs'),
+    bundle: true,
+    platform: 'node',
+    packages: 'external',
+    keepNames: true,
+    logLevel: 'error',
+    // Node.js 20.15 lacks this function.
+    banner: {
+      js: "'use strict';\nprocess.getBuiltinModule ??= (name) => require('node:module').isBuiltin(name) ? require(name) : undefined;",
+    },
+    plugins: [{ name: 'own URL', setup: (it) => it.onLoad({ filter: /\.m?js$/ }, withOwnUrl) }],
+  });
+  for (const [name, module] of entries) {
+    const file = join(folder, name);
+    writeFileSync(`${file}.cjs`, `module.exports = require('./holds.cjs').${name}();\n`);
+    const reason = 'These are only the types of the ES module, which is not required.';
+    writeFileSync(`${file}.d.cts`, `// @ts-ignore ${reason}\nexport * from '${module}';\n`);
+  }
 }
 
 for (const folder of ['models', 'specs'])

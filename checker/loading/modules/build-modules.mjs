@@ -37,8 +37,9 @@ export const NODE_SETTINGS = {
   outfile: 'script.js',
   logLevel: 'silent',
   platform: 'node',
-  // Without this, esbuild adds the condition `module`, which Node.js does not have.
-  conditions: [],
+  // Without a list, esbuild adds the condition `module`, which Node.js does not have. This one keeps `require('holds')` from adding a
+  // second copy of Holds.
+  conditions: ['holds-bundle'],
   keepNames: true,
   // A script has no module loader, so import() becomes require().
   supported: { 'dynamic-import': false },

@@ -1,4 +1,5 @@
 import { currentRuntime, type Runtime } from './runtime.ts';
+import { shared } from './shared.ts';
 
 /** What a replaced function does while Holds runs code. */
 export type Replacement = (runtime: Runtime, ...args: readonly unknown[]) => unknown;
@@ -14,8 +15,15 @@ interface Call {
   readonly original: (...args: readonly unknown[]) => unknown;
 }
 
-/** Marks the functions that Holds has installed, for all copies of this module. */
-export const REPLACED = Symbol.for('holds.replaced');
+/** Marks the functions that Holds has installed, for all copies of this module that have the same global object. */
+export const REPLACED = shared('holds.replaced', () => Symbol('replaced'));
+
+/** Leads from an installed function to the one that it has replaced. */
+const ORIGINAL = Symbol.for('holds.original');
+
+/** Jest gives each test file its own global object and its own Holds, but all share the modules of Node.js. Each takes them over in turn. */
+const originalOf = <Found>(found: Found): Found =>
+  Object.hasOwn(Object(found), ORIGINAL) ? Reflect.get(Object(found), ORIGINAL) : found;
 
 export const isReplaced = (value: unknown): boolean =>
   typeof value === 'function' && REPLACED in value;
@@ -28,8 +36,9 @@ export function replaceIn(object: object, replacements: Replacements): void {
 
 /** Wraps one method of an object while Holds runs code. Wrapping it again has no effect. */
 export function wrapMethod(object: object, name: string, wrapper: Wrapper): void {
-  const real: unknown = Reflect.get(object, name);
-  if (isReplaced(real)) return;
+  const found: unknown = Reflect.get(object, name);
+  if (isReplaced(found)) return;
+  const real = originalOf(found);
   const value = function (this: unknown, ...args: readonly unknown[]) {
     const original = (...passed: readonly unknown[]) =>
       typeof real === 'function' ? Reflect.apply(real, this, passed) : undefined;
@@ -38,7 +47,8 @@ export function wrapMethod(object: object, name: string, wrapper: Wrapper): void
   };
   // Some functions have properties, such as `realpath.native` and `util.promisify.custom`.
   const { prototype: _, ...properties } = Object.getOwnPropertyDescriptors(real ?? {});
-  Object.defineProperties(value, { ...properties, [REPLACED]: { value: true } });
+  const marks = { [REPLACED]: { value: true }, [ORIGINAL]: { value: real } };
+  Object.defineProperties(value, { ...properties, ...marks });
   Reflect.defineProperty(object, name, { value, configurable: true, writable: true });
 }
 

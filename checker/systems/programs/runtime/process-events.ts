@@ -96,6 +96,8 @@ const LISTENER_METHODS = [
 export function replaceProcessEvents(): void {
   if (builtIn === undefined) return;
   replaceIn(process, { emit, exit });
+  // Jest gives a test a copy of `process`, but Node.js reports unhandled errors to the real one.
+  replaceIn(builtIn('node:vm').runInThisContext('process'), { emit });
   for (const name of LISTENER_METHODS)
     wrapMethod(process, name, (runtime, { args }) => {
       const emitter = emitterOf(runtime);

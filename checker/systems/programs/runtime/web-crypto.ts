@@ -26,7 +26,7 @@ const METHODS = {
 const RANDOMISED = /^(generateKey |sign (ECDSA|RSA-PSS|ML-DSA)|(encrypt|wrapKey) RSA-OAEP)/i;
 
 const THREAD = `
-const { port, done } = process.getBuiltinModule('node:worker_threads').workerData;
+const { port, done } = require('node:worker_threads').workerData;
 port.on('message', async ({ method, args }) => {
   try {
     port.postMessage({ value: await crypto.subtle[method](...args) });

@@ -16,7 +16,7 @@ export const abortSignal = {
     signal.reason,
     controllers.has(signal),
   ],
-  create() {
+  create(): AbortSignal {
     const controller = new AbortController();
     controllers.set(controller.signal, controller);
     return controller.signal;

@@ -1,0 +1,201 @@
+import { inspect } from 'node:util';
+import { UsageError } from '../../language/errors.ts';
+import { a, aBoolean, isObject, refuseUnlike } from '../../language/expected.ts';
+import { NO_HANG, NO_OPEN_TRANSACTION, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
+import { unknownName } from '../../language/nearest.ts';
+import type { Spec } from '../../language/spec/spec.ts';
+import { traceToText } from '../../output/render/trace-text.ts';
+import { diagnosticText } from '../../output/report/diagnostics.ts';
+import { counted } from '../../output/report/figures.ts';
+import { folded } from '../../output/report/layout.ts';
+import {
+  completedText,
+  declaredLimitText,
+  isUntested,
+  MISSED_BY_ENGINE,
+  unitOf,
+} from '../../output/report/outcome.ts';
+import { paintFor } from '../../output/report/paint.ts';
+import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
+import { NO_EXCEPTION } from '../../search/trace/failure.ts';
+import type { Trace } from '../../search/trace/trace.ts';
+import type { RecordedCall } from '../../systems/histories/called-object.ts';
+import {
+  type CheckedHistory,
+  checkHistory,
+  type HistoryOptions,
+} from '../../systems/histories/check-history.ts';
+import { compareLog } from '../../systems/log/compare.ts';
+import { LogLines } from '../../systems/log/lines.ts';
+import { isLogMapping, type LogMapping } from '../../systems/log/mapping.ts';
+import { differenceTrace, isRun, logReport } from '../../systems/log/report/report.ts';
+import { LIVE_BOUNDS } from '../../systems/programs/reexecution/model.ts';
+import { LIVE_FAULTS } from '../../systems/programs/reexecution/program.ts';
+import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
+import type { Level } from '../../systems/transactions/levels.ts';
+import type { RecordedTransaction } from '../../systems/transactions/transaction.ts';
+import { type Checked, type CheckOptions, check } from './check.ts';
+
+/** Options of `toHold`. */
+export interface HoldOptions extends CheckOptions {
+  /** Whether a warning fails the test. Otherwise warnings are printed. */
+  readonly strict?: boolean;
+}
+
+/** Options of `toBeViolated`. */
+export interface ViolationOptions extends CheckOptions {
+  /** The name of the violated property. Default: any. */
+  readonly by?: string;
+}
+
+export interface SpecMatchers {
+  /** The lines of a log, or its text, are a run of the model of a mapping (see `logOf`), and violate no property of its spec. */
+  toBeARunOf(mapping: LogMapping): void;
+  /** The calls of a `recorder` are linearizable: some order of them explains all answers of the object. */
+  toBeLinearizable<C extends Call, Answer, State>(
+    object: SequentialObject<C, Answer, State>,
+    options?: HistoryOptions,
+  ): void;
+  /** The recorded `transactions` are isolated from each other as a level promises: `toBeIsolated('snapshot isolation')`. */
+  toBeIsolated(level: Level): void;
+  /** The recorded `transactions` have the answers that they would have one after the other. */
+  toBeSerializable(): void;
+  /** The spec holds in all its scopes, and every witness is reached. */
+  toHold(options?: HoldOptions): Promise<void>;
+  /** The spec, or a variant of it, violates a property: `toBeViolated({ variant: 'no-lock', by: 'two never write' })`. */
+  toBeViolated(options?: ViolationOptions): Promise<void>;
+}
+
+/** What a test runner passes to a matcher as `this`. */
+interface Context {
+  readonly isNot: boolean;
+}
+
+/** The argument of `expect.extend`, which is the same in Vitest and Jest. */
+export const matchers = {
+  toBeARunOf(log: string | Iterable<unknown>, mapping: LogMapping) {
+    refuseUnlike('toBeARunOf', EXPECTED, { log, mapping });
+    const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split('\n') });
+    const compared = lines ? compareLog(mapping, lines, lines) : compareLog(mapping, log);
+    const trace = differenceTrace(compared);
+    return {
+      pass: isRun(compared),
+      message: () => logReport(compared, paintFor(false), trace && traceToText(trace)),
+    };
+  },
+  toBeLinearizable<C extends Call, Answer, State>(
+    this: Context,
+    history: readonly RecordedCall<C>[],
+    object: SequentialObject<C, Answer, State>,
+    options?: HistoryOptions,
+  ) {
+    return holding(this.isNot, checkHistory(history, object, options));
+  },
+  toBeIsolated(this: Context, history: readonly RecordedTransaction[], level: Level) {
+    return holding(this.isNot, checkTransactions(history, level));
+  },
+  toBeSerializable(this: Context, history: readonly RecordedTransaction[]) {
+    return holding(this.isNot, checkTransactions(history));
+  },
+  async toHold(this: Context, spec: Spec, { strict = false, ...options }: HoldOptions = {}) {
+    refuseUnlike('toHold', { strict: aBoolean }, { strict });
+    const checked = await check(spec, options);
+    const warnings = warningsOf(checked);
+    const holds =
+      checked.outcome === 'holds' &&
+      checked.unreached.length === 0 &&
+      !isUntested(checked) &&
+      !(strict && warnings.length > 0);
+    const shown = checked.diagnostics
+      .filter((one) => warnings.includes(one) || one.code === 'sampled-symmetry')
+      .map(diagnosticText);
+    // A test runner shows the message only if the test fails.
+    if (holds) for (const text of shown) console.warn(`${spec.name}: ${text}`);
+    return {
+      pass: passes(this.isNot, checked, holds),
+      message: () => [`${spec.name}: ${textOf(checked)}`, ...shown].join('\n\n'),
+    };
+  },
+  async toBeViolated(this: Context, spec: Spec, { by, ...options }: ViolationOptions = {}) {
+    const checked = await check(spec, options);
+    // Otherwise `.not.toBeViolated({ by })` would pass with any other name.
+    const builtIn = [NO_EXCEPTION, NO_TASK_FAILURE, NO_HANG, NO_OPEN_TRANSACTION];
+    const names = [
+      ...(spec.model.isReexecuted ? builtIn : builtIn.slice(0, 2)),
+      ...checked.properties.map(({ name }) => name),
+    ];
+    if (by !== undefined && !names.includes(by))
+      throw new UsageError(`${spec.name}: ${unknownName('property', by, names)}`);
+    const { counterexample } = checked;
+    const isBroken =
+      counterexample !== undefined && (by === undefined || counterexample.property === by);
+    return {
+      pass: passes(this.isNot, checked, isBroken),
+      message: () =>
+        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${textOf(checked)}`,
+    };
+  },
+};
+
+const EXPECTED = {
+  log: a(
+    'the lines of a log, or the whole log as a string',
+    (value) => typeof value === 'string' || (isObject(value) && Symbol.iterator in value),
+  ),
+  mapping: a('created with logOf', isLogMapping),
+};
+
+/** Whether a matcher passes. After an inconclusive search both the expectation and its opposite fail. */
+const passes = (
+  isNot: boolean,
+  { outcome, missedLimit }: Pick<Checked, 'outcome' | 'missedLimit'>,
+  answer: boolean,
+): boolean => (outcome === 'inconclusive' || missedLimit !== undefined ? isNot : answer);
+
+/** The result of a matcher for recorded calls or transactions. */
+const holding = (isNot: boolean, checked: Pick<CheckedHistory, 'outcome' | 'text'>) => ({
+  pass: passes(isNot, checked, checked.outcome === 'holds'),
+  message: () => checked.text,
+});
+
+/** The result of a check as text, with the counterexample. */
+function textOf(checked: Checked): string {
+  const { outcome, unreached, reexecution, counterexample } = checked;
+  const size = `${checked.states} ${unitOf(checked)}s`;
+  if (checked.missedLimit !== undefined)
+    return declaredLimitText(checked.missedLimit, unitOf(checked));
+  if (counterexample !== undefined) {
+    const { property, text, trace } = counterexample;
+    const steps = reexecution === undefined ? text : withFoldedChanges(text);
+    const isMissed = checked.properties.some(({ foundByAudit }) => foundByAudit);
+    return `"${property}" is violated.\n\n${steps}${replayHint(trace)}${isMissed ? `\n${MISSED_BY_ENGINE}` : ''}`;
+  }
+  if (checked.from?.exhausted)
+    return `the search is inconclusive: it found no violation in the ${size} reachable from the end of the trace, but did not check other executions. To expect this result, call check() and test that from.exhausted is true.`;
+  if (outcome === 'inconclusive')
+    return `the search is inconclusive: it stopped after ${size}.${reexecution ? ` ${completedText(reexecution)}` : ''}`;
+  if (unreached.length > 0)
+    return `no property is violated, but these witnesses were never reached: ${unreached.join(', ')}.`;
+  if (isUntested(checked)) return 'no property is violated, but nothing was tested.';
+  const { length } = warningsOf(checked);
+  return `holds in all ${size}${length === 0 ? '' : `, with ${counted(length, 'warning')}`}.`;
+}
+
+/** A step on a real server may change many wide rows. They have an indented line of their own, whereas a statement is best read unbroken. */
+const withFoldedChanges = (trace: string): string =>
+  trace.replace(/^ {6}.*$/gm, (line) => folded(line).join('\n'));
+
+/** The options that run only the schedule of a trace, if it has one. */
+function replayHint({ schedule, variant, parameters }: Trace): string {
+  if (schedule === undefined) return '';
+  const isIrrelevant = (name: string, value: unknown) =>
+    name in LIVE_BOUNDS || (value === 0 && LIVE_FAULTS.some((fault) => fault === name));
+  const set = Object.entries(parameters).filter(([name, value]) => !isIrrelevant(name, value));
+  const options = {
+    ...(variant !== null && { variant }),
+    ...(set.length > 0 && { set: Object.fromEntries(set) }),
+    schedule,
+  };
+  return `\nTo run only this interleaving: toHold(${inspect(options, { breakLength: Infinity, compact: true, maxArrayLength: null })})`;
+}
