@@ -1,4 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
+import { notePassword } from './passwords.ts';
 import type { ServerSettings } from './settings.ts';
 import { addressOf } from './sockets.ts';
 
@@ -76,6 +77,7 @@ export function endpointOf(name: string, { kind, url }: ServerSettings): Endpoin
   const path = host.startsWith('/') ? `${host.replace(/\/$/, '')}/.s.PGSQL.${port}` : undefined;
   const address = path ?? addressOf(host, port);
   const label = `${name} (${product} at ${address}/${database})`;
+  notePassword(password, `${label} ${user}`);
   if (asksForTls(parts.url))
     throw new ModelError(
       `${label}: the URL asks for TLS, but Holds must read the traffic to schedule it. Use a local server for tests, without TLS.`,
@@ -83,7 +85,3 @@ export function endpointOf(name: string, { kind, url }: ServerSettings): Endpoin
   const target = path === undefined ? { host: host.replace(/^\[|\]$/g, ''), port } : { path };
   return { label, address, target, database, user, password, parameters: parts.url.searchParams };
 }
-
-/** Hides the password of each URL in a message. */
-export const withoutPasswords = (message: string): string =>
-  message.replace(/(:\/\/[^\s:/]*:)\S*@/g, '$1…@').replace(/(password=)[^\s&]+/gi, '$1…');

@@ -4,6 +4,7 @@ import { changedSlots } from '../../../../search/semantics/abstract-step.ts';
 import type { StateForm } from '../../../../search/semantics/transition.ts';
 import type { Path, TraceStep } from '../../../../search/trace/trace.ts';
 import { headingOf } from '../../../../search/trace/trace-of.ts';
+import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.ts';
 import type { Execution } from '../execution.ts';
 import type { Line } from '../step-log.ts';
 import { Moment } from './evaluation.ts';
@@ -43,15 +44,16 @@ export class Recorder {
 /** The result of a decided property, with its trace. */
 export function resultOf(
   configuration: Configuration,
-  { name, kind, reason, stack }: Decision,
-  recording: Recording,
+  { name, kind, reason: unmasked, stack }: Decision,
+  { schedule, ...recording }: Recording,
 ): PropertyResult {
-  const path = pathOf(recording);
+  const reason = withoutPasswords(unmasked);
+  const path = pathOf(dataWithoutPasswords(recording));
   const steps = path.steps.map(({ transition, state }, at): TraceStep => {
     const changed = changedSlots(path.steps[at - 1]?.state ?? path.initial, state);
     return { transition, changed, sent: [] };
   });
-  const { initial, schedule } = recording;
+  const { initial } = path;
   const trace = {
     ...headingOf(configuration, { name, kind, reason, stack }),
     initial,
@@ -62,7 +64,7 @@ export function resultOf(
   return { name, kind, status, reason, path, trace, ...(stack?.length && { stack }) };
 }
 
-function pathOf({ initial, lines }: Recording): Path {
+function pathOf({ initial, lines }: Omit<Recording, 'schedule'>): Path {
   let state = initial;
   const steps = lines.map(({ lane, text, state: after = state }) => {
     state = after;

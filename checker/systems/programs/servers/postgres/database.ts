@@ -4,7 +4,8 @@ import { withAdvice } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
 import type { Actor } from '../contract.ts';
 import type { Database } from '../database.ts';
-import { type Endpoint, withoutPasswords } from '../url.ts';
+import { withoutPasswords } from '../passwords.ts';
+import type { Endpoint } from '../url.ts';
 import { poll } from '../waiting.ts';
 import { Backup } from './backup.ts';
 import {
