@@ -69,7 +69,10 @@ export function nodeFeatures({ db, rows, transaction, newPool }: Setup): void {
     end: () => !cached,
     set: { delay: 1 },
   });
+}
 
+export function otherSockets({ db, rows }: Setup): void {
+  const world = { db };
   const app = createServer((_, response) => void add(rows).then(() => response.end('ok')));
   const url = () => `http://127.0.0.1:${Object(app.address()).port}`;
   beforeAll(() => once(app.listen(0, '127.0.0.1'), 'listening').then(() => {}));
@@ -83,9 +86,14 @@ export function nodeFeatures({ db, rows, transaction, newPool }: Setup): void {
     runs: each('ann bob', request),
     end: added(2),
   });
+  violates(END, 'fetch to a server in this process', {
+    world,
+    runs: each('ann bob', async () => (await fetch(url())).text()),
+    end: added(2),
+  });
   isRejected(
     'a fetch without a fake',
-    { world, runs: { ann: () => fetch(url()) } },
+    { world, runs: { ann: () => fetch('http://bank.test') } },
     'no fake answers it',
   );
 }

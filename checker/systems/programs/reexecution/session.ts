@@ -9,6 +9,8 @@ import {
 } from '../runtime/live-context.ts';
 import { builtIn, shared } from '../runtime/shared.ts';
 import type { Scheduler, Servers } from '../servers/contract.ts';
+import { redirectAgents } from '../servers/http/agents.ts';
+import { redirectDispatcher } from '../servers/http/dispatcher.ts';
 import { openServers } from '../servers/server.ts';
 import { Execution } from './execution.ts';
 import { LiveFakes } from './live-fakes.ts';
@@ -59,6 +61,8 @@ export class Session {
     use: (session: Session) => Promise<Result>,
   ): Promise<Result> {
     requireGlobals();
+    redirectAgents();
+    redirectDispatcher();
     const members = createWorld(program);
     const replaced = replaceImports(program, members.fakes);
     const hasServers = Object.keys(members.servers).length > 0;

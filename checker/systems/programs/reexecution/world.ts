@@ -3,6 +3,7 @@ import { isObject } from '../../../language/expected.ts';
 import { textOf } from '../../../language/values/canonical.ts';
 import { driverOf } from '../fakes/driver.ts';
 import { replaceObject } from '../replaced-object.ts';
+import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { isPart, methodsOf } from '../snapshots/fake-data.ts';
 import { formOfLive } from './forms.ts';
@@ -99,6 +100,15 @@ export function responderTo(url: string, fakes: World): readonly [string, object
     ([, fake]) => typeof Reflect.get(fake, 'fetch') === 'function',
   );
   const withOrigin = (origin: string | undefined) =>
-    responders.find(([, fake]) => Reflect.get(fake, 'origin') === origin);
+    responders.find(([, fake]) => originOf(fake) === origin);
   return withOrigin(new URL(url).origin) ?? withOrigin(undefined);
 }
+
+function originOf(fake: object | undefined): string | undefined {
+  const origin: string | undefined = Object(fake).origin;
+  return origin !== undefined && URL.canParse(origin) ? new URL(origin).origin : origin;
+}
+
+/** A server of this process gets a `fetch` unless a fake names its origin. */
+export const isForOwnServer = (url: string, fakes: World): boolean =>
+  isOwnServer(url) && originOf(responderTo(url, fakes)?.[1]) === undefined;

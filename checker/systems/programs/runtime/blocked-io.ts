@@ -5,7 +5,7 @@ import { builtIn } from './shared.ts';
 
 /** Rejects files, the network and other processes before the running code reaches them, and hides its output. */
 export function blockIo(): void {
-  replaceIn(globalThis, { fetch: fetchFromFake });
+  replaceFetch();
   if (builtIn === undefined) return;
   const files = builtIn('node:fs');
   replaceUnlessLive(files, { ...allBlocked(files, 'fs'), writeSync });
@@ -44,11 +44,14 @@ function silence(object: object, name: string, silent: Replacement): void {
   );
 }
 
-const fetchFromFake: Replacement = (runtime, ...args) => {
-  const { live } = runtime;
-  if (live === undefined) return blocked('fetch', REPLACE_FETCH)(runtime);
-  return (async () => live.fetch(Reflect.construct(Request, args)))();
-};
+/** Rejects `fetch` in replayed code, and passes the requests of re-executed code to its executor. */
+export function replaceFetch(): void {
+  wrapMethod(globalThis, 'fetch', (runtime, { args, original }) => {
+    const { live } = runtime;
+    if (live === undefined) return blocked('fetch', REPLACE_FETCH)(runtime);
+    return (async () => live.fetch(Reflect.construct(Request, args), original))();
+  });
+}
 
 /** Replaces a function that the code may not use. */
 const blocked =

@@ -1,7 +1,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { answeringCalls } from '../../../language/values/refused-calls.ts';
 import { releaseStorages } from './async-context.ts';
-import { blockIo } from './blocked-io.ts';
+import { blockIo, replaceFetch } from './blocked-io.ts';
 import { replaceClockFunctions, replaceClockObjects } from './clock-functions.ts';
 import { isReplaced, replaceIn, replaceProperty } from './patch.ts';
 import { replaceProcessEvents, watchListeners } from './process-events.ts';
@@ -18,6 +18,7 @@ const hasFakeTimers = (): boolean => 'clock' in setTimeout;
 /** Replaces the functions that modules save when they are loaded, as in `promisify(setTimeout)`. Call it before the user's modules load. */
 export function replaceSavedFunctions(): void {
   watchListeners();
+  replaceFetch();
   if (hasFakeTimers()) return;
   replaceTimers();
   replaceClockFunctions();
@@ -65,7 +66,7 @@ export function requireGlobals(): void {
   if (areReplaced()) return;
   if (hasFakeTimers())
     throw new ModelError(
-      "setTimeout has been replaced by a test's fake timers. Holds provides its own clock, so call vi.useRealTimers() before the check.",
+      "setTimeout has been replaced by a test's fake timers. Holds provides its own clock, so call vi.useRealTimers() or jest.useRealTimers() before the check.",
     );
   // Reading the original functions is not an impurity of the model.
   answeringCalls(replaceGlobals);

@@ -35,7 +35,8 @@ export interface Runtime {
 export interface LiveHooks {
   /** Whether the code's output is hidden. */
   readonly isSilent: boolean;
-  fetch(request: Request): Promise<Response>;
+  /** @param send the real `fetch`, if the code has called that function */
+  fetch(request: Request, send?: (request: Request) => unknown): Promise<Response>;
   /** Ends the search with this error, even if the code catches it. */
   refuse(error: ModelError): void;
   /** The code has sent a message to another thread or process, as `import()` does, and may wait for the reply. */

@@ -1,4 +1,5 @@
 import type { Server, Socket } from 'node:net';
+import { shared } from '../runtime/shared.ts';
 import { addressOf } from './sockets.ts';
 
 /** The sockets and servers that keep this process alive. No public function lists those that were opened before Holds was loaded. */
@@ -7,15 +8,26 @@ export function activeHandles(): readonly unknown[] {
   return typeof list === 'function' ? list.call(process) : [];
 }
 
+const running = shared('holds.ownServers', () => new Set<OwnServers>());
+
+/** Whether a server of this process listens at the host and port of a URL. Tasks can reach it only without TLS. */
+export function isOwnServer(url: string): boolean {
+  const { protocol, hostname, port } = new URL(url);
+  const address = addressOf(hostname, port || 80);
+  return protocol === 'http:' && [...running].some((servers) => servers.listenAt(address));
+}
+
 /** The servers of this process, such as an application's HTTP server, and the traffic of tasks with them. */
 export class OwnServers {
   readonly #net = process.getBuiltinModule('node:net');
   readonly #listen = this.#net.Server.prototype.listen;
-  readonly #servers = new Set<Server>();
+  /** Each server, with the function that stops watching it. */
+  readonly #servers = new Map<Server, () => void>();
   readonly #clients = new Set<Socket>();
   readonly #accepted = new Set<Socket>();
 
   constructor() {
+    running.add(this);
     for (const handle of activeHandles()) {
       if (handle instanceof this.#net.Server) this.#watch(handle);
       if (handle instanceof this.#net.Socket && isAccepted(handle)) this.#accept(handle);
@@ -28,14 +40,17 @@ export class OwnServers {
     };
   }
 
-  /** Returns whether one of the servers listens at this address, and if so follows the socket's traffic. */
-  admits(socket: Socket, address: string | undefined): boolean {
-    const listensThere = (server: Server) => {
+  listenAt(address: string | undefined): boolean {
+    return [...this.#servers.keys()].some((server) => {
       const bound = server.address();
       return typeof bound === 'object' && bound && addressOf(bound.address, bound.port) === address;
-    };
+    });
+  }
+
+  /** Returns whether one of the servers listens at this address, and if so follows the socket's traffic. */
+  admits(socket: Socket, address: string | undefined): boolean {
     if (this.#clients.has(socket)) return true;
-    if (![...this.#servers].some(listensThere)) return false;
+    if (!this.listenAt(address)) return false;
     this.#clients.add(socket);
     return true;
   }
@@ -51,17 +66,19 @@ export class OwnServers {
   }
 
   close(): void {
+    running.delete(this);
     this.#net.Server.prototype.listen = this.#listen;
-    for (const server of this.#servers) server.off('connection', this.#accept);
+    for (const forget of this.#servers.values()) forget();
   }
 
   #watch(server: Server): void {
     if (this.#servers.has(server)) return;
-    this.#servers.add(server);
-    server.prependListener('connection', this.#accept).once('close', () => {
-      server.off('connection', this.#accept);
+    const forget = () => {
+      server.off('connection', this.#accept).off('close', forget);
       this.#servers.delete(server);
-    });
+    };
+    this.#servers.set(server, forget);
+    server.prependListener('connection', this.#accept).on('close', forget);
   }
 
   readonly #accept = (socket: Socket): void => void this.#accepted.add(socket);
