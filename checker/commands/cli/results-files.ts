@@ -54,17 +54,21 @@ export function resultsFiles(
   };
 }
 
-/** The results with the counts of the saved ones if these have an earlier format, so that only verdicts and settings are compared. */
+/**
+ * The results with the counts of the saved ones if these have an earlier format, so that only verdicts and settings are compared. The
+ * number of executions of re-executed code is never compared, because it changes whenever Holds learns to explore more.
+ */
 function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
-  if (results.format === undefined || earlier === undefined || earlier.format !== undefined)
-    return results;
+  if (results.format === undefined || earlier === undefined) return results;
+  const scopes = results.scopes.map((scope, at) => {
+    const { states, transitions, depth } = earlier.scopes[at] ?? scope;
+    return { ...scope, states, transitions, depth };
+  });
+  if (earlier.format !== undefined) return results.isReexecuted ? { ...results, scopes } : results;
   return {
     ...results,
-    scopes: results.scopes.map((scope, at) => {
-      const { states, transitions, depth } = earlier.scopes[at] ?? scope;
-      return { ...scope, states, transitions, depth };
-    }),
+    scopes,
     variants: results.variants.map((variant, at) => ({
       ...variant,
       steps: (earlier.variants[at] ?? variant).steps,
