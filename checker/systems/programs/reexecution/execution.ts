@@ -67,8 +67,8 @@ export class Execution implements Scene {
   moves(): readonly NamedMove[] {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isOver) return [];
-    const victims = this.serverMoves.victims();
-    if (victims.length > 0) return named(victims, names);
+    const choices = this.serverMoves.choices();
+    if (choices.length > 0) return named(choices, names);
     const possible = [
       ...taskMoves(this),
       ...this.serverMoves.moves(),

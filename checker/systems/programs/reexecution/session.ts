@@ -82,7 +82,11 @@ export class Session {
 
   /** What the servers have found in all executions so far. */
   get findings(): readonly Finding[] {
-    return [...this.#world.servers.clock.findings.values()];
+    return this.servers.findings;
+  }
+
+  get servers(): Servers<Task> {
+    return this.#world.servers;
   }
 
   /** Lets `drive` take the moves of a new execution, and then restores the servers. */

@@ -6,6 +6,7 @@ import { builtIn } from '../runtime/shared.ts';
 import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
 import { isCalledByUser } from './own-choices.ts';
 import type { Quiescence } from './quiescence.ts';
+import type { Sharing } from './sharing.ts';
 import { StepLog } from './step-log.ts';
 
 /** How one execution is run. */
@@ -18,6 +19,8 @@ export interface Mode {
   readonly isSerial?: boolean;
   /** Whether the code gets other random numbers and a later time than in all other executions. */
   readonly isVaried?: boolean;
+  /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
+  readonly sharing?: Sharing;
   /** Notes the random choices of the code. */
   readonly choices?: Pick<RandomChoices, 'note'> | undefined;
 }

@@ -1,9 +1,11 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
+import { type Finding, findingKey } from '../../../language/findings/finding.ts';
 import { Channel } from './channel.ts';
 import type { ServerClock } from './clock.ts';
 import type { Confinement } from './confinement.ts';
 import type { Actor, Connection, Scheduler } from './contract.ts';
+import type { SessionChanges } from './sessions/changes.ts';
 import type { Activity } from './waiting.ts';
 import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 
@@ -15,6 +17,9 @@ export interface Tap<Task extends Actor> {
   readonly clock: ServerClock;
   /** For each crashed task, how many more of its requests fail. Some code retries forever. */
   readonly crashed: WeakMap<Task, number>;
+  readonly sessionChanges: SessionChanges;
+  /** The warnings about what was not explored, by their keys. */
+  readonly findings: Map<string, Finding>;
   isHolding: boolean;
   /** Whether a request has been sent, or a connection has closed, since Holds last asked who waits for whom. */
   hasChanged: boolean;
@@ -63,13 +68,21 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   abstract readonly hasDeferredCommit: boolean;
   /** Whether the connection points to a database of the world. */
   abstract readonly isInWorld: boolean;
+  /** The channels to which it has subscribed during the check. */
+  abstract readonly addedChannels: readonly string[];
 
   /** Learns the state of a connection that was opened before the check. Resolves to false if it leads to another database. */
   abstract adopt(): Promise<boolean>;
   /** Makes the server send its outstanding notifications, if the connection listens. */
   abstract flushMessages(): Promise<unknown>;
-  /** Does what the server does when a connection ends, but keeps the connection. */
+  /** Ends the transaction as the end of the connection would. */
   abstract rollBack(): Promise<void>;
+  /** After `rollBack`, releases the session's locks, and undoes its changes as `SessionChanges` decides. */
+  abstract resetSession(): Promise<void>;
+  /** Whether the server would make this request's changes last without another word from the client. */
+  protected abstract mayCommit(request: Wire): boolean;
+  /** Whether the server's side of a connection that has closed is gone. */
+  protected abstract hasExited(): Promise<boolean>;
   /** Says how a request would reach data outside the world, as the rest of a sentence whose subject is its sender. */
   protected abstract trespassOf(request: Wire): string | undefined;
   /** The code of the error, if the response says that the server has not let the client in. */
@@ -117,6 +130,21 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     return this.messages[0];
   }
 
+  get waitsToCommit(): boolean {
+    const { pending } = this;
+    if (pending === undefined || pending.response || this.#isReleased) return false;
+    return this.mayCommit(pending.request);
+  }
+
+  get isAbandoned(): boolean {
+    return !this.channel.isOpen && this.waitsToCommit;
+  }
+
+  /** Whether the server still has a session that can act. */
+  get isAlive(): boolean {
+    return this.channel.isOpen || this.waitsToCommit;
+  }
+
   /** Receives what the client writes. */
   write(bytes: Buffer): void {
     const task = this.tap.scheduler.acting();
@@ -149,6 +177,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
 
   async drop(task: Task): Promise<void> {
     const error = Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
+    this.queue.length = 0;
     this.tap.scheduler.runAs(task, () => this.channel.socket.destroy(error));
     await this.awaitRelease();
   }
@@ -177,12 +206,28 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     if (flight?.isScheduled) flight.response = this.errorFor(flight.request, 'crash');
     if (flight) flight.isScheduled = false;
     await this.rollBack();
+    await this.resetSession();
+    this.messages.length = 0;
   }
 
-  /** Makes sure that the server has released everything of a connection that has closed. */
+  /** Makes sure that the server has released everything of a connection that has closed, unless that must wait. */
   async awaitRelease(): Promise<void> {
     if (this.#isReleased) return;
+    const isBlocked = this.flight?.isBlocked;
+    if (this.isAbandoned && (isBlocked || !(await this.hasExited()))) return;
+    // The server completes an orderly close by itself.
+    if (isBlocked || this.channel.socket.destroyed) await this.abort();
+  }
+
+  warn(finding: Finding): void {
+    this.tap.findings.set(findingKey(finding), finding);
+  }
+
+  async abort(): Promise<void> {
+    if (this.#isReleased) return;
     this.#isReleased = true;
+    // Otherwise the client would receive the error with which the server ends the session.
+    this.channel.socket.destroy();
     if (!this.holdsLocks && (!this.flight || this.flight.response)) return;
     this.tap.hasChanged = true;
     await this.terminate();
@@ -197,6 +242,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
       return this.#failCrashed(request, request.task);
     this.#rejectIfForbidden(request);
     if (!this.#passesByItself(request)) return undefined;
+    if (request.kind === 'setting') await this.prepare(request, false);
     this.queue.shift();
     if (this.#failIfTrespassing(request)) return 'delivered';
     this.#launch(request, request.kind === 'step' && request.task !== undefined);

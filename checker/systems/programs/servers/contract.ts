@@ -4,6 +4,7 @@
  */
 
 import type { ModelError } from '../../../language/errors.ts';
+import type { Finding } from '../../../language/findings/finding.ts';
 import type { ServerClock } from './clock.ts';
 
 /** One incarnation of a task, compared by identity. */
@@ -73,6 +74,10 @@ export interface Connection<Task extends Actor = Actor> {
   readonly isInTransaction: boolean;
   /** Whether the end of the connection would release a transaction or a lock. */
   readonly holdsLocks: boolean;
+  /** Whether the pending request waits in the server, and would then commit by itself. */
+  readonly waitsToCommit: boolean;
+  /** Whether the connection has closed during such a wait. The server does not notice that, so the request goes on unless `abort` ends it. */
+  readonly isAbandoned: boolean;
 
   /**
    * Sends `next`. Its response stays in `pending` until `deliver`.
@@ -85,8 +90,12 @@ export interface Connection<Task extends Actor = Actor> {
   deliver(): void;
   /** Gives the client `message`, in the async context of this task. */
   deliverMessage(task: Task): void;
-  /** Resets the connection, and waits until the server has released its locks. Unsent requests and a pending response are lost. */
+  /** Resets the connection, and unless it is then abandoned, waits until the server has released its locks. Unsent requests and a pending response are lost. */
   drop(task: Task): Promise<void>;
+  /** Ends the server's side of a connection that has closed. */
+  abort(): Promise<void>;
+  /** Adds to the `findings` of the servers. */
+  warn(finding: Finding): void;
   /** Ends the wait of a deadlocked request. Its response is then the server's error for a deadlock. */
   abortAsVictim(): Promise<void>;
   /** Ends the wait of a blocking command as its timeout would. It then has a response. */
@@ -95,7 +104,7 @@ export interface Connection<Task extends Actor = Actor> {
 
 /** The open servers of one check. Every method may throw a ModelError, for example when a server has stopped. */
 export interface Servers<Task extends Actor = Actor> {
-  /** The open connections of the code to these servers, oldest first. */
+  /** The open and the abandoned connections of the code to these servers, oldest first. */
   readonly connections: readonly Connection<Task>[];
   /** Whether a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
   readonly isBusy: boolean;
@@ -104,6 +113,8 @@ export interface Servers<Task extends Actor = Actor> {
   readonly clock: ServerClock;
   /** The time on `clock` at which a server will next do something by itself, such as end a wait or announce an expiry, or Infinity. */
   readonly nextDeadline: number;
+  /** The warnings about what was not explored. */
+  readonly findings: readonly Finding[];
 
   /** Runs an execution in such a way that code which it leaves running cannot reach a server outside the world either. */
   watch<Result>(execution: () => Result): Result;
@@ -126,7 +137,7 @@ export interface Servers<Task extends Actor = Actor> {
   /** The connections that wait for each other in a cycle. PostgreSQL could choose any of them as the victim. */
   deadlocked(): readonly Connection<Task>[];
   /**
-   * Rolls back the task's transactions and releases its locks. None of its requests reaches a server any more: the next 20 fail, so that its
+   * Rolls back the task's transactions and resets its sessions. None of its requests reaches a server any more: the next 20 fail, so that its
    * code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
    */
   crash(task: Task): Promise<void>;
@@ -136,8 +147,10 @@ export interface Servers<Task extends Actor = Actor> {
   advanceSequences(): Promise<void>;
   /** The committed rows and the keys of each server, by its name in the world, as JSON values. */
   view(): Promise<Record<string, unknown>>;
-  /** Ends an execution: silently closes connections that still have requests, rolls back the others, releases, and restores the data. */
+  /** Ends an execution: silently closes connections that still have requests, resets the others, releases, and restores the data. */
   restore(): Promise<void>;
+  /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */
+  learnSessionChanges(repeat: () => Promise<unknown>): Promise<void>;
   /** Restores the data if an execution has begun since `restore`, removes the tap and lets the next check have its turn. */
   close(): Promise<void>;
 }

@@ -15,6 +15,9 @@ const ADOPTION_SECONDS = 3;
 /** A client writes this often to log in with SCRAM, and computes for some milliseconds in between. */
 const LOGIN = { writes: 3, milliseconds: 100 };
 
+/** Beyond this many connections, Holds closes those that earlier executions have left over. PostgreSQL allows 100 by default. */
+const MOST_CONNECTIONS = 30;
+
 const isEncrypted = (socket: Socket): boolean => 'encrypted' in socket;
 
 /** Taps the sockets that lead to the world's servers, and keeps tasks away from all others. */
@@ -24,6 +27,9 @@ export class Network<Task extends Actor> implements Interceptor {
   refusal: ModelError | undefined;
   readonly #databases: readonly Database<Task>[];
   readonly #tap: Tap<Task>;
+  /** The sockets that have been tapped in this execution. */
+  readonly #opened: Socket[] = [];
+  readonly #evicted = new WeakSet<Socket>();
 
   constructor(databases: readonly Database<Task>[], tap: Tap<Task>) {
     this.#databases = databases;
@@ -41,10 +47,12 @@ export class Network<Task extends Actor> implements Interceptor {
   }
 
   write(socket: Socket, bytes: () => Buffer): boolean {
+    if (this.#evicted.has(socket)) this.refuseTask(new ModelError(EVICTED));
     const isUntapped = !this.connections.has(socket);
     if (isUntapped && !this.#isTaskActing && quarantine.write(socket, bytes)) return true;
     const connection = this.connections.get(socket) ?? this.#tapNew(socket, bytes);
     if (connection) {
+      markLeftOver(socket, false);
       connection.write(bytes());
       return true;
     }
@@ -60,6 +68,18 @@ export class Network<Task extends Actor> implements Interceptor {
     const adoptions = [...open].map((socket) => socket instanceof Socket && this.#adopt(socket));
     const results = await Promise.allSettled(adoptions);
     for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+
+  /** Ends an execution. A pool that a task has created would close its idle connections, but its timers never fire. */
+  closeLeftOvers(): void {
+    const excess = Math.max(0, this.connections.size - MOST_CONNECTIONS);
+    const unused = [...this.connections].filter(([one]) => sockets.records.get(one)?.isLeftOver);
+    for (const [socket, { channel }] of unused.slice(0, excess)) {
+      channel.mute();
+      // If the client is still in use, it must write rather than hang.
+      this.#evicted.add(Object.defineProperty(socket, 'writable', { value: true }));
+    }
+    for (const socket of this.#opened.splice(0)) markLeftOver(socket, true);
   }
 
   refuseTask(error: ModelError): void {
@@ -93,6 +113,7 @@ export class Network<Task extends Actor> implements Interceptor {
       const connection = database.tapSocket(socket, bytes());
       if (connection === undefined) continue;
       this.connections.set(socket, connection);
+      if (this.#isTaskActing) this.#opened.push(socket);
       return connection;
     }
     return undefined;
@@ -146,6 +167,13 @@ export class Network<Task extends Actor> implements Interceptor {
       return `connects to ${address}, which is not in the world. Nothing was sent. Add that server to the world with postgres() or redis(), or pass the code a fake.`;
     return `connects to ${address} with TLS, or to another database than ${database.endpoint.label}. No request was sent. Give the client the same URL as the world, and turn its TLS off.`;
   }
+}
+
+const EVICTED = `the tasks have left more than ${MOST_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections.`;
+
+function markLeftOver(socket: Socket, isLeftOver: boolean): void {
+  const record = sockets.records.get(socket);
+  if (record) record.isLeftOver = isLeftOver;
 }
 
 const busyError = ({ endpoint }: Database<Actor>): ModelError =>

@@ -9,6 +9,7 @@ import type { Database } from './database.ts';
 import { Network } from './network.ts';
 import { PostgresDatabase } from './postgres/database.ts';
 import { RedisDatabase } from './redis/database.ts';
+import { SessionChanges } from './sessions/changes.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
 import { TappedServers } from './tapped-servers.ts';
@@ -67,6 +68,8 @@ export async function open<Task extends Actor>(
     confinement: new Confinement(),
     clock: new ServerClock(),
     crashed: new WeakMap(),
+    sessionChanges: new SessionChanges(),
+    findings: new Map(),
     isHolding: false,
     hasChanged: false,
   };

@@ -8,6 +8,8 @@ export interface SocketRecord {
   writes: number;
   /** How many bytes the socket had read at its last write. */
   readBeforeWrite: number;
+  /** Whether an execution has opened it, and nothing has used it since that execution ended. */
+  isLeftOver?: boolean;
 }
 
 /** Decides about the sockets of this process while a check runs. Each method returns false to let Node.js proceed. */
@@ -59,7 +61,7 @@ function noteConnect(socket: Socket, address: string): void {
 
 function noteWrite(socket: Socket): void {
   const record = sockets.records.get(socket) ?? { address: undefined, writes: 0 };
-  const news = { writes: record.writes + 1, readBeforeWrite: socket.bytesRead };
+  const news = { writes: record.writes + 1, readBeforeWrite: socket.bytesRead, isLeftOver: false };
   sockets.records.set(socket, Object.assign(record, news));
 }
 
@@ -94,13 +96,16 @@ export function watchSockets(): void {
   };
 }
 
-/** Writes to a client's socket without the interceptor. */
+/** Writes to a client's socket without the interceptor, and even if the client has corked it until a virtual timer fires. */
 export function writeDirectly(socket: Socket, bytes: Buffer): void {
   if (!socket.writable) return;
   sockets.bypassed.add(socket);
+  const corks = socket.writableCorked;
   try {
+    while (socket.writableCorked > 0) socket.uncork();
     socket.write(bytes);
   } finally {
+    while (socket.writableCorked < corks) socket.cork();
     sockets.bypassed.delete(socket);
   }
 }

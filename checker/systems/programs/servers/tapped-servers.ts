@@ -1,4 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
+import type { Finding } from '../../../language/findings/finding.ts';
 import type { ServerClock } from './clock.ts';
 import type { Tap, TappedConnection } from './connection.ts';
 import type { Actor, Connection, Servers } from './contract.ts';
@@ -40,11 +41,11 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
   }
 
   get connections(): readonly TappedConnection<Task>[] {
-    return [...this.#network.connections.values()].filter(({ channel }) => channel.isOpen);
+    return [...this.#network.connections.values()].filter(({ isAlive }) => isAlive);
   }
 
   get isBusy(): boolean {
-    const isClosing = ({ channel }: TappedConnection<Task>) => !channel.isOpen;
+    const isClosing = ({ isAlive }: TappedConnection<Task>) => !isAlive;
     const all = [...this.#network.connections.values()];
     return all.some(isClosing) || this.#network.ownServers.isBusy;
   }
@@ -59,6 +60,10 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
 
   get nextDeadline(): number {
     return Math.min(...this.#databases.map(({ nextDeadline }) => nextDeadline));
+  }
+
+  get findings(): readonly Finding[] {
+    return [...this.#tap.findings.values(), ...this.clock.findings.values()];
   }
 
   hold(): void {
@@ -104,7 +109,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
 
   async crash(task: Task): Promise<void> {
     this.#tap.crashed.set(task, ERRORS_AFTER_CRASH);
-    const used = this.connections.filter(({ user }) => user === task);
+    const used = this.connections.filter(({ user, isAbandoned }) => user === task && !isAbandoned);
     // A blocked request must end before the lock that it waits for is released.
     for (const connection of used) await connection.timeOut();
     for (const connection of used) await connection.abandon();
@@ -140,9 +145,13 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
       if (requests.some((request) => request?.task !== undefined)) connection.channel.mute();
     }
     try {
+      this.#network.closeLeftOvers();
+      for (const connection of this.#network.connections.values())
+        if (!connection.channel.isOpen) await connection.abort();
       await this.#removeClosed();
-      for (const connection of this.connections)
-        if (!connection.flight) await connection.rollBack();
+      const idle = this.connections.filter(({ flight }) => !flight);
+      for (const connection of idle) await connection.rollBack();
+      await Promise.all(idle.map((connection) => connection.resetSession()));
     } finally {
       this.release();
       this.#network.refusal = undefined;
@@ -150,6 +159,12 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
       this.clock.elapsed = 0;
       await this.#restoreData();
     }
+  }
+
+  async learnSessionChanges(repeat: () => Promise<unknown>): Promise<void> {
+    if (!this.#tap.sessionChanges.hasNew) return;
+    await repeat();
+    this.#tap.sessionChanges.hasNew = false;
   }
 
   /** One server that fails must not keep the others from being restored. */
@@ -181,7 +196,8 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
     for (const [socket, connection] of this.#network.connections) {
       if (connection.channel.isOpen) continue;
       await connection.awaitRelease();
-      if (connection.channel.hasClosed) this.#network.connections.delete(socket);
+      if (connection.channel.hasClosed && !connection.isAlive)
+        this.#network.connections.delete(socket);
     }
   }
 

@@ -34,7 +34,7 @@ export class ScheduleSearch {
   readonly judge: Judge;
   readonly serial: SerialOutcomes | undefined;
   readonly runner: Runner;
-  readonly schedules: Schedules;
+  schedules: Schedules;
   readonly choices: RandomChoices | OwnChoices;
   /** The violations and the reached witnesses, each with its trace. */
   readonly decided = new Map<string, PropertyResult>();
@@ -47,6 +47,7 @@ export class ScheduleSearch {
   readonly #configuration: Configuration;
   readonly #options: SearchOptions;
   readonly #hasServers: boolean;
+  readonly #preemptions: number;
 
   constructor(
     session: Session,
@@ -60,6 +61,7 @@ export class ScheduleSearch {
     this.judge = new Judge(configuration.properties, this.serial);
     this.runner = new Runner(session, this.judge, answers);
     this.schedules = new Schedules(interruptions);
+    this.#preemptions = interruptions;
     this.choices = session.hasServers ? new OwnChoices() : new RandomChoices();
     this.#configuration = configuration;
     this.#options = options;
@@ -88,6 +90,8 @@ export class ScheduleSearch {
       this.stopped = this.#limitAfter(seconds());
       if (this.stopped !== undefined) return;
       await this.#explore(this.schedules.take());
+      if (!this.isOver && this.runner.sharing.update())
+        this.schedules = new Schedules(this.#preemptions);
       if (seconds() - shown < PROGRESS_INTERVAL) continue;
       shown = seconds();
       this.#showProgress(shown);
@@ -96,6 +100,7 @@ export class ScheduleSearch {
 
   /** Runs only one schedule, with the code's own output. If it shows nothing at first, cold connections may have changed its steps. */
   async replay(schedule: readonly string[]): Promise<void> {
+    if (this.#hasServers) this.runner.sharing.allowAll();
     await this.#collectSerialOutcomes(secondsFromNow());
     if (this.stopped !== undefined) return;
     for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {

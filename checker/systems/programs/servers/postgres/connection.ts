@@ -7,6 +7,7 @@ import type { WireResponse } from '../wire.ts';
 import { PostgresCodec, type PostgresRequest } from './codec.ts';
 import { responseOf } from './describe.ts';
 import {
+  errorIn,
   errorMessage,
   firstValue,
   type Message,
@@ -14,6 +15,7 @@ import {
   messagesIn,
   queryMessage,
 } from './messages.ts';
+import { PostgresSession } from './session.ts';
 import type { Sql } from './sql.ts';
 import { SessionTimeouts, type Timeout } from './timeouts.ts';
 import type { Uses } from './uses.ts';
@@ -27,6 +29,7 @@ export interface Backends {
   noteSchemaChange(): void;
   cancel(pid: number): Promise<unknown>;
   terminate(pid: number): Promise<unknown>;
+  hasExited(pid: number): Promise<boolean>;
 }
 
 const ERRORS = {
@@ -39,15 +42,16 @@ const ERRORS = {
 /** The default of `deadlock_timeout`. A shorter timeout ends a deadlock before the server looks for one. */
 const DEADLOCK_DETECTION = 1000;
 
+const TOO_MANY_CONNECTIONS = '53300';
+
 const MARK = 'holds_session';
 const SESSION = `SELECT json_build_object(
-  'pid', pg_backend_pid(), 'database', current_database(), 'listens', EXISTS (SELECT FROM pg_listening_channels()),
+  'pid', pg_backend_pid(), 'database', current_database(),
   'statements', (SELECT coalesce(json_object_agg(name, statement), '{}') FROM pg_prepared_statements))::text AS ${MARK}`;
 
 interface Session {
   readonly pid: number;
   readonly database: string;
-  readonly listens: boolean;
   readonly statements: Readonly<Record<string, string>>;
 }
 
@@ -68,14 +72,14 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   readonly timeouts = new SessionTimeouts((sql) => this.channel.inject(this.#query(sql)));
   readonly #backends: Backends;
   #deferral: Deferral | undefined;
-  #listens = false;
-  #mayHoldSessionLocks = false;
+  readonly #session: PostgresSession;
 
   constructor(socket: Socket, isNew: boolean, tap: Tap<Task>, backends: Backends) {
     const codec = new PostgresCodec(isNew, (sql) => this.#noteSent(sql));
     super(socket, codec, tap);
     this.codec = codec;
     this.#backends = backends;
+    this.#session = new PostgresSession((sql) => this.#run(sql), tap.sessionChanges);
   }
 
   get server(): string {
@@ -87,7 +91,15 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   }
 
   get holdsLocks(): boolean {
-    return this.isInTransaction || this.codec.needsSync || this.#mayHoldSessionLocks;
+    return this.isInTransaction || this.codec.needsSync || this.#session.holdsLocks;
+  }
+
+  get addedChannels(): readonly string[] {
+    return this.#session.addedChannels;
+  }
+
+  get #isIdle(): boolean {
+    return !this.isInTransaction && !this.codec.isHalfway && !this.codec.needsSync;
   }
 
   get canDeferCommit(): boolean {
@@ -133,7 +145,7 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
         `${this.#backends.endpoint.label}: a connection of this process has an open transaction as the check begins. Commit your setup first, and do not wrap this test in a transaction.`,
       );
     this.codec.pid = session.pid;
-    this.#listens = session.listens;
+    await this.#session.adopt();
     for (const [name, sql] of Object.entries(session.statements))
       this.codec.statements.set(name, sql);
     return true;
@@ -141,7 +153,9 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   /** The server sends its notifications before it responds to a Sync. */
   async flushMessages(): Promise<void> {
-    if (this.#listens && !this.codec.isHalfway && !this.codec.needsSync) await this.#sync();
+    if (!this.#isIdle) return;
+    if (this.#session.isStale) await this.#session.update();
+    else if (this.#session.channels.length > 0) await this.#sync();
   }
 
   async rollBack(): Promise<void> {
@@ -154,9 +168,10 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
       );
     if (this.isInTransaction) await this.channel.inject(this.#query('ROLLBACK'));
     await this.timeouts.restore();
-    if (this.#mayHoldSessionLocks)
-      await this.channel.inject(this.#query('SELECT pg_advisory_unlock_all()'));
-    this.#mayHoldSessionLocks = false;
+  }
+
+  resetSession(): Promise<void> {
+    return this.#session.reset();
   }
 
   override deliver(): void {
@@ -175,14 +190,25 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   protected trespassOf(): undefined {}
 
+  protected mayCommit({ sql }: PostgresRequest): boolean {
+    return this.#backends.mayWrite(sql) && !(this.isInTransaction && sql.fitsInTransaction);
+  }
+
+  protected hasExited(): Promise<boolean> {
+    return this.#backends.hasExited(this.codec.pid);
+  }
+
   /** Class 28 is "invalid authorization specification". */
   protected loginErrorIn({ types }: PostgresRequest, { shape }: WireResponse): string | undefined {
     return types === 'p' && shape.startsWith('28') ? `error ${shape}` : undefined;
   }
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
+    const source = this.#backends.uses.sourceOf(request.sql);
+    if (this.#mayChangeSession(request.sql))
+      await this.#session.noteSettingsIn(`${request.text} ${source}`, this.#isIdle);
     if (this.codec.status !== 'E' && !this.codec.needsSync)
-      await this.timeouts.prepare(this.#backends.uses.sourceOf(request.sql), this.isInTransaction);
+      await this.timeouts.prepare(source, this.isInTransaction);
     if (deferCommit) {
       await this.channel.inject(this.#query('BEGIN'));
       this.#deferral = {};
@@ -194,10 +220,15 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
     const { uses } = this.#backends;
     uses.note(request.sql, this.tap.clock);
     this.timeouts.noteSent(uses.sourceOf(request.sql), this.tap.clock.elapsed);
+    this.#session.noteSent(request, this.#mayChangeSession(request.sql));
     return request;
   }
 
   protected override translate(response: WireResponse): WireResponse {
+    if (response.shape === TOO_MANY_CONNECTIONS)
+      this.tap.confinement.refuse(
+        `${this.server} has too many clients, and rejects another connection. Close the clients that a task creates, or raise max_connections.`,
+      );
     const deferral = this.#deferral;
     if (deferral === undefined) return response;
     const messages = messagesIn(response.bytes);
@@ -241,10 +272,25 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
     return responseOf([...error, ...ready]);
   }
 
-  #noteSent({ listens, takesSessionLock, mayChangeSchema }: Sql): void {
-    this.#listens ||= listens;
-    this.#mayHoldSessionLocks ||= takesSessionLock;
-    if (mayChangeSchema) this.#backends.noteSchemaChange();
+  #noteSent({ mayChangeSchema }: Sql): void {
+    if (mayChangeSchema && !this.channel.isInjecting) this.#backends.noteSchemaChange();
+  }
+
+  #mayChangeSession(sql: Sql): boolean {
+    return sql.mayChangeSession || this.#backends.mayWrite({ ...sql, writes: false });
+  }
+
+  async #run(sql: string, attempts = 20): Promise<string | undefined> {
+    const response = await this.channel.inject(this.#query(sql));
+    const messages = response ? messagesIn(response.bytes) : [];
+    const error = errorIn(messages);
+    if (error === undefined) return firstValue(messages);
+    // The session may have a short statement_timeout.
+    if (error.code === ERRORS.statement_timeout[0] && attempts > 1)
+      return this.#run(sql, attempts - 1);
+    throw new ModelError(
+      `${this.#backends.endpoint.label}: Holds could not read or reset the session of a connection: ${error.text}. Let each task open and close a connection of its own.`,
+    );
   }
 
   #query(sql: string): PostgresRequest {

@@ -66,7 +66,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
   }
 
   get #open(): readonly PostgresConnection<Task>[] {
-    return this.#connections.filter(({ channel }) => channel.isOpen);
+    return this.#connections.filter(({ isAlive }) => isAlive);
   }
 
   #pids = (): readonly number[] => this.#open.map(({ codec }) => codec.pid);
@@ -202,6 +202,10 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
 
   cancel(pid: number): Promise<unknown> {
     return this.#client.run(`SELECT pg_cancel_backend(${pid})`);
+  }
+
+  async hasExited(pid: number): Promise<boolean> {
+    return !(await this.#client.run(`SELECT pid FROM pg_stat_activity WHERE pid = ${pid}`));
   }
 
   /** A process that waits for a lock does not notice that its client has gone. */

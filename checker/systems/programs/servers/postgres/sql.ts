@@ -18,7 +18,8 @@ export interface Sql {
   /** Whether it may change the schema, or lock a whole table. */
   readonly mayChangeSchema: boolean;
   readonly listens: boolean;
-  readonly takesSessionLock: boolean;
+  /** Whether it may leave something in the session, apart from the user's functions that it calls. Only the server knows if it does. */
+  readonly mayChangeSession: boolean;
 }
 
 const TOKEN = new RegExp(
@@ -43,6 +44,8 @@ const NEEDS_AUTOCOMMIT =
 const READING = /^(\( )*(select|with|values|table|show|explain|fetch|set|reset)\b/;
 const WRITING = /(^| )(insert|update|delete|merge|into|share) /;
 const SCHEMA = /^(create|alter|drop|do|call|lock|truncate|reindex|cluster|vacuum)\b/;
+const SESSION =
+  /^(set (?!local |transaction |constraints )|(reset|listen|unlisten|discard|prepare|execute|do|call|create|drop) )|\b(set_config|pg_\w+|temp|temporary)\b/;
 
 /** Splits SQL into statements, each as its lower-case tokens with a space between them and `?` for each constant. */
 function tokenize(sql: string): { readonly text: string; readonly statements: readonly string[] } {
@@ -93,7 +96,7 @@ function analyze(sql: string): Sql {
     calls,
     mayChangeSchema: some(SCHEMA),
     listens: some(/^listen /),
-    takesSessionLock: /advisory_lock/i.test(sql),
+    mayChangeSession: kindOf(statements) !== 'housekeeping' && some(SESSION),
   };
 }
 

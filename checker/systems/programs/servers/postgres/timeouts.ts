@@ -6,7 +6,7 @@
 import type { WireResponse } from '../wire.ts';
 import { cellsOf, messagesIn } from './messages.ts';
 
-const SHIFT = 2 ** 30;
+export const SHIFT = 2 ** 30;
 const NAMES = ['lock_timeout', 'statement_timeout', 'idle_in_transaction_session_timeout'] as const;
 const UNITS: Readonly<Record<string, number>> = { s: 1e3, min: 6e4, h: 3.6e6, d: 8.64e7 };
 

@@ -1,3 +1,4 @@
+import type { SessionChanges } from '../sessions/changes.ts';
 import type { Codec, CodecListener, WireResponse } from '../wire.ts';
 import { type RedisRequest, requestOf } from './commands.ts';
 import { ErrorReply, type Frame, FrameReader, formatValue, itemsOf, stringOf } from './resp.ts';
@@ -8,9 +9,19 @@ export function responseOf({ value, bytes }: Frame): WireResponse {
   return { bytes, text: `→ ${formatValue(value)}`, shape: value === null ? 'null' : shape };
 }
 
+/** A subscription that was made during the check. */
+export interface Subscription {
+  readonly channel: Buffer;
+  /** The command that ends it. */
+  readonly undo: string;
+}
+
 export class RedisCodec implements Codec<RedisRequest> {
   database = '0';
+  /** Whether the server may send messages. */
   isSubscriber = false;
+  /** Each by the request that has made it. */
+  readonly subscriptions = new Map<string, Subscription>();
   isInMulti = false;
   isWatching = false;
   readonly #fromClient = new FrameReader();
@@ -20,6 +31,15 @@ export class RedisCodec implements Codec<RedisRequest> {
   #queued: string[] | undefined;
   #sent: RedisRequest | undefined;
   #missingReplies = 0;
+  /** The server counts the subscriptions to shard channels apart from the others. */
+  readonly #counts = { shards: 0, others: 0 };
+  /** In version 2 of the protocol, a subscriber gets messages as plain arrays, and no other replies that look like them. */
+  #getsPlainMessages = false;
+  readonly #changes: SessionChanges;
+
+  constructor(changes: SessionChanges) {
+    this.#changes = changes;
+  }
 
   readRequests(bytes: Buffer): readonly RedisRequest[] {
     return this.#fromClient.read(bytes).map((frame) => {
@@ -40,7 +60,9 @@ export class RedisCodec implements Codec<RedisRequest> {
       const [kind, ...rest] = itemsOf(frame.value);
       const isPush = frame.bytes.toString('latin1', 0, 1) === '>';
       const isMessage = /^([ps]?message|invalidate)$/.test(stringOf(kind));
-      if (isMessage && (isPush || this.isSubscriber))
+      const isPubSub = isPush || this.#getsPlainMessages;
+      if (isPubSub || this.#sent?.name.endsWith('SUBSCRIBE')) this.#noteConfirmation(frame, isPush);
+      if (isMessage && isPubSub)
         listener.onMessage({ ...frame, text: rest.map(formatValue).join(' '), shape: 'message' });
       else if (this.#missingReplies === 0) listener.onOther(frame.bytes);
       else this.#addReply(frame, listener);
@@ -52,6 +74,23 @@ export class RedisCodec implements Codec<RedisRequest> {
       request: this.#fromClient.takeRest(),
       response: Buffer.concat([...this.#response.splice(0), this.#fromServer.takeRest()]),
     };
+  }
+
+  #noteConfirmation({ value }: Frame, isPush: boolean): void {
+    const [kind, channel, count] = itemsOf(value);
+    const [, prefix, negation] = /^([ps]?)(un)?subscribe$/.exec(stringOf(kind)) ?? [];
+    if (prefix === undefined || !Buffer.isBuffer(channel)) return;
+    const group = prefix === 's' ? 'shards' : 'others';
+    const isAdded = Number(stringOf(count)) > this.#counts[group];
+    this.#counts[group] = Number(stringOf(count));
+    this.#getsPlainMessages = !isPush && this.#counts.shards + this.#counts.others > 0;
+    const request = `${prefix}subscribe ${channel}`;
+    if (negation) {
+      if (this.subscriptions.delete(request)) this.#changes.noteUndone(request);
+      return;
+    }
+    this.#changes.noteRequest(request);
+    if (isAdded) this.subscriptions.set(request, { channel, undo: `${prefix}unsubscribe` });
   }
 
   /** The commands after MULTI do nothing until EXEC, which is the step for all of them. */
@@ -78,7 +117,7 @@ export class RedisCodec implements Codec<RedisRequest> {
 
   #noteEffect({ name, args }: RedisRequest): void {
     if (name === 'SELECT') this.database = String(Number(stringOf(args[0])));
-    if (name === 'RESET') this.database = '0';
+    if (name === 'RESET') [this.database, this.#getsPlainMessages] = ['0', false];
     if (name === 'MULTI') this.isInMulti = true;
     if (name === 'WATCH' || name === 'UNWATCH') this.isWatching = name === 'WATCH';
     if (['EXEC', 'DISCARD', 'RESET'].includes(name))

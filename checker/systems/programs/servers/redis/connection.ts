@@ -38,7 +38,7 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   #transaction = { requests: [] as RedisRequest[], time: 0 };
 
   constructor(socket: Socket, tap: Tap<Task>, server: RedisServer) {
-    const codec = new RedisCodec();
+    const codec = new RedisCodec(tap.sessionChanges);
     super(socket, codec, tap);
     this.#codec = codec;
     this.#server = server;
@@ -60,6 +60,10 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
     return this.#codec.isWatching;
   }
 
+  get addedChannels(): readonly string[] {
+    return Array.from(this.#codec.subscriptions.values(), ({ channel }) => channel.toString());
+  }
+
   /** In version 2 of the protocol, a subscriber may not ask, and the error names the commands that it may send. */
   async adopt(): Promise<boolean> {
     const isOwn = ({ text }: WireResponse) => /\bid=\d+ addr=|^✗.*client/i.test(text);
@@ -67,6 +71,9 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
     const text = response?.text ?? '';
     this.#codec.isSubscriber = /SUBSCRIBE|\b[ps]?sub=[1-9]/.test(text);
     this.#codec.database = /\bdb=(\d+)/.exec(text)?.[1] ?? 'unknown';
+    // The replies tell the codec how many subscriptions the connection has.
+    for (const name of this.#codec.isSubscriber ? ['UNSUBSCRIBE', 'SUNSUBSCRIBE'] : [])
+      await this.#inject(name, MARK);
     return response !== undefined;
   }
 
@@ -78,6 +85,28 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   async rollBack(): Promise<void> {
     if (this.#codec.isInMulti) await this.#inject('DISCARD');
     if (this.#codec.isWatching) await this.#inject('UNWATCH');
+  }
+
+  async resetSession(): Promise<void> {
+    for (const [request, { undo, channel }] of this.#codec.subscriptions)
+      if (this.tap.sessionChanges.mustUndo(request)) await this.#inject(undo, channel);
+  }
+
+  /** A client that has unsubscribed would take an earlier message for the reply to its next command. */
+  override deliver(): void {
+    const { request, response } = this.flight ?? {};
+    if (response && request?.name.endsWith('UNSUBSCRIBE'))
+      for (const message of this.messages.splice(0)) this.tell(message, request.task);
+    super.deliver();
+  }
+
+  /** The server drops a blocking command when its client goes. */
+  protected mayCommit({ timeout, name }: RedisRequest): boolean {
+    return timeout === undefined && !name.endsWith('SUBSCRIBE');
+  }
+
+  protected async hasExited(): Promise<boolean> {
+    return true;
   }
 
   /** Channels belong to no database. */
@@ -138,7 +167,7 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
     return responseOf({ value: new ErrorReply(CRASHED), bytes: Buffer.from(`-${CRASHED}\r\n`) });
   }
 
-  #inject(...command: readonly string[]): Promise<WireResponse | undefined> {
+  #inject(...command: Command): Promise<WireResponse | undefined> {
     return this.channel.inject(requestOf(command));
   }
 }

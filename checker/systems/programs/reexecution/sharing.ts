@@ -1,0 +1,35 @@
+/** Stands for a server that has other connections besides a shared one. */
+const MIXED = '';
+
+/**
+ * The servers for which tasks have been seen to queue, on one connection or in a pool. The order of such a queue depends on when the
+ * tasks receive their other responses, so these may then be late, at the cost of a preemption.
+ */
+export class Sharing {
+  readonly #seen = new Set<string>();
+  readonly #asked = new Set<string | undefined>();
+  #explored: readonly string[] = [];
+
+  /** @param hasOthers whether the tasks also use another connection to this server */
+  note(server: string, hasOthers: boolean): void {
+    this.#seen.add(hasOthers ? MIXED : server);
+  }
+
+  /** Whether the response of a server, or without one that of a fake, may be late. */
+  allowsLate(server?: string): boolean {
+    this.#asked.add(server);
+    return this.#explored.some((shared) => shared !== server);
+  }
+
+  /** Applies what has been seen. If this returns true, schedules have new moves, so the search must begin again. */
+  update(): boolean {
+    const prompt = [...this.#asked].filter((server) => !this.allowsLate(server));
+    this.#explored = [...this.#seen];
+    return prompt.some((server) => this.allowsLate(server));
+  }
+
+  /** Lets any response be late, as a saved schedule may ask. */
+  allowAll(): void {
+    this.#explored = [MIXED];
+  }
+}

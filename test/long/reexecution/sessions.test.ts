@@ -1,0 +1,13 @@
+import { afterAll, describe, test } from 'vitest';
+import { missingPostgres, missingRedis } from '../../servers.ts';
+import * as situations from './session-situations.ts';
+import { startServers } from './setup.ts';
+
+const missing = missingPostgres ?? missingRedis;
+
+if (missing === undefined) {
+  const setup = await startServers();
+  await setup.seed();
+  afterAll(setup.stop);
+  for (const [name, declare] of Object.entries(situations)) describe(name, () => declare(setup));
+} else test.skip(missing, () => {});
