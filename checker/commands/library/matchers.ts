@@ -27,6 +27,7 @@ import {
   type HistoryOptions,
 } from '../../systems/histories/check-history.ts';
 import { compareLog } from '../../systems/log/compare.ts';
+import { LINE_END } from '../../systems/log/entries.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping, type LogMapping } from '../../systems/log/mapping.ts';
 import { differenceTrace, isRun, logReport } from '../../systems/log/report/report.ts';
@@ -76,7 +77,7 @@ interface Context {
 export const matchers = {
   toBeARunOf(log: string | Iterable<unknown>, mapping: LogMapping) {
     refuseUnlike('toBeARunOf', EXPECTED, { log, mapping });
-    const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split('\n') });
+    const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split(LINE_END) });
     const compared = lines ? compareLog(mapping, lines, lines) : compareLog(mapping, log);
     const trace = differenceTrace(compared);
     return {

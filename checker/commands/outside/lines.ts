@@ -1,13 +1,15 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../../language/errors.ts';
 import { encodingFlaw } from '../../loading/encoding.mjs';
+import { LINE_END } from '../../systems/log/entries.ts';
 
 /** The size of the parts in which a file is read, in bytes. */
 const PART = 2 ** 20;
 
 const LINE_FEED = 10;
+const CARRIAGE_RETURN = 13;
 
-/** The lines of a file, without what Windows adds. The last one is empty if the file ends with a line feed. */
+/** The lines of a file, whatever their ends, and without a byte-order mark. The last one is empty if the file ends with a line end. */
 export function* linesOf(path: string): Generator<string> {
   let number = 0;
   let isWhole = true;
@@ -15,12 +17,10 @@ export function* linesOf(path: string): Generator<string> {
     const flaw = encodingFlaw(lines);
     if (flaw !== undefined)
       throw new UsageError(`${path} cannot be read after line ${number}: ${flaw}.`);
-    isWhole = lines.at(-1) === LINE_FEED;
-    const text = lines.toString().replace(/\n$/, '');
-    for (const line of text.split('\n')) {
-      yield (number === 0 ? line.replace(/^\ufeff/, '') : line).replace(/\r$/, '');
-      number++;
-    }
+    const texts = lines.toString().split(LINE_END);
+    isWhole = texts.at(-1) === '';
+    for (const line of isWhole ? texts.slice(0, -1) : texts)
+      yield number++ === 0 ? line.replace(/^\ufeff/, '') : line;
   }
   if (isWhole) yield '';
 }
@@ -35,8 +35,9 @@ function* wholeLinesOf(path: string): Generator<Buffer> {
   try {
     for (let size = read(); size > 0; size = read()) {
       const bytes = Buffer.concat([rest, part.subarray(0, size)]);
-      // A line feed is no part of another character.
-      const end = bytes.lastIndexOf(LINE_FEED) + 1;
+      // Neither is a part of another character. A line feed may follow the last byte.
+      const end =
+        bytes.lastIndexOf(LINE_FEED) + 1 || bytes.subarray(0, -1).lastIndexOf(CARRIAGE_RETURN) + 1;
       rest = bytes.subarray(end);
       if (end > 0) yield bytes.subarray(0, end);
     }

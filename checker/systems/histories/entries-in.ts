@@ -42,8 +42,7 @@ export interface Recorded {
  * @throws UsageError with the place and the text of an entry that cannot be read
  */
 export function entriesIn(file: string, written: readonly string[]): Recorded {
-  // A few programs still end lines as old Macs did.
-  const lines = fromSpreadsheet(written.flatMap((line) => line.split(/\r(?!$)/)));
+  const lines = fromSpreadsheet(written);
   const reading = readingOf(file, lines);
   const entries: Entry[] = [];
   let cut: number | undefined;

@@ -1,3 +1,4 @@
+import { entriesOf } from '../log/entries.ts';
 import { jsonLine } from '../log/exact-json.ts';
 import { checked, type Entry, type HistoryLine, type Recorded, readingOf } from './entries-in.ts';
 
@@ -10,18 +11,19 @@ export type ReadLine = (line: unknown) => HistoryLine | undefined;
  */
 export function entriesBy(line: ReadLine, file: string, lines: readonly string[]): Recorded {
   const reading = readingOf(file, lines);
-  const entries = lines.flatMap((text, at): Entry | readonly [] => {
-    if (text.trim() === '') return [];
-    const entry = reading(at + 1, () => {
+  const entries: Entry[] = [];
+  let cut: number | undefined;
+  for (const { text, line: number, isLast } of entriesOf(lines, true)) {
+    if (text.trim() === '') continue;
+    const entry = reading(number, () => {
       const read = line(jsonOrText(text));
       return read && checked(read, true);
     });
-    return entry === undefined ? [] : { ...entry, line: at + 1 };
-  });
-  // The last line is empty, unless the file ends within it.
-  return lines.at(-1) === '' || entries.at(-1)?.line !== lines.length
-    ? { entries }
-    : { entries, cut: lines.length };
+    if (!entry) continue;
+    entries.push({ ...entry, line: number });
+    if (isLast) cut = number;
+  }
+  return cut === undefined ? { entries } : { entries, cut };
 }
 
 function jsonOrText(text: string): unknown {

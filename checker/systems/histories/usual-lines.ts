@@ -7,7 +7,7 @@ export const isCall = ({ isClient, type }: Entry): boolean => isClient && type =
 /** The entries of several objects as Jepsen writes them: the value of each is `[key value]`, so that a read begins with `[0 nil]`. */
 export function withKeys(entries: readonly Entry[]): readonly Entry[] {
   const isKeyed = ({ f, key, value }: Entry) =>
-    key === undefined && isPair(value) && (f !== 'cas' || isPair(value[1]));
+    key == null && isPair(value) && (f !== 'cas' || isPair(value[1]));
   if (!entries.filter(isCall).every(isKeyed)) return entries;
   return entries.map((entry) =>
     entry.isClient && isPair(entry.value)

@@ -8,6 +8,7 @@ import { type Background, Follower, type Instead } from './follower.ts';
 import type { LogMapping, Shown } from './mapping.ts';
 import { type LogStep, nameOfStep, ProcessSteps } from './process-steps.ts';
 import { Projection } from './projection.ts';
+import { hintOn, readingsIn } from './readings.ts';
 import { type Finding, Score, type Tally } from './score.ts';
 
 /** A line that no step of the model explains. */
@@ -126,12 +127,8 @@ export class Replay {
 
   add(number: number, text: unknown): void {
     this.#lines++;
-    const hint = Array.isArray(text)
-      ? ' This line is an array; put each element on its own line.'
-      : '';
-    const read = this.#at(number, () => this.#mapping.line(text), hint);
-    const readings: readonly Shown[] =
-      read === undefined ? [] : Array.isArray(read) ? read : [read];
+    const hint = hintOn(text);
+    const readings = readingsIn(this.#at(number, () => this.#mapping.line(text), hint));
     if (readings[0] === undefined) {
       this.#skipped++;
       return;

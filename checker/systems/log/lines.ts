@@ -1,13 +1,14 @@
 import { ModelError, saidBy, UsageError } from '../../language/errors.ts';
+import { type Entry, entriesOf } from './entries.ts';
 import { jsonLine } from './exact-json.ts';
 import type { LogMapping } from './mapping.ts';
 
-/** The lines of some files, one file after the other; undefined for those that show nothing. */
+/** The entries of some files, one file after the other; undefined for those that show nothing. */
 export class LogLines implements Iterable<unknown> {
   readonly #parse: LogMapping['parse'];
   readonly #files: Readonly<Record<string, Iterable<string>>>;
-  /** The files so far, and how many lines come before each. */
-  readonly #begun: { readonly file: string; readonly before: number }[] = [];
+  /** The files so far, how many entries come before each, and the places of those entries that are not simply its lines. */
+  readonly #begun: { file: string; before: number; places: Map<number, string> }[] = [];
   readonly #cut: string[] = [];
   /** The places of lines that are neither JSON nor a part of it, such as a title. */
   readonly #others: string[] = [];
@@ -20,13 +21,15 @@ export class LogLines implements Iterable<unknown> {
   *[Symbol.iterator](): Generator<unknown> {
     let number = 0;
     for (const [file, lines] of Object.entries(this.#files)) {
-      this.#begun.push({ file, before: number });
-      let last: string | undefined;
-      for (const text of lines) {
-        if (last !== undefined) yield this.#read(last, ++number, false);
-        last = text;
+      const [before, places] = [number, new Map<number, string>()];
+      this.#begun.push({ file, before, places });
+      for (const entry of entriesOf(lines, this.#parse === jsonLine)) {
+        const { line, index } = entry;
+        number++;
+        if (index !== undefined) places.set(number, `${line} (entry ${index})`);
+        else if (line !== number - before) places.set(number, `${line}`);
+        yield this.#read(entry, number);
       }
-      if (last !== undefined) yield this.#read(last, ++number, true);
     }
   }
 
@@ -43,14 +46,17 @@ export class LogLines implements Iterable<unknown> {
     ];
   }
 
-  /** The file and the line in it, for the number of a line. */
+  /** The file and the line in it, for the number of an entry. */
   placeOf(number: number): string {
-    const { file = '', before = 0 } = this.#begun.findLast((one) => one.before < number) ?? {};
-    return `${file}:${number - before}`;
+    const {
+      file = '',
+      before = 0,
+      places,
+    } = this.#begun.findLast((one) => one.before < number) ?? {};
+    return `${file}:${places?.get(number) ?? number - before}`;
   }
 
-  /** @param isLast whether the file ends with this line, and not with a line end: then it may have been written only in part */
-  #read(text: string, number: number, isLast: boolean): unknown {
+  #read({ text, isLast }: Entry, number: number): unknown {
     if (text.trim() === '') return undefined;
     try {
       const line = this.#parse(text);

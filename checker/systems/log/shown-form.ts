@@ -51,14 +51,12 @@ export function fits(shown: unknown, value: unknown, names: Names): boolean {
     : items.every((item, at) => fits(shown[at], item, names));
 }
 
-/** The text of what a log shows of the fields of a message, the same for any order of them. */
+/** The text of what a log shows of the fields of a message, the same for any order of them. A field that is null counts as absent. */
 export function keyOfFields(fields: object, names: Names): string {
   let text = '';
   for (const name of Object.keys(fields).sort()) {
-    const field: unknown = Reflect.get(fields, name);
-    if (field === undefined) continue;
-    const form = shownForm(field, names);
-    text += `${name}=${wordOf(form)}\n`;
+    const form = shownForm(Reflect.get(fields, name), names);
+    if (form !== null) text += `${name}=${wordOf(form)}\n`;
   }
   return text;
 }

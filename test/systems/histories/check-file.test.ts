@@ -95,3 +95,17 @@ test('a file with lines about the servers only has no answer that is wrong', () 
     /^holds: no operation/,
   );
 });
+
+test('a module reads its own entries from one JSON array, and may skip them with null', () => {
+  const entries = [...STALE.map((text) => ({ call: JSON.parse(text) })), { call: null }];
+  const module = { ...REGISTER, line: ({ call }: { call: unknown }) => call };
+  expect(checked(module, JSON.stringify(entries.slice(2)))).toMatch(/^violated/);
+  expect(checked(module, ...JSON.stringify(entries.toSpliced(2, 2), null, 2).split('\n'))).toBe(
+    'holds: linearizable, with 2 completed operations.',
+  );
+});
+
+test('a key that is null is absent', () => {
+  const keyed = lines(['write', null, ['x', 1], ['x', 1]], ['read', null, ['x', null], ['x', 1]]);
+  expect(checked(REGISTER, ...keyed)).toMatch(/^holds/);
+});

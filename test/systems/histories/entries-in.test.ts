@@ -122,10 +122,6 @@ test('what is no client is marked, whatever it does', () => {
   ]);
 });
 
-test('a carriage return alone also ends a line', () => {
-  expect(entries('1 :invoke :read nil\r1 :ok :read 3\r')).toMatchObject([{ line: 1 }, { line: 2 }]);
-});
-
 const BEGUN = '1 :invoke :read nil\n';
 
 test.each([

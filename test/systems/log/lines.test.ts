@@ -34,14 +34,54 @@ test.each<readonly [string, string, readonly string[]]>([
   ['without a last line end', TEXTS.join('\n'), []],
   ['as a list', `[${TEXTS.join(',\n')}]\n`, []],
   ['as a list with brackets of their own', `[\n${TEXTS.join(',\n')}\n]\n`, []],
+  ['as a list in one line', JSON.stringify(RUN), []],
+  ['as a pretty-printed list', JSON.stringify(RUN, null, 2), []],
+  ['as pretty-printed objects', RUN.map((one) => JSON.stringify(one, null, 2)).join('\n'), []],
 ])('a log that is saved %s is the same log', (_, text, notes) => {
   expect(read(text)).toEqual({ explained: 8, differences: 0, notes });
 });
 
-test('a list in one line', () => {
-  expect(() => read(`[${TEXTS.join(',')}]\n`)).toThrow(
-    "a.log:1: the mapping failed: TypeError: Cannot read properties of undefined (reading 'split'). This line is an array; put each element on its own line.",
-  );
+test.each([
+  ['in one line', `[${TEXTS.join(',')}]`, 'a.log:1 (entry 3)'],
+  ['with an entry in each line', `Locks\n[\n${TEXTS.join(',\n')}\n]\n`, 'a.log:5'],
+  [
+    'over many lines',
+    `[${TEXTS.join(',\n\n')
+      .replaceAll('{', '{\n')
+      .replace(/(?<!^|,\n\n)\{\n/g, '{')}]`,
+    'a.log:7',
+  ],
+])('the place of the third entry of an array %s', (_, text, place) => {
+  const lines = new LogLines(lockServerLog, { 'a.log': text.split('\n') });
+  const read = [...lines];
+  const third = read.findIndex((one) => JSON.stringify(one) === TEXTS[2]);
+  expect(lines.placeOf(third + 1)).toBe(place);
+});
+
+test('a broken entry of an array is named, and hides no later entry', () => {
+  const texts = TEXTS.with(2, TEXTS[2]!.slice(0, -1));
+  expect(() => read(`[\n${texts.join(',\n')}\n]`)).toThrow('a.log:4 cannot be read');
+});
+
+test('brackets and commas in the strings of an array mean nothing', () => {
+  const all = [{ text: '"}], [{\\' }, { text: '' }];
+  expect([...new LogLines(lockServerLog, { log: [JSON.stringify(all)] })]).toEqual(all);
+});
+
+test('lines that are arrays stay lines', () => {
+  const all = [[{ a: 1 }, 2], [{ a: 3 }]];
+  const log = all.map((one) => JSON.stringify(one));
+  expect([...new LogLines(lockServerLog, { log })]).toEqual(all);
+});
+
+test('a truncated array is read up to its last whole entry', () => {
+  expect(read(`[${TEXTS.join(',')}`.slice(0, -5))).toEqual({
+    explained: 7,
+    differences: 0,
+    notes: [
+      'a.log:1 (entry 8) is incomplete and was skipped. The complete line might change the verdict.',
+    ],
+  });
 });
 
 test('a last line that has no end is left out, and the report says so', () => {

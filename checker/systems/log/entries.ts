@@ -1,0 +1,68 @@
+/** The line ends of Unix, Windows and old Macs. */
+export const LINE_END = /\r*\n|\r/;
+
+/** The text of one entry of a log: a line, or a JSON value that may span several. */
+export interface Entry {
+  readonly text: string;
+  /** The number of the line in which it begins. */
+  readonly line: number;
+  /** Its number in the file, if other entries begin in the same line. */
+  readonly index?: number;
+  /** Whether the file ends with it, and not with a line end, so that it may have been written only in part. */
+  readonly isLast: boolean;
+}
+
+/** The first line of an array of objects, or of a pretty-printed value. */
+const OPENS = /^\s*(\[\s*(\{|$)|\{\s*$)/;
+
+/**
+ * The entries in the lines of a file. They are streamed, unless the file is one JSON array or is pretty-printed.
+ * @param isJson whether to look for these two forms
+ */
+export function* entriesOf(lines: Iterable<string>, isJson: boolean): Generator<Entry> {
+  let held: string[] = [];
+  let line = 1;
+  let form: 'lines' | 'document' | undefined = isJson ? undefined : 'lines';
+  for (const text of lines) {
+    if (form !== 'document' && held.length > 0) {
+      yield { text: held[0]!, line: line++, isLast: false };
+      held = [];
+    }
+    if (/^\s*[[{]/.test(text)) form ??= OPENS.test(text) ? 'document' : 'lines';
+    held.push(text);
+  }
+  // Each line may also be an array of its own.
+  if (form === 'document' && held.filter((text) => /^\[.*\]\s*$/.test(text)).length < 2)
+    return yield* valuesIn(held, line);
+  yield* held.map((text, at) => ({ text, line: line + at, isLast: at === held.length - 1 }));
+}
+
+/** A string, a bracket, a comma, a line end, or a part of another value. */
+const TOKEN = /"(?:[^"\\\n]|\\.)*"|[[\]{},\n]|[^\s"[\]{},]+|"/g;
+
+/** The elements of a JSON array, or the values that follow each other. They are not parsed, so that an error can name its entry. */
+function valuesIn(lines: readonly string[], first: number): readonly Entry[] {
+  const all = lines.join('\n').replace(/^\s*\[/, '');
+  const found: Entry[] = [];
+  let [line, depth] = [first, 0];
+  let start: { readonly at: number; readonly line: number } | undefined;
+  const end = (at: number, isLast = false) => {
+    if (start) found.push({ text: all.slice(start.at, at), line: start.line, isLast });
+    start = undefined;
+  };
+  for (const { 0: token, index } of all.matchAll(TOKEN)) {
+    const isBetween = depth === 0 && /^[,\n\]]$/.test(token);
+    if (token === '\n') line++;
+    if (isBetween) {
+      end(index);
+      continue;
+    }
+    start ??= { at: index, line };
+    if (token === '[' || token === '{') depth++;
+    else if ((token === ']' || token === '}') && --depth === 0) end(index + 1);
+  }
+  end(all.length, !/[\n\]]$/.test(all));
+  return found.map((one, at) =>
+    [found[at - 1]?.line, found[at + 1]?.line].includes(one.line) ? { ...one, index: at + 1 } : one,
+  );
+}
