@@ -28,6 +28,16 @@ export const CODES = {
     needs: 'no scope refutes it',
     title: 'A message is created but never sent',
   },
+  'discarded-result': {
+    severity: 'warning',
+    needs: 'one scope',
+    title: 'The updated copy of an immutable value is discarded',
+  },
+  'misspelt-field': {
+    severity: 'warning',
+    needs: 'one scope',
+    title: 'A function writes a field that resembles another and is never read',
+  },
   'unknown-field': {
     severity: 'warning',
     needs: 'every scope',

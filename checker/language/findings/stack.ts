@@ -46,6 +46,37 @@ export function callerLocation(): () => SourceLocation | undefined {
   };
 }
 
+/**
+ * Captures the call of a running function, and returns a function that tells whether the user's own code made it, and not Holds, a package or
+ * Node.js. Only that function is expensive.
+ */
+export function isCalledByUser(called: (...given: never[]) => unknown): () => boolean {
+  const { stackTraceLimit } = Error;
+  const call = {};
+  Error.stackTraceLimit = 1;
+  Error.captureStackTrace(call, called);
+  Error.stackTraceLimit = stackTraceLimit;
+  // Code made by `eval` or `new Function` has no file.
+  return () => framesOf(call).some((frame) => frame.name === 'eval' || locationOf(frame));
+}
+
+/** Describes the innermost calls that led to a running function, as V8 sees them. This is much cheaper than a source location. */
+export function callSites(
+  called: object,
+  count: number,
+  describe: (calls: readonly NodeJS.CallSite[]) => string,
+): string {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const at = { stack: '' };
+  Error.stackTraceLimit = count;
+  Error.prepareStackTrace = (_, calls) => describe(calls);
+  // Only functions are passed.
+  Error.captureStackTrace(at, called as () => void);
+  const { stack } = at;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return stack;
+}
+
 interface Frame {
   readonly name: string;
   readonly script: string;

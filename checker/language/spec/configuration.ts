@@ -47,6 +47,8 @@ export interface Configuration extends Selection {
   readonly rules: Rules;
   /** The names of the rules that the variant replaces. */
   readonly replacedRules?: readonly string[];
+  /** The names of the rules that any variant of the spec replaces. */
+  readonly variedRules?: readonly string[];
   readonly environment: Environment;
   readonly bounds: readonly Limit[];
   /** Whether states are normalised, so that states that differ only by a shift of rising numbers are merged. */
@@ -111,6 +113,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
     model,
     rules: spec.model.rules,
     replacedRules: Object.keys(change?.replaces ?? {}),
+    variedRules: Object.values(variants).flatMap(({ replaces }) => Object.keys(replaces)),
     environment,
     bounds: boundsOf(spec, values),
     rising: isRising(spec, values),

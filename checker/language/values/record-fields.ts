@@ -19,7 +19,7 @@ const types = new WeakMap<object, RecordType>();
 const classes = new Map<string, number>();
 
 /** Whether objects with a prototype inherit a method of this name. A getter, as Records have for their fields, is none. */
-function isMethod(prototype: object | null, name: string): boolean {
+export function isMethod(prototype: object | null, name: string): boolean {
   if (prototype === null) return false;
   const found = Object.getOwnPropertyDescriptor(prototype, name);
   return found === undefined

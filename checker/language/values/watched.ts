@@ -1,5 +1,6 @@
 import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
 import { inWords } from '../errors.ts';
+import { isCalledByUser } from '../findings/stack.ts';
 import { MUST_BE_CALLED, mistakeInCall } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
@@ -12,6 +13,10 @@ export interface UnknownField {
   readonly of: object;
   /** Whether the function only asks if there is such a field: `'term' in state`. */
   readonly isAsked?: boolean;
+  /** Whether the function sets the field of a Record, which ignores it. */
+  readonly isWritten?: boolean;
+  /** Whether the user's own code does it. Immutable.js and other libraries read any field to find out what a value is. */
+  readonly isByUser: () => boolean;
   /** If the field exists: how it was misused. To be asked when the function has returned; undefined if it was not. */
   readonly misuse?: () => string | undefined;
 }
@@ -59,58 +64,71 @@ function watchedObject<Value extends object>(
   note: (field: UnknownField) => unknown,
   read?: (of: object, name: string | symbol) => void,
 ): Value {
+  const get = (target: Value, name: string | symbol): unknown => {
+    if (name in target || name === REAL) read?.(value, name);
+    if (name === REAL) return value;
+    if (name in target)
+      return memberOf(target, name, watched, (field) => note({ ...field, of: value }));
+    // Lists may be compared by their text, as `sort` does.
+    if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
+      return function convert(hint: string) {
+        const misuse = () => `${inWords(value)} as a number. Use its size instead.`;
+        if (hint === 'number')
+          note({ name: hint, of: value, misuse, isByUser: isCalledByUser(convert) });
+        return String(value);
+      };
+    if (typeof name !== 'string' || isAsked(target, name)) return undefined;
+    return note({ name, of: value, isByUser: isCalledByUser(get) });
+  };
+  const has = (target: Value, name: string | symbol): boolean => {
+    if (name in target) return true;
+    if (typeof name === 'string' && !isAsked(target, name))
+      note({ name, of: value, isAsked: true, isByUser: isCalledByUser(has) });
+    return false;
+  };
   // With parts that equal its own a value keeps its type.
-  return new Proxy(withParts(value, watched) as Value, {
-    get(target, name) {
-      if (name in target || name === REAL) read?.(value, name);
-      if (name === REAL) return value;
-      if (name in target)
-        return memberOf(target, name, watched, (misuse) =>
-          note({ name: String(name), of: value, misuse }),
-        );
-      // Lists may be compared by their text, as `sort` does.
-      if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
-        return (hint: string) => {
-          const misuse = () => `${inWords(value)} as a number. Use its size instead.`;
-          if (hint === 'number') note({ name: hint, of: value, misuse });
-          return String(value);
-        };
-      if (typeof name === 'string' && !isAsked(target, name) && !isCompared())
-        return note({ name, of: value });
-      return undefined;
-    },
-    has(target, name) {
-      if (name in target) return true;
-      if (typeof name === 'string' && !isAsked(target, name))
-        note({ name, of: value, isAsked: true });
-      return false;
-    },
-  });
+  return new Proxy(withParts(value, watched) as Value, { get, has });
 }
 
 /** A field or a method. Methods run on the object itself, since those of Immutable.js read hidden fields. */
 function memberOf(
   target: object,
-  name: string | symbol,
+  key: string | symbol,
   watched: (part: unknown) => unknown,
-  note: (misuse: () => string | undefined) => void,
+  note: (field: Omit<UnknownField, 'of'>) => void,
 ): unknown {
-  const member: unknown = Reflect.get(target, name);
-  if (typeof member !== 'function' || name === 'constructor') return member;
-  if (isRecord(target)) return member.bind(target);
-  const method = String(name);
+  const member: unknown = Reflect.get(target, key);
+  if (typeof member !== 'function' || key === 'constructor') return member;
+  const name = String(key);
+  if (isRecord(target))
+    return function call(...given: readonly unknown[]) {
+      for (const field of fieldsSetBy(name, given[0]))
+        if (!target.has(field))
+          note({ name: field, isWritten: true, isByUser: isCalledByUser(call) });
+      return Reflect.apply(member, target, given);
+    };
   let isCalled = false;
-  if (MUST_BE_CALLED.test(method))
-    note(() => (isCalled ? undefined : `${method} without calling it. Write ${method}().`));
-  return (...given: readonly unknown[]) => {
+  if (MUST_BE_CALLED.test(name)) {
+    const misuse = () => (isCalled ? undefined : `${name} without calling it. Write ${name}().`);
+    // A stack for each call of these methods would be too slow.
+    note({ name, misuse, isByUser: () => true });
+  }
+  return function call(...given: readonly unknown[]) {
     isCalled = true;
-    const mistake = mistakeInCall(target, method, given[0]);
-    if (mistake !== undefined) note(() => mistake);
+    const mistake = mistakeInCall(target, name, given[0]);
+    if (mistake !== undefined)
+      note({ name, misuse: () => mistake, isByUser: isCalledByUser(call) });
     const result: unknown = Reflect.apply(member, target, given);
     if (isArrayOrCollection(result)) return watched(result);
     // These methods return an iterator.
-    return ITERATES.test(method) ? watchedItems(result as Iterable<unknown>, watched) : result;
+    return ITERATES.test(name) ? watchedItems(result as Iterable<unknown>, watched) : result;
   };
+}
+
+/** The fields that a method of a Record is told to set. */
+function fieldsSetBy(method: string, first: unknown): readonly string[] {
+  if (method === 'set' || method === 'update') return typeof first === 'string' ? [first] : [];
+  return method === 'merge' && !isImmutable(first) ? Object.keys(Object(first)) : [];
 }
 
 function* watchedItems(items: Iterable<unknown>, watched: (part: unknown) => unknown) {
@@ -123,14 +141,10 @@ const ITERATES = /^(entries|values|keys|Symbol\(Symbol\.iterator\))$/;
 /** Whether a name need not be a mistake. */
 function isAsked(target: object, name: string): boolean {
   if (ASKED.test(name)) return true;
-  // An array may be read behind its end.
-  if (Array.isArray(target)) return /^\d+$/.test(name);
+  // An array may be read outside its range, as in `log[log.length - 1]`, or at an index that is missing.
+  if (Array.isArray(target)) return /^(-?[\d.]+|NaN|-?Infinity|undefined|null)$/.test(name);
   return !isArrayOrCollection(target) && ASKED_OF_FIELDS.test(name);
 }
-
-/** Whether `isDeepStrictEqual` or `assert.deepStrictEqual` reads. They ask any object for `size`. */
-const isCompared = (): boolean =>
-  new Error().stack?.includes('node:internal/util/comparisons') === true;
 
 /** Whether a value is an array or a collection, but no lazy sequence. */
 const isArrayOrCollection = (value: unknown): boolean =>

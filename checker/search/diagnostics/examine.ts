@@ -1,8 +1,11 @@
+import type { Subject } from '../../language/model/subject.ts';
+import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { ambiguousFairness } from '../semantics/fairness-class.ts';
-import { isWitness } from '../semantics/judge.ts';
+import { isWitness, judge } from '../semantics/judge.ts';
 import { transitionSystemOf } from '../semantics/system-of.ts';
+import type { ModelState } from '../semantics/transition-system.ts';
 import { endOf, type Run, statesOf } from '../trace/run.ts';
 import type { Path } from '../trace/trace.ts';
 import { runsOf, startsOfPaths } from '../trace/trace-of.ts';
@@ -13,10 +16,12 @@ import { readsNothing } from './properties/reads-nothing.ts';
 
 /** What a second look at a finished search shows. */
 export interface Examination extends Evidence {
-  /** The names of the properties that read nothing of the state. */
-  readonly constantProperties: readonly string[];
+  /** Why a property cannot fail, by its name. */
+  readonly whyVacuous: ReadonlyMap<string, string | undefined>;
   /** The executions that lead to the sample of states. */
   readonly samples: readonly Run[];
+  /** The states of these, those that are far apart first. */
+  readonly states: readonly ModelState[];
 }
 
 /**
@@ -35,7 +40,18 @@ export function examine(configuration: Configuration, exploration: Exploration):
   // Functions read the most in states that are far apart.
   const states = [...[...violations.map(replayed), ...runs].map(endOf), ...runs.flatMap(statesOf)];
   const fields = unknownFields(configuration, states, exploration.hasInKey);
-  const view = states[0] && transitionSystemOf(configuration).view(states[0]);
+  const system = transitionSystemOf(configuration);
+  const view = states[0] && system.view(states[0]);
+  const held = properties.filter(
+    ({ kind }, at) => !isWitness(kind) && decisions[at]?.kind === 'nothing',
+  );
+  const whyVacuous = ({ kind, predicate }: Property<Subject>) => {
+    if (view && readsNothing(predicate, view)) return 'it reads nothing of the state';
+    const isMet = (state: ModelState) =>
+      judge(predicate, { state: system.view(state) }) === undefined;
+    const isMetAtOnce = kind === 'eventually' && system.initial.every(isMet);
+    return isMetAtOnce ? 'its goal is already true in every initial state' : undefined;
+  };
   // In an incomplete search a later value may have the field, but it may also explain a violation.
   const isViolated = (name?: string) =>
     properties.some(
@@ -50,8 +66,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
   return {
     ...joined([{ findings }, unhandledMessages(model, sent, complete)]),
     samples: runs,
-    constantProperties: properties
-      .filter(({ kind, predicate }) => !isWitness(kind) && view && readsNothing(predicate, view))
-      .map(({ name }) => name),
+    states,
+    whyVacuous: new Map(held.map((property) => [property.name, whyVacuous(property)])),
   };
 }

@@ -1,13 +1,19 @@
+import type { Finding } from '../../language/findings/finding.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import type { Deadline } from '../engine/limits/deadline.ts';
 import { nowIn } from '../engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
+import type { ModelState } from '../semantics/transition-system.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
 import { type Evidence, joined } from './evidence.ts';
 import { type Examination, examine } from './examine.ts';
+import { watchVariables } from './hidden-state/changed-variables.ts';
 import { watchHiddenState } from './hidden-state/watch.ts';
+import { discardedResults } from './model/discarded-results.ts';
+import { misspeltWrites } from './model/misspelt-writes.ts';
+import { sampleOf } from './model/sample.ts';
 import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
 import { SearchWatch } from './search-watch.ts';
@@ -20,6 +26,8 @@ export class SearchDiagnosis {
   readonly #watch = new SearchWatch();
   readonly #recorder = CoverageRecorder.create();
   readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
+  /** The user's functions that the model and its properties can reach. */
+  readonly #functions: readonly object[];
 
   constructor(configuration: Configuration, { watchesHiddenState, round }: SearchOptions) {
     this.#premises = configuration.properties.flatMap(premisesOf);
@@ -28,9 +36,10 @@ export class SearchDiagnosis {
       ...configuration,
       properties: [...configuration.properties, ...witnesses],
     };
-    this.#hiddenState = watchesHiddenState
-      ? watchHiddenState(configuration, round !== undefined)
-      : undefined;
+    const outer = watchesHiddenState ? watchVariables(configuration) : undefined;
+    this.#hiddenState =
+      outer && watchHiddenState(configuration, outer.changes, round !== undefined);
+    this.#functions = outer?.functions ?? [];
   }
 
   /** The configuration for the engine. Its functions are observed. */
@@ -54,6 +63,7 @@ export class SearchDiagnosis {
     nowIn('checking a sample of states');
     const examined = await deadline.run(() => examine(this.configuration, exploration));
     await deadline.run(() => this.#recorder?.stutter(examined.samples));
+    const lost = await deadline.run(() => this.#lostUpdates(examined.states));
     const hidden = (await this.#hiddenState?.(exploration, deadline)) ?? [];
     const first = this.configuration.properties.length - this.#premises.length;
     const missing = this.#premises.filter(
@@ -61,11 +71,11 @@ export class SearchDiagnosis {
     );
     const whyVacuous = (name: string) =>
       missing.find(({ witness }) => witness.name === name)?.otherwise ??
-      (examined.constantProperties.includes(name) ? 'it reads nothing of the state' : undefined);
+      examined.whyVacuous.get(name);
     return {
       ...joined([
         examined,
-        { findings: hidden },
+        { findings: [...lost, ...hidden] },
         this.#watch.evidence(this.configuration, exploration),
         trivialWitnesses(results),
       ]),
@@ -77,5 +87,13 @@ export class SearchDiagnosis {
         return untested ? { ...result, untested } : result;
       }),
     };
+  }
+
+  #lostUpdates(states: readonly ModelState[]): readonly Finding[] {
+    // The actions of async code belong to the checker.
+    const isAsync = this.configuration.model.actions.some(({ checksItself }) => checksItself);
+    if (isAsync || this.#functions.length === 0) return [];
+    const sample = sampleOf(this.configuration, this.#functions, states);
+    return [...discardedResults(sample), ...misspeltWrites(sample)];
   }
 }

@@ -192,6 +192,44 @@ test.each(Object.entries(HARMLESS))(
   },
 );
 
+test('a model may reach buffers that WebAssembly has detached', async () => {
+  const costOf = `const memory = new WebAssembly.Memory({ initial: 1 });
+    const views = [new Uint8Array(memory.buffer), new DataView(memory.buffer), memory.buffer];
+    memory.grow(1);
+    const costOf = (a: number): number => a + views.length;`;
+  expect(await started(['prices'], pricesOf('detached', costOf))).toMatchObject({
+    code: 0,
+    err: '',
+  });
+});
+
+test('a harmless cache is accepted in a variant, whose original is searched for one property', async () => {
+  const program = programOf(
+    `import { runHere } from '${resolve('checker/commands/cli/node.ts')}';
+    import { behaviour, integer, invariant, reachable, spec, system } from '${resolve('checker/index.ts')}';
+    const cache = new Map<number, number>();
+    const next = (n: number) => cache.get(n) ?? cache.set(n, n + 1).get(n)!;
+    const counter = system({
+      name: 'counter',
+      parameters: { most: integer(2, { from: 1, to: 5 }) },
+      define: ({ most }) => behaviour({ n: 0 }, { up: ({ n }) => n < most && { n: next(n) } }),
+    });
+    void runHere('check', [spec(counter, {
+      about: 'a counter',
+      properties: [invariant('small', ({ n }) => n < 3), reachable('one', ({ n }) => n === 1)],
+      variants: { big: { set: { most: 4 }, violates: 'small' } },
+    })]);`,
+    'variant-with-cache',
+  );
+  const args = ['counter', '--variant', 'big', '--format', 'json'];
+  const { code, out } = await started(args, program, {}, folder);
+  expect(code).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({
+    outcome: 'violated',
+    diagnostics: [{ code: 'hidden-state' }],
+  });
+});
+
 /** By variable: an object of the module, and what a property does with it. */
 const OBJECTS: Readonly<Record<string, readonly [made: string, change: string]>> = {
   buffer: ['new DataView(new ArrayBuffer(8))', 'buffer.setInt8(0, at)'],

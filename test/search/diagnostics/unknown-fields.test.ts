@@ -64,11 +64,6 @@ describe.each(['fast', 'reference'] as const)('with the engine %s', (engine) => 
     ['!(a.log.length > 2)', '"length" of a List of Immutable.js'],
     ['!(a.log[0] > 2)', '"0" of a List of Immutable.js'],
     ['!(a.log.filter(() => true).length > 2)', '"length" of a List of Immutable.js'],
-    ['!(a.seen.a > 0)', '"a" of a Map of Immutable.js'],
-    [
-      '!(a.log.last()?.trem > 0)',
-      'a field that a Record does not have. There is no field named "trem"',
-    ],
   ])('%s of a plain system is refused', async (expression, message) => {
     const property = untyped('invariant', 'p', reads(expression));
     await expect(checked(shelf, [property], engine)).rejects.toThrow(message);
@@ -89,6 +84,10 @@ describe.each(['fast', 'reference'] as const)('with the engine %s', (engine) => 
 
   test.each([
     ['total', shelf, reads('!(a.total > 2)')],
+    ['a', shelf, reads('!(a.seen.a > 0)')],
+    ['trem', shelf, reads('!(a.log.last()?.trem > 0)')],
+    ['index', shelf, reads('!(a.log.last()?.index > 0)')],
+    ['term', nodes, reads('[...a.node].every((one) => !(one.term > 0))')],
     ['cuont', shelf, reads('!(a.cuont > 2)')],
     ['counts', shelf, reads("(a.counts ?? '') === ''")],
     ['nodes', nodes, reads('!(a.nodes?.size > 0)')],
@@ -177,7 +176,6 @@ describe.each(['fast', 'reference'] as const)('names that do not exist, engine %
 test.each([
   ['!(a.node > 2)', 'an instance of Map as a number'],
   ['!a.node.has({ name: 1 })', 'an object with name from a Map, which compares objects'],
-  ['[...a.node].every((one) => !(one.term > 0))', '"term" of an array'],
 ])('%s is refused', async (expression, message) => {
   const property = untyped('invariant', 'p', reads(expression));
   await expect(checked(nodes, [property])).rejects.toThrow(message);

@@ -26,25 +26,24 @@ const changedBefore = new WeakMap<object, readonly OuterVariable[]>();
 
 /**
  * Records everything that a model and its properties can read outside the state: the variables of modules and closures, and their contents.
- * @returns a function that returns the variables that have changed
+ * @returns the user's functions among these, and a function that returns the variables that have changed
  */
-export function watchVariables({
-  model,
-  properties,
-}: Configuration): () => readonly OuterVariable[] {
+export function watchVariables({ model, properties }: Configuration) {
   const functions = functionsIn([model, properties]);
   const before = reachableFrom(functions);
   const readingsBefore = changedReadings().length;
-  return () => {
+  const changes = (): readonly OuterVariable[] => {
     const now = reachableFrom(functions);
     const changed = [...before].flatMap(([one, contents]) => {
-      const changes = changesIn(contents, now.get(one));
-      if (changes.length > 0) changedBefore.set(one, changes);
+      const variables = changesIn(contents, now.get(one));
+      if (variables.length > 0) changedBefore.set(one, variables);
       return changedBefore.get(one) ?? [];
     });
     const readings = changedReadings().slice(readingsBefore);
     return [...changed, ...readings.map((name) => ({ name, reader: undefined }))];
   };
+  const own = [...before.keys()].filter((one) => typeof one === 'function' && !isOpaque(one));
+  return { functions: own, changes };
 }
 
 /** The functions, and every object that they can reach outside the state, with their contents. */

@@ -16,11 +16,13 @@ export function hiddenContents(one: object): readonly unknown[] | undefined {
   if (types.isWeakMap(one) || types.isWeakSet(one)) return [writesTo(one)];
   if (types.isDate(one)) return [Number(one)];
   if (one instanceof URL) return [String(one)];
-  if (types.isAnyArrayBuffer(one)) return [crc32(new Uint8Array(one))];
-  // Several small ones of Node.js share a buffer.
-  return ArrayBuffer.isView(one)
-    ? [crc32(new Uint8Array(one.buffer, one.byteOffset, one.byteLength))]
-    : undefined;
+  if (!types.isAnyArrayBuffer(one) && !ArrayBuffer.isView(one)) return undefined;
+  const buffer = ArrayBuffer.isView(one) ? one.buffer : one;
+  // A detached buffer, such as that of a WebAssembly memory that has grown, has no bytes and cannot be read.
+  if (buffer.byteLength === 0) return [0];
+  // Several small views of Node.js share a buffer.
+  const offset = ArrayBuffer.isView(one) ? one.byteOffset : 0;
+  return [crc32(new Uint8Array(buffer, offset, one.byteLength))];
 }
 
 const tagOf = (one: object): string => Object.prototype.toString.call(one);

@@ -16,9 +16,15 @@ import { cachedRead } from './cached-reads.ts';
 
 /**
  * The results of a model in a second run of the same program. All modules are loaded from scratch, so no earlier call can influence them.
- * @param data the state to evaluate, encoded by `dataOf`; undefined for the initial states and their successors
  */
-export type SecondRun = (selection: Selection, data: Json | undefined) => Iterable<FirstAnswers>;
+export type SecondRun = (selection: Selection, question: Question) => Iterable<FirstAnswers>;
+
+interface Question {
+  /** The state to evaluate, encoded by `dataOf`; undefined for the initial states and their successors. */
+  readonly data: Json | undefined;
+  /** The names of the properties to evaluate. A search may check only some of those in the spec. */
+  readonly names: readonly string[];
+}
 
 interface FirstAnswers extends Answers {
   /** The result of `cachedRead`. It is not thrown, because the second run has its own error classes. */
@@ -33,10 +39,12 @@ const STATES = 8;
  * function that caches its first result, or numbers values as it meets them, returns something else than in the first run.
  */
 export function* firstAnswersOf(
-  configuration: Configuration,
-  data: Json | undefined,
+  declared: Configuration,
+  { data, names }: Question,
 ): Iterable<FirstAnswers> {
-  const { model } = configuration;
+  const { model } = declared;
+  const properties = declared.properties.filter(({ name }) => names.includes(name));
+  const configuration = { ...declared, properties };
   const reversed = {
     ...configuration,
     model: {
@@ -104,7 +112,8 @@ function compareAnswers(
 ): void {
   const { spec } = configuration;
   const place = `${spec}: a function of the model or a property`;
-  const others = second(selectionOf(configuration), data)[Symbol.iterator]();
+  const names = configuration.properties.map(({ name }) => name);
+  const others = second(selectionOf(configuration), { data, names })[Symbol.iterator]();
   const own = answersOf(configuration, data === undefined ? data : stateFrom(data));
   for (;;) {
     const [{ value: here, done }, { value: there }] = noted(place, () => [

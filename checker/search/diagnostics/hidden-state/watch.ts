@@ -3,20 +3,21 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Exploration } from '../../engine/engine.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
 import { functionLocation } from '../function-location.ts';
-import { type OuterVariable, watchVariables } from './changed-variables.ts';
+import type { OuterVariable } from './changed-variables.ts';
 import { compareWithFreshCopies } from './second-run.ts';
 
 /**
- * Starts to watch what a model can reach outside its state.
+ * Reports what a model changes outside its state.
+ * @param changes made by `watchVariables` before the search
  * @param isRound whether this is a round of a guided search, after which a later round would find the variables unchanged
  * @returns a function to call after the search, which names each variable that has changed, and throws a ModelError if the change is shown to
  * affect a result
  */
 export function watchHiddenState(
   configuration: Configuration,
+  changes: () => readonly OuterVariable[],
   isRound: boolean,
 ): (exploration: Exploration, deadline: Deadline) => Promise<readonly Finding[]> {
-  const changes = watchVariables(configuration);
   return async ({ stopped, samples = [] }, deadline) => {
     const changed = new Map(
       changes()

@@ -1,20 +1,26 @@
-import { isRecord } from 'immutable';
+import { isCollection, isRecord } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { isObject } from '../../../language/expected.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { locationText, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
 import type { Wrap } from '../../../language/model/altered.ts';
-import { misspelt, unknownName } from '../../../language/nearest.ts';
+import { misspelt } from '../../../language/nearest.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
+import { ownFieldsOf } from '../../../language/values/value.ts';
 import { type UnknownField, watching } from '../../../language/values/watched.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
+import { misspeltWrite } from './misspelt-writes.ts';
 
 /** The maximum number of states in which the functions are called. */
 const MAX_STATES = 6;
+
+const SIZES: readonly unknown[] = ['size', 'length'];
+
+type HasInKey = (parts: readonly string[]) => boolean;
 
 /** A read of a field that the object lacks. */
 interface Read {
@@ -37,7 +43,7 @@ interface Read {
 export function unknownFields(
   configuration: Configuration,
   states: readonly ModelState[],
-  hasInKey: (parts: readonly string[]) => boolean,
+  hasInKey: HasInKey,
 ): readonly Finding[] {
   const findings = new Map<string, Finding | undefined>();
   for (const read of readsIn(configuration, states.slice(0, MAX_STATES))) {
@@ -45,20 +51,34 @@ export function unknownFields(
     refuseImpossible(configuration.spec, read);
     const subject = `${field.name} in ${property ?? read.name}`;
     if (field.misuse || findings.has(subject)) continue;
-    const meant = misspelt(field.name, Object.keys(field.of));
+    const meant = misspelt(field.name, fieldsOf(field.of));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
-    const isSuspect = meant !== undefined || (of === 'state' && !field.isAsked);
-    if (!isSuspect) continue;
-    const isKnown = of !== 'state' && hasInKey([fieldInKey(field.name)]);
+    const isFixed = of === 'state' || !mayHaveAnyField(field.of);
+    const isSuspect = meant !== undefined || (isFixed && !field.isAsked && !field.isWritten);
+    if (!isSuspect || !field.isByUser()) continue;
+    const isKnown = of !== 'state' && !field.isWritten && isOfAnother(field, hasInKey);
     findings.set(subject, isKnown ? undefined : findingOn(read, subject, meant));
   }
   return [...findings.values()].filter((finding) => finding !== undefined);
 }
 
+/** Whether an object is plain or made by `value`, so that its type may have optional fields. */
+const mayHaveAnyField = (of: object): boolean =>
+  isPlain(of) || (isRecord(of) && ownFieldsOf(of) === fieldsOf(of).length);
+
+const fieldsOf = (of: object): readonly string[] =>
+  isRecord(of) ? recordTypeOf(of).fields : isPlain(of) ? Object.keys(of) : [];
+
+/** Whether the search has met the field in a value that could take the place of this one, as in a union of types. */
+function isOfAnother({ name, of }: UnknownField, hasInKey: HasInKey): boolean {
+  if (mayHaveAnyField(of)) return hasInKey([fieldInKey(name)]);
+  return isRecord(of) && hasInKey([fieldInKey(name), fieldInKey('#record')]);
+}
+
 /** @throws ModelError if a method is misused, or the object cannot have the field */
 function refuseImpossible(spec: string, read: Read): void {
   const error = read.field.misuse ? read.field.misuse() : impossibleRead(read);
-  if (error === undefined) return;
+  if (error === undefined || !read.field.isByUser()) return;
   const location = read.locate();
   const where = location === undefined ? '' : `, at ${locationText(location)},`;
   throw new ModelError(`${spec}: ${callerOf(read)}${where} reads ${error}`);
@@ -67,48 +87,65 @@ function refuseImpossible(spec: string, read: Read): void {
 const callerOf = ({ name, property }: Read): string =>
   property === undefined ? `function "${name}"` : name;
 
-const findingOn = (read: Read, subject: string, meant: string | undefined): Finding => ({
-  code: 'unknown-field',
-  subject,
-  property: read.property,
-  location: read.locate(),
-  seen: `The ${callerOf(read)} reads ${read.field.name}, a field that no ${read.of ?? 'value'} has.`,
-  why: 'The field is always undefined, so a condition on it always has the same result.',
-  remedy:
-    meant === undefined
-      ? `Check the name. If the field is optional, initialise it with ${read.field.name}: undefined.`
-      : `Did you mean ${meant}?`,
-});
+function findingOn(read: Read, subject: string, meant: string | undefined): Finding {
+  const { name, of, isWritten } = read.field;
+  const location = read.locate();
+  if (isWritten) return misspeltWrite(read.name, name, meant, location);
+  const type = mayHaveAnyField(of) ? 'value' : isRecord(of) ? 'Record' : 'array or collection';
+  const advice =
+    isPlain(of) || isRecord(of)
+      ? `If the field is optional, initialise it with ${name}: undefined.`
+      : 'To read a member, write get(…) or [index]; an entry of a Map is [key, value].';
+  return {
+    code: 'unknown-field',
+    subject,
+    property: read.property,
+    location,
+    seen: `The ${callerOf(read)} reads ${name}, a field that no ${read.of ?? type} has.`,
+    why: 'The field is always undefined, so a condition on it always has the same result.',
+    remedy: meant === undefined ? `Check the name. ${advice}` : `Did you mean ${meant}?`,
+  };
+}
 
-/** Explains why no object of its type can have a field. Returns undefined for a plain object, which may have any field. */
+/** Explains a read that confuses two types. Any other name may be read on purpose, as a type guard does. */
 function impossibleRead({ field: { name, of, isAsked }, of: kind }: Read): string | undefined {
-  if (isAsked || kind === 'state') return undefined;
+  if (isAsked) return undefined;
   if (kind === 'envelope')
     return `"${name}" of a message in flight, which has from, to and message. Write message.${name}.`;
-  if (isRecord(of))
-    return `a field that a Record does not have. ${unknownName('field', name, recordTypeOf(of).fields)}`;
-  if (isPlain(of)) return undefined;
-  return Array.isArray(of)
-    ? `"${name}" of an array, which has no such field. Write length or [index]; an entry of a Map is [key, value].`
-    : `"${name}" of a ${of.constructor.name} of Immutable.js, which has no such field. Write size or get(…).`;
+  if (Array.isArray(of) && name === 'size')
+    return '"size" of an array, which has no such field. Write length.';
+  return isCollection(of) && /^(length|\d+)$/.test(name)
+    ? `"${name}" of a ${of.constructor.name} of Immutable.js, which has no such field. Write size or get(…).`
+    : undefined;
 }
 
 function readsIn(configuration: Configuration, states: readonly ModelState[]): readonly Read[] {
   const reads: Read[] = [];
   const kinds = new Map<unknown, Read['of']>();
   let current: Pick<Read, 'name' | 'property'> = { name: '', property: undefined };
-  const watched = watching((field) => {
-    // Every call of some methods is noted as a possible misuse, and a stack for each would be too slow.
-    const locate = field.misuse ? () => undefined : callerLocation();
-    reads.push({ ...current, field, of: kinds.get(field.of), locate });
-  });
+  let readsBeforeCall = Infinity;
+  const watched = watching(
+    (field) => {
+      // Every call of some methods is noted as a possible misuse, and a stack for each would be too slow.
+      const locate = field.misuse ? () => undefined : callerLocation();
+      reads.push({ ...current, field, of: kinds.get(field.of), locate });
+    },
+    (of, name) => {
+      // `all.size ?? all.length` accepts both arrays and collections.
+      const last = reads.length > readsBeforeCall ? reads.at(-1)?.field : undefined;
+      if (last?.of === of && SIZES.includes(last.name) && SIZES.includes(name)) reads.pop();
+    },
+  );
   const watchFor =
     (property?: string): Wrap =>
     (name, run) => {
       // Watched values have the types of the originals.
       return ((...given: readonly never[]) => {
         current = { name, property };
-        return run(...given.map((one) => watched(one) as never));
+        readsBeforeCall = reads.length;
+        const result = run(...given.map((one) => watched(one) as never));
+        readsBeforeCall = Infinity;
+        return result;
       }) as typeof run;
     };
   callFunctions(configuration, states, watchFor, ({ view, world, inFlight }) => {

@@ -10,6 +10,7 @@ import { watchingFields } from '../../../language/values/watched.ts';
 interface MissingRead {
   readonly kind: string;
   readonly field: string;
+  readonly isByUser: () => boolean;
   readonly locate: () => SourceLocation | undefined;
 }
 
@@ -23,10 +24,10 @@ export class UnsentFields {
   /** Wraps a message so that reads of missing fields are recorded. */
   watched(message: Delivered<Message>): Delivered<Message> {
     const { kind } = message;
-    return watchingFields(message, ({ name: field }) => {
+    return watchingFields(message, ({ name: field, isByUser }) => {
       const subject = `${kind}.${field}`;
       if (!this.#missingReads.has(subject))
-        this.#missingReads.set(subject, { kind, field, locate: callerLocation() });
+        this.#missingReads.set(subject, { kind, field, isByUser, locate: callerLocation() });
     });
   }
 
@@ -39,9 +40,10 @@ export class UnsentFields {
       fields.set(message.kind, known);
       for (const name of Object.keys(message)) known.add(name);
     }
-    return [...this.#missingReads].flatMap(([subject, { kind, field, locate }]): Finding[] => {
+    return [...this.#missingReads].flatMap(([subject, read]): Finding[] => {
+      const { kind, field, isByUser, locate } = read;
       const known = fields.get(kind) ?? new Set();
-      if (known.has(field)) return [];
+      if (known.has(field) || !isByUser()) return [];
       return [
         {
           code: 'unknown-message-field',

@@ -1,5 +1,5 @@
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
-import { callerLocation } from '../../../language/findings/stack.ts';
+import { callerLocation, callSites } from '../../../language/findings/stack.ts';
 import { alternativesAmong, made, type Send, Step } from '../../../language/model/effects.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';
 
@@ -63,7 +63,7 @@ export class UnusedEffects {
 
   readonly #note = (effect: Step<unknown> | Send, by: object): void => {
     const isStep = effect instanceof Step;
-    const key = `${isStep} ${callersOf(by)}`;
+    const key = `${isStep} ${callSites(by, 2, (calls) => calls.map((one) => one.getPosition()).join())}`;
     const site = this.#sites.get(key) ?? { isStep, isUsed: false, locate: callerLocation() };
     this.#sites.set(key, site);
     if (!isStep) {
@@ -89,16 +89,3 @@ const effectsIn = (result: unknown): number =>
   alternativesAmong(result)
     .filter((one) => one instanceof Step)
     .reduce((sum, { sends }) => sum + 1 + sends.length, 0);
-
-/** The positions of the two innermost calls that led to a function. They are much cheaper than a source location. */
-function callersOf(called: object): string {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  const at = { stack: '' };
-  Error.stackTraceLimit = 2;
-  Error.prepareStackTrace = (_, calls) => calls.map((one) => one.getPosition()).join();
-  // `called` is a function of the vocabulary, such as `step`.
-  Error.captureStackTrace(at, called as () => void);
-  const { stack } = at;
-  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  return stack;
-}

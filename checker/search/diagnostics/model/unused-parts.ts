@@ -57,7 +57,7 @@ function functionsByAction({
 }
 
 function undecidingRules(
-  { rules, replacedRules = [] }: Configuration,
+  { rules, replacedRules = [], variedRules = [] }: Configuration,
   results: readonly CheckResult[],
 ): readonly Finding[] {
   const calls = answersInAny(results.map((result) => result.rules ?? {}));
@@ -66,6 +66,8 @@ function undecidingRules(
     if (values.length > 1 || replacedRules.includes(name)) return [];
     const rule = rules[name];
     const isCalled = values.length > 0;
+    // The variant must violate a property with another result, so it tests the decision.
+    if (isCalled && variedRules.includes(name)) return [];
     return [
       {
         code: isCalled ? 'constant-rule' : 'rule-never-called',

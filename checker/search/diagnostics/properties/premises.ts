@@ -3,7 +3,7 @@ import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
 import { withFunction } from '../../../language/property/with-functions.ts';
 import { calling } from '../../../language/values/author.ts';
-import { isWitness } from '../../semantics/judge.ts';
+import { casesOf, isWitness } from '../../semantics/judge.ts';
 
 /** A situation that must occur for a property to be tested. */
 export interface Premise {
@@ -39,11 +39,30 @@ export function premisesOf({
       otherwise: 'every state is final',
     });
   if (trigger !== undefined)
-    premises.push({
-      witness: { kind: 'reachable', name, predicate: trigger },
-      otherwise: 'its trigger never occurs',
-    });
+    premises.push(
+      {
+        witness: { kind: 'reachable', name, predicate: trigger },
+        otherwise: 'its trigger never occurs',
+      },
+      {
+        witness: { kind: 'reachable', name, predicate: both(trigger, opposite(predicate)) },
+        otherwise: 'its goal is already true whenever its trigger is',
+      },
+    );
   return premises;
+}
+
+/** A predicate that is true where two others are true of the same process or pair. One over the whole state concerns every process. */
+function both(one: Predicate, other: Predicate): Predicate {
+  const holds = (view: unknown, world: unknown): boolean => {
+    const locals = (role: string) => [...Reflect.get(Object(view), role)];
+    const state = { view, world, locals, inFlight: [], listeners: () => [] };
+    const trueCases = (predicate: Predicate) =>
+      [...casesOf(predicate, { state })].flatMap((it) => (it.verdict === true ? it.who : []));
+    const isSame = (a: string, b: string) => a === b || a === '' || b === '';
+    return trueCases(one).some((a) => trueCases(other).some((b) => isSame(a, b)));
+  };
+  return { over: 'state', holds };
 }
 
 /** A predicate that is true where another is not, or fails: one on the end of a run may not expect other states. */

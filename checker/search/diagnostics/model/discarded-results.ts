@@ -1,0 +1,71 @@
+import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List } from 'immutable';
+import type { Finding } from '../../../language/findings/finding.ts';
+import type { SourceLocation } from '../../../language/findings/source-location.ts';
+import { callerLocation, isCalledByUser } from '../../../language/findings/stack.ts';
+import type { Wrap } from '../../../language/model/altered.ts';
+import { isMethod } from '../../../language/values/record-fields.ts';
+import { callFunctions } from '../call-functions.ts';
+import { discardingCallsOf, siteOfCall } from './discarding-calls.ts';
+import type { Sample } from './sample.ts';
+
+/**
+ * Finds statements such as `acks.add(from);` whose receiver is immutable. The syntax shows which calls discard their results, and a sample of
+ * states shows on which values they are made. Most models have no such statement, and are not called at all.
+ */
+export function discardedResults(sample: Sample): readonly Finding[] {
+  const statements = sample.functions.flatMap(discardingCallsOf);
+  const findings = new Map<unknown, Finding>();
+  let current = '';
+  const wrap: Wrap = (name, run) =>
+    // The function gets and returns what the original does.
+    ((...given: readonly never[]) => {
+      current = name;
+      return run(...given);
+    }) as typeof run;
+  const values = [List(), ImmutableMap(), ImmutableSet(), ...sample.objects];
+  const prototypes = new Set(values.filter(isImmutable).map(Object.getPrototypeOf));
+  const restore = [...new Set(statements.map(({ method }) => method))].flatMap((method) =>
+    [...prototypes]
+      .filter((one) => isMethod(one, method))
+      .map((prototype) =>
+        observeUpdates(prototype, method, (called) => {
+          const site = siteOfCall(method, called);
+          if (!statements.some((one) => one.site === site) || !isCalledByUser(called)()) return;
+          const finding = findingOn(current, method, callerLocation()());
+          if (!findings.has(finding.site)) findings.set(finding.site, finding);
+        }),
+      ),
+  );
+  try {
+    if (restore.length > 0) callFunctions(sample.configuration, sample.states, () => wrap);
+  } finally {
+    for (const undo of restore.toReversed()) undo();
+  }
+  return [...findings.values()];
+}
+
+const findingOn = (name: string, method: string, location?: SourceLocation): Finding => ({
+  code: 'discarded-result',
+  subject: `${method} in ${name}`,
+  site: `${location?.file}:${location?.line}`,
+  location,
+  seen: `"${name}" calls ${method}(…) on an immutable value here, and discards the result.`,
+  why: 'The method returns an updated copy and leaves the value as it is, so the update is lost.',
+  remedy: `Keep the result, as in { ...state, field: state.field.${method}(…) }.`,
+});
+
+/** Notes each call of a method that returns a copy of an immutable receiver. Returns a function that ends this. */
+function observeUpdates(prototype: object, method: string, note: (called: () => unknown) => void) {
+  const own = Object.getOwnPropertyDescriptor(prototype, method);
+  const original: () => unknown = Reflect.get(prototype, method);
+  function observed(this: object, ...given: readonly unknown[]): unknown {
+    // Inside `withMutations`, a method changes its receiver.
+    const isMutable = Reflect.get(this, '__ownerID') !== undefined;
+    const result: unknown = Reflect.apply(original, this, given);
+    if (!isMutable && isImmutable(result)) note(observed);
+    return result;
+  }
+  Object.defineProperty(prototype, method, { value: observed, configurable: true, writable: true });
+  return () =>
+    own ? Object.defineProperty(prototype, method, own) : Reflect.deleteProperty(prototype, method);
+}

@@ -1,0 +1,92 @@
+import type { Node } from 'estree';
+import type { Finding } from '../../../language/findings/finding.ts';
+import type { SourceLocation } from '../../../language/findings/source-location.ts';
+import { callerLocation } from '../../../language/findings/stack.ts';
+import type { Wrap } from '../../../language/model/altered.ts';
+import { alternativesAmong, made, Step } from '../../../language/model/effects.ts';
+import { misspelt } from '../../../language/nearest.ts';
+import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
+import { callFunctions } from '../call-functions.ts';
+import { functionLocation } from '../function-location.ts';
+import { objectsIn, type Sample } from './sample.ts';
+
+/**
+ * Finds writes such as `{ ...lock, helt: false }`, which the compiler accepts. A field that nothing reads may exist only to be shown in traces,
+ * so it is reported only if it is added to an object that has a field with almost the same name.
+ */
+export function misspeltWrites({ configuration, functions, states, objects }: Sample): Finding[] {
+  const uses = functions.flatMap((run) => usesIn(syntaxOf(run)?.node));
+  const isUnread = (field: string) => {
+    const own = uses.filter(({ name }) => name === field);
+    return own.length > 0 && own.every(({ isWrite }) => isWrite);
+  };
+  const suspects = (before: Iterable<object>, after: Iterable<object>) =>
+    addedFields(shapesOf(before), shapesOf(after)).filter(([field]) => isUnread(field));
+  if (suspects(objects, objects).length === 0) return [];
+  const findings = new Map<string, Finding>();
+  const steps = new Map<unknown, () => SourceLocation | undefined>();
+  const note = (name: string, run: object, before: unknown, result: unknown) => {
+    const after = result instanceof Step ? result.next : result;
+    for (const [field, meant] of suspects(objectsIn(before), objectsIn(after))) {
+      if (findings.has(field + name)) continue;
+      const location = steps.get(result)?.() ?? functionLocation(run);
+      findings.set(field + name, misspeltWrite(name, field, meant, location));
+    }
+  };
+  const wrap: Wrap = (name, run) =>
+    // The function gets and returns what the original does.
+    ((...given: readonly never[]) => {
+      const outcome = run(...given);
+      for (const one of alternativesAmong(outcome)) note(name, run, given[0], one);
+      return outcome;
+    }) as typeof run;
+  made.note = (step) => steps.set(step, callerLocation());
+  try {
+    callFunctions(configuration, states, () => wrap);
+  } finally {
+    made.note = undefined;
+  }
+  return [...findings.values()];
+}
+
+/** The names in some code that may be those of fields. Each is written in an object literal, or may be read. */
+function usesIn(node?: Node, parent?: Node): readonly { name: unknown; isWrite: boolean }[] {
+  if (node === undefined) return [];
+  if (node.type === 'Literal') return [{ name: node.value, isWrite: false }];
+  const key =
+    node.type === 'MemberExpression' ? node.property : node.type === 'Property' && node.key;
+  const isWrite = parent?.type === 'ObjectExpression';
+  const own = key && key.type === 'Identifier' ? [{ name: key.name, isWrite }] : [];
+  return [...own, ...childrenOf(node).flatMap((child) => usesIn(child, node))];
+}
+
+type Shape = readonly string[];
+
+/** The distinct lists of field names of some objects. */
+const shapesOf = (objects: Iterable<object>): readonly Shape[] => [
+  ...new Map(Array.from(objects, Object.keys).map((names) => [names.join(), names])).values(),
+];
+
+/** The only field by which a later shape exceeds an earlier one, with the field of the earlier shape that it resembles. */
+const addedFields = (earlier: readonly Shape[], later: readonly Shape[]) =>
+  earlier.flatMap((before) =>
+    later.flatMap((after) => {
+      const [field, another] = after.filter((name) => !before.includes(name));
+      const meant = field !== undefined && another === undefined && misspelt(field, before);
+      return meant ? [[field, meant] as const] : [];
+    }),
+  );
+
+export const misspeltWrite = (
+  name: string,
+  field: string,
+  meant: string | undefined,
+  location: SourceLocation | undefined,
+): Finding => ({
+  code: 'misspelt-field',
+  subject: `${field} in ${name}`,
+  location,
+  seen: `"${name}" writes ${field}, a field that the object did not have and that nothing reads.`,
+  why: `The value never reaches ${meant}, so the model may lack some behaviour.`,
+  remedy: `Did you mean ${meant}?`,
+});

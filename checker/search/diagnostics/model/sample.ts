@@ -1,0 +1,39 @@
+import { isImmutable } from 'immutable';
+import { isObject } from '../../../language/expected.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { isPlain } from '../../../language/values/canonical-key.ts';
+import { transitionSystemOf } from '../../semantics/system-of.ts';
+import type { ModelState } from '../../semantics/transition-system.ts';
+
+/** The input of the diagnostics that compare the syntax of a model with what it does. */
+export interface Sample {
+  readonly configuration: Configuration;
+  /** The user's functions that the model and its properties can reach. */
+  readonly functions: readonly object[];
+  readonly states: readonly ModelState[];
+  /** All parts of these states. */
+  readonly objects: ReadonlySet<object>;
+}
+
+const MAX_STATES = 96;
+
+export function sampleOf(
+  configuration: Configuration,
+  functions: readonly object[],
+  all: readonly ModelState[],
+): Sample {
+  const system = transitionSystemOf(configuration);
+  const states = all.slice(0, MAX_STATES);
+  const objects = objectsIn(states.map((state) => system.view(state).view));
+  return { configuration, functions, states, objects };
+}
+
+/** The plain objects, arrays, Records and collections in a value. */
+export function objectsIn(value: unknown, found = new Set<object>()): ReadonlySet<object> {
+  if (!isObject(value) || found.has(value)) return found;
+  if (!isImmutable(value) && !isPlain(value) && !Array.isArray(value)) return found;
+  found.add(value);
+  for (const part of isImmutable(value) ? value.toSeq() : Object.values(value))
+    objectsIn(part, found);
+  return found;
+}
