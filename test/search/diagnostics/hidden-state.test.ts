@@ -539,6 +539,6 @@ test('a condition of a liveness property that remembers is reported', async () =
     ],
   });
   await expect(check(configure(one), searching('bfs'))).rejects.toThrow(
-    /^grid: property "it is seen" depends on earlier calls.*\nA model must be pure/,
+    /^grid: .* property "it is seen".*\nThere are two possible causes\. The model may be impure/,
   );
 });
