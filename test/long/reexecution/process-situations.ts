@@ -1,3 +1,4 @@
+import { spawn } from 'node:child_process';
 import { scrypt } from 'node:crypto';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
@@ -5,7 +6,7 @@ import { createServer, get } from 'node:http';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import postgresJs from 'postgres';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { postgres } from '../../../checker/index.ts';
 import { NO_HANG, NO_TASK_FAILURE } from '../../../checker/language/model/monitor.ts';
 import {
@@ -96,6 +97,20 @@ export function otherSockets({ db, rows }: Setup): void {
     { world, runs: { ann: () => fetch('http://bank.test') } },
     'no fake answers it',
   );
+
+  test('a listener from before the check may keep writing to a child process', async () => {
+    const child = spawn(process.execPath, ['--eval', 'process.stdin.pipe(process.stdout)']);
+    const errors: unknown[] = [];
+    let echoes = 0;
+    child.stdin.on('error', (error) => errors.push(error)).write('ping');
+    child.stdout.on('data', () => child.stdin.write(`ping ${echoes++}`));
+    onTestFinished(() => void child.kill());
+    await once(child.stdout, 'data');
+    const runs = each('ann bob', () => add(rows));
+    expect((await checkSituation({ world, runs })).outcome).toBe('holds');
+    expect(errors).toEqual([]);
+    expect(echoes).toBeGreaterThan(1);
+  });
 }
 
 export function results({ db, pool, database }: Setup): void {

@@ -12,6 +12,7 @@ import type { Scheduler, Servers } from '../servers/contract.ts';
 import { redirectAgents } from '../servers/http/agents.ts';
 import { redirectDispatcher } from '../servers/http/dispatcher.ts';
 import { openServers } from '../servers/server.ts';
+import { sockets } from '../servers/sockets.ts';
 import { Execution } from './execution.ts';
 import { LiveFakes } from './live-fakes.ts';
 import type { Program, World } from './program.ts';
@@ -159,7 +160,7 @@ class Present implements Scheduler<Task> {
     return isOwnerIn(owner, this.stage) ? owner : this.execution?.lastTask;
   };
 
-  /** The events of sockets and HTTP servers that were opened before the check have no owner, but tasks cause them. */
+  /** The events of sockets and HTTP servers that were opened before the check have no owner, but tasks cause those that they can reach. */
   #adopt(prototype: object): () => void {
     const own = Reflect.getOwnPropertyDescriptor(prototype, 'emit');
     const emit = Reflect.get(prototype, 'emit');
@@ -167,7 +168,9 @@ class Present implements Scheduler<Task> {
     const value = function (this: unknown, ...args: readonly unknown[]) {
       const task = taskOfStep();
       const run = () => Reflect.apply(emit, this, args);
-      return task === undefined ? run() : runAs(task, run);
+      return task === undefined || sockets.interceptor?.isForeign?.(this)
+        ? run()
+        : runAs(task, run);
     };
     Reflect.defineProperty(prototype, 'emit', { value, configurable: true, writable: true });
     return () => {

@@ -61,6 +61,14 @@ export class Network<Task extends Actor> implements Interceptor {
     return !isOwn && this.#refuse(socket);
   }
 
+  isForeign(socket: unknown): boolean {
+    if (!(socket instanceof process.getBuiltinModule('node:net').Socket)) return false;
+    if (this.connections.has(socket) || isAccepted(socket)) return false;
+    return (
+      this.#databasesAt(socket).length === 0 && !this.ownServers.listenAt(addressOfSocket(socket))
+    );
+  }
+
   /** Taps the connections that clients opened before the check. */
   async adoptOpenSockets(): Promise<void> {
     const { Socket } = process.getBuiltinModule('node:net');

@@ -16,6 +16,8 @@ export interface SocketRecord {
 export interface Interceptor {
   connect(socket: Socket, address: string): boolean;
   write(socket: Socket, bytes: () => Buffer): boolean;
+  /** Whether this is a socket that no task can use, such as a pipe to a child process. */
+  isForeign?(emitter: unknown): boolean;
 }
 
 export const sockets = shared('holds.sockets', () => ({
