@@ -49,7 +49,10 @@ export class Backup {
     const parts = await Promise.all((await Promise.all(saving)).map(withChecksum));
     await rehearse(client, endpoint, parts);
     const probes = arrayOf(parts.map(({ probe }) => probe));
-    await client.run(`PREPARE holds_probe AS SELECT to_json(${probes})`);
+    // Autovacuum may change the statistics of a table that no task writes to.
+    await client.run(`PREPARE holds_probe AS SELECT to_json(array(
+      SELECT probe || ':' || (SELECT reltuples FROM pg_class WHERE oid = id)
+      FROM unnest(${probes}, ARRAY[${parts.map(({ id }) => literal(id))}]::regclass[]) parts (probe, id)))`);
     const digest = `SELECT md5(${arrayOf(parts.map(({ checksum }) => checksum))}::text)`;
     const confirmation = String(await client.run(digest));
     const dump = [await client.run(DUMP_SETTINGS), ...parts.map(({ dump }) => dump), ''];

@@ -40,7 +40,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
   #tables: readonly Table[] = [];
   #writingFunctions: ReadonlySet<string> = new Set();
   #backup: Backup | undefined;
-  #changedObjects = async (): Promise<readonly string[]> => [];
+  #changedObjects: (isThorough: boolean) => Promise<readonly string[]> = async () => [];
   #relations: string | undefined;
   #mayHaveOtherSchema = false;
 
@@ -109,7 +109,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
 
   async restore(): Promise<void> {
     if (this.#backup === undefined) return this.#callReset();
-    if (this.#mayHaveOtherSchema) await this.#requireSameSchema();
+    if (this.#mayHaveOtherSchema) await this.#requireSameSchema({ isThorough: false });
     // A function may have changed the schema, which the statements do not show.
     const [relations, restoration] = await Promise.allSettled([
       this.#client.run('EXECUTE holds_relations'),
@@ -241,8 +241,8 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     );
   }
 
-  async #requireSameSchema(): Promise<void> {
-    const changed = await this.#changedObjects();
+  async #requireSameSchema({ isThorough } = { isThorough: true }): Promise<void> {
+    const changed = await this.#changedObjects(isThorough);
     this.#mayHaveOtherSchema = changed.length > 0;
     if (changed.length === 0) return;
     const more = changed.length > MOST_NAMED ? ` and ${changed.length - MOST_NAMED} more` : '';

@@ -34,7 +34,11 @@ const PHYSICAL = `'{relfilenode, reltoastrelid, relpages, reltuples, relallvisib
 const definitionsIn = ([catalog, [kind, id]]: readonly [string, readonly [string, string]]) =>
   `SELECT ${kind}::regclass, ${id}, (to_jsonb(entry) - ${PHYSICAL})::text FROM ${catalog} entry WHERE ${id} >= 16384 OR ${id} = 2200`;
 
-/** Returns a function that names the objects that have changed since this call. */
+/** Changes with nearly every definition, at a fraction of the cost. Each restoration writes to `pg_class`, so there only names count. */
+const versionsIn = ([catalog, [, id]]: readonly [string, readonly [string, string]]) =>
+  `(SELECT sum(${catalog === 'pg_class' ? 'hashtext(oid || relname)' : 'xmin::text::bigint'}) FROM ${catalog} WHERE ${id} >= 16384)`;
+
+/** Returns a function that names the objects that have changed since this call. Unless it is thorough, it may miss some. */
 export async function watchUnsaved(client: PostgresClient) {
   const catalogs = await client.rows<{ readonly name: string }>(CATALOGS);
   const ownIds = catalogs.map(({ name }) => [name, [literal(name), 'oid']] as const);
@@ -53,8 +57,16 @@ export async function watchUnsaved(client: PostgresClient) {
         pg_identify_object(class, id, 0) WHERE identity !~ '(^| )pg_(temp|toast)'`);
   }
   const before = await inventory();
-  return async (): Promise<readonly string[]> => {
+  await client.run(`PREPARE holds_versions AS SELECT ARRAY[${definitions.map(versionsIn)}]`);
+  let harmless: string | undefined;
+  return async (isThorough: boolean): Promise<readonly string[]> => {
+    const versions = await client.run('EXECUTE holds_versions');
+    if (!isThorough && versions === harmless) return [];
     const after = await inventory();
-    return Object.keys({ ...before, ...after }).filter((name) => before[name] !== after[name]);
+    const changed = Object.keys({ ...before, ...after }).filter(
+      (one) => before[one] !== after[one],
+    );
+    if (changed.length === 0) harmless = versions;
+    return changed;
   };
 }

@@ -6,7 +6,7 @@ import { literal } from './sql.ts';
 
 export interface Part {
   readonly id: string;
-  /** A cheap query whose result changes whenever the part does, or autovacuum changes its statistics. */
+  /** A cheap query whose result changes whenever the part does. */
   readonly probe: string;
   /** A query whose result depends only on the contents. */
   readonly checksum: string;
@@ -42,8 +42,7 @@ export async function saveTable(
 ): Promise<Part> {
   const { id, columns, alwaysEnabled, referrers, estimatedRows } = table;
   const copy = `pg_temp.holds_copy_${all.indexOf(table)}`;
-  const oid = `${literal(id)}::regclass`;
-  const statistics = await client.run(statisticsOf(oid));
+  const statistics = await client.run(statisticsOf(`${literal(id)}::regclass`));
   const isPlain = (name: string) => all.find(({ id }) => id === name)?.alwaysEnabled.length === 0;
   // TRUNCATE is slower, but it is the only way for another role to make a table look as if it had never been analysed.
   const isTruncated = !statistics && estimatedRows < 0 && referrers.every(isPlain);
@@ -62,7 +61,7 @@ export async function saveTable(
   const insert = `INSERT INTO ${id} ${columns.length > 0 ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE`;
   return {
     id,
-    probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) || (SELECT ':' || reltuples FROM pg_class WHERE oid = ${oid}) FROM ONLY ${id}`,
+    probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) FROM ONLY ${id}`,
     checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
     empty: quietly(remove),
     refill: quietly(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
