@@ -402,18 +402,33 @@ export function lifetimesFromSetup({ cache, io: [one] }: Setup): void {
     expect(await warningsOf({ world, runs: { ann }, end })).toEqual([]);
     expect(Math.ceil((await one.ttl('k')) / 600)).toBe(1);
   });
-  test('a script whose source Holds has not seen gives lifetimes too, with a warning', async () => {
+  test('a script from before the check follows virtual time exactly', async () => {
     const hash = String(
       await one.script(
         'LOAD',
-        "redis.call('SET', 'k', 1, 'EX', 600, 'NX') return redis.call('TTL', 'k')",
+        "redis.call('SET', 'k', 1, 'PX', 9, 'NX') return redis.call('PTTL', 'k')",
       ),
     );
-    const minutes = async () => Math.round(Number(await one.evalsha(hash, 0)) / 60);
+    const ann = () =>
+      one
+        .evalsha(hash, 0)
+        .then(() => sleep(5))
+        .then(() => one.evalsha(hash, 0));
+    expect(await warningsOf({ world, runs: { ann }, end: ({ ann }) => ann.result === 4 })).toEqual(
+      [],
+    );
+  });
+  test('a function whose source Holds has not seen gives lifetimes too, with a warning', async () => {
+    const body = "redis.call('SET', 'k', 1, 'EX', 600, 'NX') return redis.call('TTL', 'k')";
+    await one.function(
+      'LOAD',
+      `#!lua name=lease\nredis.register_function('lease', function() ${body} end)`,
+    );
+    const minutes = async () => Math.round(Number(await one.fcall('lease', 0)) / 60);
     const ann = async () => [await minutes(), await sleep(300_000).then(minutes)];
     const end: Situation['end'] = ({ ann }) => String(ann.result) === '10,5';
     expect(await warningsOf({ world, runs: { ann }, end })).toEqual([
-      expect.stringContaining('loaded before the check'),
+      expect.stringContaining('whose source Holds has not seen'),
     ]);
   });
 }

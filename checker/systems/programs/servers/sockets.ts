@@ -27,8 +27,13 @@ export const sockets = shared('holds.sockets', () => ({
   connected: new Set<Socket>(),
   /** Holds's own sockets, and a client's socket while Holds writes to it. */
   bypassed: new WeakSet<Socket>(),
+  /** The latest writes outside a check that begin with a Redis script, whose source the server never reveals. */
+  scripts: [] as Buffer[],
   interceptor: undefined as Interceptor | undefined,
 }));
+
+const SCRIPT = /^\*\d+\r\n\$\d\r\n(eval|eval_ro|script)\r\n/i;
+const MOST_SCRIPTS = 500;
 
 const LOOPBACK = ['127.0.0.1', '::1', '[::1]', '::ffff:127.0.0.1', '::', '0.0.0.0', ''];
 
@@ -90,6 +95,8 @@ export function watchSockets(): void {
     if (sockets.bypassed.has(this)) return Reflect.apply(write, this, [data, ...rest]);
     if (!sockets.interceptor?.write(this, () => bytesOf(data, rest[0]))) {
       noteWrite(this);
+      if (SCRIPT.test(String(data?.slice?.(0, 20))))
+        sockets.scripts = [...sockets.scripts.slice(-MOST_SCRIPTS), bytesOf(data, rest[0])];
       return Reflect.apply(write, this, [data, ...rest]);
     }
     const callback = rest.at(-1);

@@ -11,7 +11,7 @@ import * as guards from './guards.ts';
 import { agePendingEntries, backUp } from './keys.ts';
 import { Lifetimes } from './lifetimes.ts';
 import { type Command, encode, itemsOf, stringOf } from './resp.ts';
-import { UNSEEN_SCRIPT } from './translation.ts';
+import { learnEarlierScripts, UNSEEN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
 
 /** One numbered database of a real Redis server. */
@@ -88,6 +88,7 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   }
 
   async save(): Promise<void> {
+    learnEarlierScripts();
     this.#restoration = await backUp(this.#client);
     const keys = this.#restoration.filter(([name]) => name === 'RESTORE').length;
     const counted = this.#restoration.toSpliced(-1, 0, ['DBSIZE']);

@@ -1,17 +1,18 @@
 /** Rewrites the commands and scripts that may set or read a lifetime, so that they run behind the prelude of `lifetimes.ts`. */
 
 import type { ServerClock } from '../clock.ts';
-import { hashOf, type RedisRequest } from './commands.ts';
+import { sockets } from '../sockets.ts';
+import { hashOf, type RedisRequest, requestOf } from './commands.ts';
 import { PRELUDE } from './lifetimes.ts';
-import { encode } from './resp.ts';
+import { encode, FrameReader, itemsOf } from './resp.ts';
 
 const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
 const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;
 const REAL_CLOCK = /^(OBJECT IDLETIME|XINFO CONSUMERS|LASTSAVE)\b|^X(ADD|TRIM) .* MINID /i;
 
 export const UNSEEN_SCRIPT = [
-  'the clock of a Redis script or function that was loaded before the check',
-  'Send the script with EVAL, or load it in a task. If it uses neither lifetimes nor TIME, accept this warning.',
+  'the clock of a Redis script or function whose source Holds has not seen',
+  'Load the script after the first call of redis(), or send it with EVAL. If it uses neither lifetimes nor TIME, accept this warning.',
 ] as const;
 
 /** The scripts that clients have sent, by hash. A client sends each only once, even if it serves several checks. */
@@ -23,6 +24,12 @@ function sourceOf({ name, args: [first, second] }: RedisRequest): Buffer | undef
   const source = isLoad ? second : /^EVAL(_RO)?$/.test(name) ? first : undefined;
   if (source !== undefined) sources.set(hashOf(source), source);
   return isLoad ? undefined : source;
+}
+
+/** Learns the scripts that clients have sent before the check. */
+export function learnEarlierScripts(): void {
+  for (const { value } of sockets.scripts.splice(0).flatMap((one) => new FrameReader().read(one)))
+    sourceOf(requestOf(itemsOf(value).filter(Buffer.isBuffer)));
 }
 
 /** Whether a request runs Lua code whose source Holds has not seen, and which the server does not reveal. */
