@@ -19,6 +19,11 @@ export const ASYNC_CODES = {
     needs: 'one scope',
     title: 'A task has too many parallel requests to explore their orders',
   },
+  'compound-request': {
+    severity: 'warning',
+    needs: 'one scope',
+    title: 'A request with several statements is explored as one step',
+  },
   'synchronous-calls': {
     severity: 'warning',
     needs: 'one scope',

@@ -5,6 +5,7 @@ import type { Actor } from '../contract.ts';
 import type { Endpoint } from '../url.ts';
 import type { WireResponse } from '../wire.ts';
 import { PostgresCodec, type PostgresRequest } from './codec.ts';
+import { compoundRequest, isRoutineWithoutCommit, splitOffCommit } from './compound.ts';
 import { responseOf } from './describe.ts';
 import {
   errorIn,
@@ -60,6 +61,8 @@ interface Deferral {
   /** The statement's response, which the client gets together with that of the commit. */
   withheld?: readonly Message[];
   commit?: PostgresRequest;
+  /** Whether the transaction is the client's own instead, and Holds has only split off its `COMMIT`. */
+  readonly isSplit?: boolean;
 }
 
 export class PostgresConnection<Task extends Actor> extends TappedConnection<
@@ -104,7 +107,11 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   get canDeferCommit(): boolean {
     const { next } = this;
-    if (next === undefined || this.isInTransaction || this.codec.needsSync) return false;
+    if (next === undefined || this.codec.needsSync) return false;
+    const split = splitOffCommit(next, this.isInTransaction);
+    if (split !== undefined) return this.#backends.mayWrite(split.body);
+    if (this.isInTransaction) return false;
+    if (isRoutineWithoutCommit(next, this.#backends.uses.sourceOf(next.sql))) return true;
     return next.sql.fitsInTransaction && this.#backends.mayWrite(next.sql);
   }
 
@@ -209,11 +216,12 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
       await this.#session.noteSettingsIn(`${request.text} ${source}`, this.#isIdle);
     if (this.codec.status !== 'E' && !this.codec.needsSync)
       await this.timeouts.prepare(source, this.isInTransaction);
+    const split = deferCommit ? splitOffCommit(request, this.isInTransaction) : undefined;
     if (deferCommit) {
-      await this.channel.inject(this.#query('BEGIN'));
-      this.#deferral = {};
+      if (split === undefined) await this.channel.inject(this.#query('BEGIN'));
+      this.#deferral = { isSplit: split !== undefined };
     }
-    return request;
+    return split ? this.#query(split.head) : request;
   }
 
   protected override rewrite(request: PostgresRequest): PostgresRequest {
@@ -229,12 +237,19 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
       this.tap.confinement.refuse(
         `${this.server} has too many clients, and rejects another connection. Close the clients that a task creates, or raise max_connections.`,
       );
+    const { request } = this.flight ?? {};
+    const finding =
+      request?.task && compoundRequest(request, response, () => !!splitOffCommit(request, true));
+    if (finding) this.warn(finding);
+    // After an error, the server would have skipped the client's COMMIT.
+    if (this.#deferral?.isSplit && !this.#deferral.commit && this.codec.status !== 'T')
+      this.#deferral = undefined;
     const deferral = this.#deferral;
     if (deferral === undefined) return response;
     const messages = messagesIn(response.bytes);
     if (deferral.withheld) {
-      const withoutTag = messages.filter(({ type }) => type !== 'C');
-      return { ...response, bytes: responseOf([...deferral.withheld, ...withoutTag]).bytes };
+      const own = messages.filter(({ type }) => deferral.isSplit || type !== 'C');
+      return { ...response, bytes: responseOf([...deferral.withheld, ...own]).bytes };
     }
     if (messages.at(-1)?.type !== 'Z') return response;
     const beforeStatus = messages.slice(0, -1);
