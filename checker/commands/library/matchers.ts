@@ -189,7 +189,7 @@ const withFoldedChanges = (trace: string): string =>
 
 /** The options that run only the schedule of a trace, if it has one. */
 function replayHint({ schedule, variant, parameters }: Trace): string {
-  if (schedule === undefined) return '';
+  if (!schedule?.length) return '';
   const isIrrelevant = (name: string, value: unknown) =>
     name in LIVE_BOUNDS || (value === 0 && LIVE_FAULTS.some((fault) => fault === name));
   const set = Object.entries(parameters).filter(([name, value]) => !isIrrelevant(name, value));

@@ -144,7 +144,9 @@ export const unitOf = ({ reexecution }: Pick<Size, 'reexecution'>): string =>
 export const sizeOf = (result: Size): string => counted(result.states, unitOf(result));
 
 /** What a search has covered that was cut short. */
-export function completedText({ completedCost }: Reexecution): string {
+export function completedText({ awaited, ...rest }: Reexecution): string {
+  if (awaited) return `The check was still waiting for ${awaited}. ${completedText(rest)}`;
+  const { completedCost } = rest;
   if (completedCost < 0) return 'Not even the interleavings without preemptions were completed.';
   if (completedCost === 0) return 'Every interleaving without preemptions or faults was run.';
   return `Every interleaving with up to ${counted(completedCost, 'preemption or fault', 'preemptions or faults')} was run.`;

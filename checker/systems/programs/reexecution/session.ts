@@ -13,6 +13,7 @@ import { redirectAgents } from '../servers/http/agents.ts';
 import { redirectDispatcher } from '../servers/http/dispatcher.ts';
 import { openServers } from '../servers/server.ts';
 import { sockets } from '../servers/sockets.ts';
+import type { WaitLimit } from '../servers/waiting.ts';
 import { Execution } from './execution.ts';
 import { LiveFakes } from './live-fakes.ts';
 import type { Program, World } from './program.ts';
@@ -24,19 +25,16 @@ import { createWorld, guardAgainstReuse, type Replaced, replaceImports } from '.
 /** Re-execution takes over the sockets and the async contexts of the process, so its checks take turns. */
 const turns = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
 
-/**
- * Opens the servers of a program, and closes them when `use` has ended in any way.
- * @param signal ends the wait for another check that uses the same database
- */
+/** Opens the servers of a program, and closes them when `use` has ended in any way. */
 export function withSession<Result>(
   program: Program,
-  signal: AbortSignal | undefined,
+  limit: WaitLimit,
   use: (session: Session) => Promise<Result>,
 ): Promise<Result> {
-  const result = turns.last
-    .then(() => runAs(HOLDS, () => Session.run(program, signal, use)))
-    .finally(endLiveContexts);
-  turns.last = result.then(ignore, ignore);
+  const result = limit
+    .awaitTurn('another check in this process', turns.last)
+    .then(() => runAs(HOLDS, () => Session.run(program, limit, use)).finally(endLiveContexts));
+  turns.last = Promise.allSettled([turns.last, result]).then(ignore);
   return result;
 }
 
@@ -58,7 +56,7 @@ export class Session {
 
   static async run<Result>(
     program: Program,
-    signal: AbortSignal | undefined,
+    limit: WaitLimit,
     use: (session: Session) => Promise<Result>,
   ): Promise<Result> {
     requireGlobals();
@@ -69,7 +67,8 @@ export class Session {
     const hasServers = Object.keys(members.servers).length > 0;
     const rejectReused = guardAgainstReuse(members.fakes);
     const present = new Present();
-    const servers = await openServers(members.servers, present, signal);
+    limit.progress = () => `${present.executions} ${present.execution?.schedule.length}`;
+    const servers = await openServers(members.servers, present, limit);
     const leave = present.enter();
     try {
       return await use(
@@ -99,6 +98,7 @@ export class Session {
     const present = this.#present;
     const stage = new Stage(mode, present.quiescence, this.hasServers);
     present.quiescence.hasUnseenWork = false;
+    present.executions++;
     present.stage = stage;
     try {
       const fakes = new LiveFakes(this.#program, stage, this.#world.replaced);
@@ -138,6 +138,7 @@ class Present implements Scheduler<Task> {
   /** Undefined while no code is under the scheduler's control. */
   stage: Stage | undefined;
   execution: Execution | undefined;
+  executions = 0;
   readonly quiescence = new Quiescence((error) => this.stage?.refuse(error));
   readonly onActivity = this.quiescence.noteEvent;
 

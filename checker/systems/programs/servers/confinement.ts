@@ -12,6 +12,7 @@ export class Confinement implements Fence {
   hasRefused = false;
   /** The first refusal outside a task. It ends the check. */
   refusal: ModelError | undefined;
+  #abandoned: ModelError | undefined;
   #running: { readonly name: string; readonly abort: (error: Error) => void } | undefined;
 
   /**
@@ -23,6 +24,20 @@ export class Confinement implements Fence {
     return running ?? confinedName() ?? (this.refusal && 'the code');
   }
 
+  /** The name of the hook that has not returned. */
+  get running(): string | undefined {
+    return this.#running?.name;
+  }
+
+  /** Stops waiting for that hook. It may still be at work, so no other is started. */
+  abandon(): void {
+    if (this.#running === undefined) return;
+    this.#abandoned = new ModelError(
+      `${this.#running.name} has not returned, so the data may not have been restored. Look for a promise that never settles, or a lock that it waits for.`,
+    );
+    this.#running.abort(this.#abandoned);
+  }
+
   /** Confines the code, and whatever it leaves running. */
   watch<Result>(name: string, code: () => Result): Result {
     return runWithin(this, name, code);
@@ -30,6 +45,7 @@ export class Confinement implements Fence {
 
   /** @throws ModelError as soon as a request is refused, because the code may catch the error or retry forever */
   async run<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
+    if (this.#abandoned) throw this.#abandoned;
     const aborted = new Promise<never>((_, abort) => {
       this.#running = { name, abort };
     });

@@ -8,6 +8,12 @@ import { type Fallback, startWatchdog } from './watchdog.ts';
 const CONNECT_SECONDS = 10;
 const RESPONSE_SECONDS = 60;
 
+/** The same once the check should have ended. It exceeds the time for which Holds's statements wait for a lock. */
+const LAST_RESPONSE_SECONDS = 12;
+
+/** The connections of the running check. */
+export const controlSockets = new Set<ControlSocket<unknown>>();
+
 /** Holds's own connection to a server. Replies are matched to requests in order. */
 export class ControlSocket<Reply> {
   readonly socket: Socket;
@@ -23,6 +29,7 @@ export class ControlSocket<Reply> {
     this.#label = label;
     this.socket = new (process.getBuiltinModule('node:net').Socket)();
     sockets.bypassed.add(this.socket);
+    controlSockets.add(this);
     this.socket
       .connect(target)
       .setNoDelay()
@@ -35,6 +42,16 @@ export class ControlSocket<Reply> {
 
   get peer(): string | undefined {
     return peerOf(this.socket);
+  }
+
+  /** The name of the server, if Holds is waiting for it. */
+  get awaited(): string | undefined {
+    return this.#waiting.length > 0 ? this.#label : undefined;
+  }
+
+  /** Allows the server less time for each response from now on. */
+  hurry(): void {
+    if (this.#isEstablished) this.socket.setTimeout(1000 * LAST_RESPONSE_SECONDS);
   }
 
   /** Notes that the client has logged in. */
@@ -63,6 +80,7 @@ export class ControlSocket<Reply> {
 
   /** Resolves once the server has closed its end, and so has released this connection's locks. */
   async close(): Promise<void> {
+    controlSockets.delete(this);
     this.dismissWatchdog();
     if (this.socket.destroyed) return;
     if (!this.#isEstablished || this.#waiting.length > 0) this.socket.destroy();

@@ -14,7 +14,7 @@ import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
 import { TappedServers } from './tapped-servers.ts';
 import { endpointOf } from './url.ts';
-import { Activity } from './waiting.ts';
+import { Activity, type WaitLimit } from './waiting.ts';
 
 /** The sockets of a process can serve only one check at a time. */
 const lastCheck = shared('holds.lastCheck', () => ({ closed: Promise.resolve() }));
@@ -60,7 +60,7 @@ function databasesOf<Task extends Actor>(
 export async function open<Task extends Actor>(
   world: Readonly<Record<string, ServerSettings>>,
   scheduler: Scheduler<Task>,
-  signal?: AbortSignal,
+  limit?: WaitLimit,
 ): Promise<Servers<Task>> {
   const tap: Tap<Task> = {
     scheduler,
@@ -88,13 +88,19 @@ export async function open<Task extends Actor>(
     if (errors.length > 1) throw new ModelError(errors.map(({ message }) => message).join('\n'));
     if (errors.length > 0) throw errors[0];
   });
+  const signal = limit?.signal;
+  if (limit) limit.waits = servers;
   try {
     for (const database of databases) await database.connect();
     await network.adoptOpenSockets();
     for (const database of databases) await database.announce();
-    for (const database of databases) await database.awaitTurn(signal);
+    for (const database of databases) {
+      const turn = database.awaitTurn(signal);
+      await (limit?.awaitTurn(`another check that uses ${database.name}`, turn) ?? turn);
+    }
     for (const database of databases) await database.requireDisposable(signal);
-    if (databases.length > 0) cancelLastWords = beforeExit(() => interrupt(servers, databases));
+    if (databases.length > 0)
+      cancelLastWords = beforeExit(() => interrupt(servers, databases, limit?.stuckOn));
     for (const database of databases) await database.save();
     return servers;
   } catch (error) {
@@ -106,7 +112,9 @@ export async function open<Task extends Actor>(
 function interrupt<Task extends Actor>(
   servers: TappedServers<Task>,
   databases: readonly Database<Task>[],
+  awaited: string | undefined,
 ): void {
+  if (awaited) process.stderr.write(`The check was still waiting for ${awaited}.\n`);
   servers.interruption = new DeadlinePassed();
   for (const connection of servers.connections)
     if (connection.flight || connection.holdsLocks) connection.channel.mute();

@@ -3,6 +3,7 @@ import type { Actor, Scheduler, Servers } from './contract.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
 import type { Keys, Tables } from './views.ts';
+import type { WaitLimit } from './waiting.ts';
 
 export type { Keys, Tables };
 
@@ -50,16 +51,15 @@ export function redis<View = Keys>(url: string | undefined): Server<View> {
 /**
  * Waits for this check's turn at each server, saves its data, and taps the connections of this process. Tasks can reach no other server,
  * even if `world` is empty. Call it as Holds's own code, and call `close` whatever happens.
- * @param signal ends the wait for another check
  * @throws ModelError if a server cannot be reached or is not meant for tests. Nothing has then been written to it.
  */
 export async function openServers<Task extends Actor>(
   world: Readonly<Record<string, Server>>,
   scheduler: Scheduler<Task>,
-  signal?: AbortSignal,
+  limit?: WaitLimit,
 ): Promise<Servers<Task>> {
   // Programs without servers need not load the protocols.
   const { open } = await import('./open.ts');
   const settings = Object.entries(world).map(([name, server]) => [name, server[SERVER]()] as const);
-  return open(Object.fromEntries(settings), scheduler, signal);
+  return open(Object.fromEntries(settings), scheduler, limit);
 }

@@ -1,11 +1,14 @@
 import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
+import { clipped } from '../tasks/step-text.ts';
 import type { ServerClock } from './clock.ts';
 import type { Tap, TappedConnection } from './connection.ts';
 import type { Actor, Connection, Servers } from './contract.ts';
+import { controlSockets } from './control-socket.ts';
 import { onCycles } from './cycles.ts';
 import type { Database } from './database.ts';
 import type { Network } from './network.ts';
+import type { Waits } from './waiting.ts';
 
 /** How many requests of a crashed task fail before the rest are left waiting. */
 const ERRORS_AFTER_CRASH = 20;
@@ -14,7 +17,7 @@ const ERRORS_AFTER_CRASH = 20;
 const RESPONSE_SECONDS = 30;
 
 /** The servers of one check, once their data has been saved. */
-export class TappedServers<Task extends Actor> implements Servers<Task> {
+export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
   /** Whether an execution has begun since the data was last restored. */
   isDirty = false;
   /** Set once a signal has made Holds restore the data. No execution may follow. */
@@ -24,6 +27,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
   readonly #network: Network<Task>;
   readonly #tap: Tap<Task>;
   #hasThrownRefusal = false;
+  #cutoff: ModelError | undefined;
 
   /** @param disconnect removes the tap, and closes Holds's own connections */
   constructor(
@@ -51,7 +55,33 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
   }
 
   get refusal(): ModelError | undefined {
-    return this.#network.refusal ?? this.#tap.confinement.refusal;
+    return this.#network.refusal ?? this.#tap.confinement.refusal ?? this.#cutoff;
+  }
+
+  get awaited(): string {
+    const { running } = this.#tap.confinement;
+    if (running !== undefined) return `${running} to return`;
+    const slow = this.#unanswered().find(({ flight }) => !flight?.isBlocked);
+    const request = slow?.flight?.request;
+    if (slow && request)
+      return `${slow.server} to respond to "${clipped(request.text, 110)}". That request is slow or waits for a lock of another program, or the server has stopped`;
+    const server =
+      this.connections.find(({ channel }) => channel.isInjecting)?.server ??
+      [...controlSockets].find(({ awaited }) => awaited)?.awaited;
+    if (server !== undefined) return `${server} to respond to a request of Holds`;
+    return 'the code to finish a step. Look for a loop, or for work with files or sockets that does not end';
+  }
+
+  stopExecution(error: ModelError): void {
+    this.#cutoff = error;
+    for (const control of controlSockets) control.hurry();
+  }
+
+  abandonWaits(error: ModelError): void {
+    this.interruption = error;
+    this.#tap.confinement.abandon();
+    for (const { flight, channel } of this.#network.connections.values())
+      if (flight || channel.isInjecting) channel.mute();
   }
 
   get clock(): ServerClock {
@@ -208,6 +238,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task> {
     const end = performance.now() + 1000 * RESPONSE_SECONDS;
     for (let open = this.#unanswered(); open.length > 0; open = this.#unanswered()) {
       if (performance.now() > end) throw timeoutError(open);
+      this.#throwIfStopped();
       if (await this.#areAllBlocked(open)) break;
       await this.#removeClosed();
     }
