@@ -60,6 +60,8 @@ class Edges {
   /** Adds the edges from some states, and writes the end of each state's range to `ends[state + 1]`. */
   *add(block: readonly number[], ends: Int32Array): Generator<void, void, void> {
     const { expander } = this.#search;
+    // An incomplete search has not counted the pruned transitions of the states that it did not expand.
+    const mayPrune = this.#search.isOver || expander.pruned.some((count) => count > 0);
     this.#search.load(block);
     expander.begin(block.length);
     for (let at = 0; at < block.length; ) {
@@ -67,8 +69,7 @@ class Edges {
       let next = 0;
       for (; at < to; at++) {
         next = this.#addSuccessors(block[at]!, at, next);
-        if (expander.pruned.some((count) => count > 0))
-          for (const label of expander.prunedLabelsAt(at)) this.#push(BEYOND, label, 0);
+        if (mayPrune) for (const label of expander.prunedLabelsAt(at)) this.#push(BEYOND, label, 0);
         ends[block[at]! + 1] = this.#count;
       }
       yield;

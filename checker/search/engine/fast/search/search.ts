@@ -308,7 +308,7 @@ export class Search implements Stoppable {
     const decided = [
       ...(propertyChecker.checksLabels ? propertyChecker.decidedByLabel(step.label) : []),
       ...(propertyChecker.checksTransitions
-        ? propertyChecker.decidedByTransition(state, step.state)
+        ? propertyChecker.decidedByUnreduced(state, step.state)
         : []),
     ];
     this.#decide(decided, indexPath, step.number);
