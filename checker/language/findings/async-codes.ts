@@ -14,6 +14,16 @@ export const ASYNC_CODES = {
     needs: 'one scope',
     title: 'A task exceeds the bound on its events',
   },
+  'subscription-outlives-execution': {
+    severity: 'warning',
+    needs: 'one scope',
+    title: 'A client keeps a subscription from one execution to the next',
+  },
+  'abandoned-request': {
+    severity: 'warning',
+    needs: 'one scope',
+    title: 'A request may take effect after its client has gone',
+  },
   'many-parallel-requests': {
     severity: 'warning',
     needs: 'one scope',

@@ -97,7 +97,10 @@ export function locksAndChannels(setup: Setup): void {
     },
   );
 
-  test.each([[END, true]])('postgres.js remembers its channels: %s', async (verdict, unlistens) => {
+  test.each([
+    ['holds, subscription-outlives-execution', false],
+    [END, true],
+  ])('postgres.js remembers its channels: %s', async (verdict, unlistens) => {
     const listener = sql();
     async function ann() {
       if ((await rows('SELECT FROM events')).length > 0) return true;
@@ -241,7 +244,7 @@ export function redisSessions(setup: Setup): void {
 
 export function abandonedStatements(setup: Setup): void {
   const { db, transaction } = setup;
-  const { pool } = clientsOf(setup);
+  const { client, pool } = clientsOf(setup);
   const world = { db };
   const PAY = 'UPDATE accounts SET balance = balance + 5 WHERE id = 1';
   const report = () =>
@@ -283,6 +286,16 @@ export function abandonedStatements(setup: Setup): void {
       set: { loss: 1, interruptions: 0 },
     });
     expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'reached', 'reached']);
+  });
+
+  test('a write that a crash or a close cuts off causes a warning', async () => {
+    const own = await client();
+    const crashing = { report, ann: () => own.query(PAY).then(ignore) };
+    const set = { crash: 1, restart: 1, interruptions: 0 };
+    expect(await verdictOf({ world, runs: crashing, set })).toBe('holds, abandoned-request');
+    const impatient = pool({ query_timeout: 600 });
+    const runs = { ann: () => impatient.query(PAY).then(ignore, ignore) };
+    expect(await verdictOf({ world, runs, set: { pause: 1 } })).toBe('holds, abandoned-request');
   });
 }
 

@@ -136,6 +136,7 @@ export class Execution implements Scene {
     if (this.#disconnected.has(task)) return;
     this.#disconnected.add(task);
     task.isDown = true;
+    this.serverMoves.noteCrash(task);
     await this.servers.crash(task);
     this.fakes.notifyOfCrash(task);
     await this.settle();

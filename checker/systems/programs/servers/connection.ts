@@ -6,6 +6,7 @@ import type { ServerClock } from './clock.ts';
 import type { Confinement } from './confinement.ts';
 import type { Actor, Connection, Scheduler } from './contract.ts';
 import type { SessionChanges } from './sessions/changes.ts';
+import { abandonedRequest } from './sessions/findings.ts';
 import type { Activity } from './waiting.ts';
 import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 
@@ -213,6 +214,9 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   /** Makes sure that the server has released everything of a connection that has closed, unless that must wait. */
   async awaitRelease(): Promise<void> {
     if (this.#isReleased) return;
+    const unsent = this.queue.find((one) => one.kind === 'step' && !this.#hasCrashed(one));
+    if (unsent?.task && this.mayCommit(unsent))
+      this.warn(abandonedRequest(unsent, 'closed its connection right after writing'));
     const isBlocked = this.flight?.isBlocked;
     if (this.isAbandoned && (isBlocked || !(await this.hasExited()))) return;
     // The server completes an orderly close by itself.

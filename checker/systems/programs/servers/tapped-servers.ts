@@ -8,6 +8,7 @@ import { controlSockets } from './control-socket.ts';
 import { onCycles } from './cycles.ts';
 import type { Database } from './database.ts';
 import type { Network } from './network.ts';
+import { lastingSubscription } from './sessions/findings.ts';
 import type { Waits } from './waiting.ts';
 
 /** How many requests of a crashed task fail before the rest are left waiting. */
@@ -195,6 +196,9 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     if (!this.#tap.sessionChanges.hasNew) return;
     await repeat();
     this.#tap.sessionChanges.hasNew = false;
+    for (const connection of this.connections)
+      for (const channel of connection.addedChannels)
+        connection.warn(lastingSubscription(connection.server, channel));
   }
 
   /** One server that fails must not keep the others from being restored. */
