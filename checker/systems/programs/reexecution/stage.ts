@@ -19,6 +19,8 @@ export interface Mode {
   readonly isSerial?: boolean;
   /** Whether the code gets other random numbers and a later time than in all other executions. */
   readonly isVaried?: boolean;
+  /** Whether the log is known to become a trace. */
+  readonly isTraced?: boolean;
   /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
   readonly sharing?: Sharing;
   /** Notes the random choices of the code. */
