@@ -80,7 +80,8 @@ export function locksAndChannels(setup: Setup): void {
     expect(await verdictOf({ world, runs, set: { crash: 1, interruptions: 0 } })).toBe('holds');
   });
 
-  const work = () => rows('INSERT INTO events DEFAULT VALUES; NOTIFY news').then(ignore);
+  const work = () =>
+    rows("INSERT INTO events DEFAULT VALUES RETURNING pg_notify('news', '')").then(ignore);
   test.each(['LISTEN news', "DO 'BEGIN LISTEN news; END'"])(
     'a notification between a check and %s is lost',
     async (listen) => {
