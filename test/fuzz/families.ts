@@ -33,5 +33,5 @@ export const FAMILIES: readonly Family[] = [
   { name: 'protocol-liveness', draw: protocolLiveness, weight: 4, trials: 3 },
   { name: 'refinement', draw: refinement, weight: 3, trials: 10 },
   { name: 'rising-numbers', draw: risingNumbers, weight: 3, trials: 1 },
-  { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
+  { name: 'rising-protocols', draw: risingProtocols, weight: 2, trials: 1 },
 ];

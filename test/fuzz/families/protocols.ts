@@ -1,5 +1,5 @@
 // Protocols of two to four processes, with every kind of network and fault, timers, a history variable and bounds.
-import { Set } from 'immutable';
+import { type Map, Set } from 'immutable';
 import {
   atMost,
   atMostOverall,
@@ -35,7 +35,8 @@ import {
 } from '../protocol-roles.ts';
 
 interface History {
-  readonly first: number;
+  /** A Map with a key for each process has a slot for each, of which an event writes only one. */
+  readonly first: Map<ProcessId, number>;
   readonly second: number;
   readonly who: Set<ProcessId>;
 }
@@ -122,28 +123,30 @@ function observed(
   const isOrdered = dice.oneIn(2);
   return observe(model, {
     initial: ({ a, b }) => ({
-      first: Number(a.merge(b).some(({ y }) => y > 0)),
+      first: a.merge(b).map(({ y }) => y),
       second: 0,
       who: Set<ProcessId>(),
     }),
     note: { a: note(), b: note() },
     record: (old: History, { field, self }: { field: 'first' | 'second'; self: ProcessId }) => {
-      if (field === 'first' || !isOrdered) return { ...old, [field]: Math.min(2, old[field] + 1) };
-      return old.first > 0 ? { ...old, second: 1, who: old.who.add(self) } : old;
+      if (field === 'first') return { ...old, first: old.first.set(self, 1) };
+      if (!isOrdered) return { ...old, second: Math.min(2, old.second + 1) };
+      return old.first.get(self) === 1 ? { ...old, second: 1, who: old.who.add(self) } : old;
     },
   });
 }
 
 function worldAtom({ below, oneIn, pick }: Dice, isObserved: boolean): (world: World) => boolean {
-  const [kind, field, count] = [pick('m', 'n'), pick('first', 'second'), below(3)];
+  const [kind, count] = [pick('m', 'n'), below(3)];
   if (isObserved && oneIn(2))
     return pick<(world: World) => boolean>(
-      ({ history }) => history?.[field] === count,
-      ({ history }) => history?.[field] === 1,
+      ({ history }) => history?.second === count,
+      ({ history }) => history?.first.count((one) => one > 0) === count,
       ({ history }) => history?.who.isEmpty() === false,
     );
   return pick<(world: World) => boolean>(
     ({ inFlight }) => inFlight.size === count,
+    ({ inFlight }) => inFlight.isEmpty(),
     ({ inFlight }) => inFlight.some(({ message }) => message.kind === kind),
     ({ faults }) => FAULTS.some((fault) => faults[fault] > 0),
   );

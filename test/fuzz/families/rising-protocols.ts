@@ -32,7 +32,8 @@ type Subject = ProtocolSubject<{ node: Local }, Epoch | undefined>;
 type Known = Context<'node', never, Epoch>;
 
 function reactionOf({ below, oneIn, pick }: Dice, hasClock: boolean) {
-  const [from, to, sends] = [below(4), oneIn(3) ? below(2) : undefined, oneIn(2)];
+  const [from, to, sends] = [pick(1, 2), oneIn(3) ? below(2) : undefined, !hasClock && !oneIn(3)];
+  // A clock multiplies the states, so a node that has one sends nothing and takes at most one step.
   const change = pick<(local: Local, told: Epoch) => Partial<Local>>(
     ({ epoch }) => ({ epoch: epoch.next }),
     ({ epoch }, told) => ({ epoch: Epoch.max(epoch, told) }),
@@ -40,9 +41,9 @@ function reactionOf({ below, oneIn, pick }: Dice, hasClock: boolean) {
     ({ epoch }, told) => (told > epoch ? { epoch: told, seen: Epoch.none } : { seen: told }),
   );
   return (local: Local, context: Known, message?: Message) => {
-    if (local.at === from) return false;
+    if (hasClock ? local.at > 0 : local.at === from) return false;
     const told = message?.epoch ?? (hasClock ? context.now : local.epoch);
-    const next = { ...local, ...change(local, told), at: to ?? local.at };
+    const next = { ...local, ...change(local, told), at: hasClock ? 1 : (to ?? local.at) };
     return step(next, sends && sendAll(context.peers, { kind: 'm', epoch: next.epoch }));
   };
 }
@@ -74,7 +75,7 @@ function modelOf(
 
 export function risingProtocols(dice: Dice): Spec {
   const { below, oneIn, pick } = dice;
-  const hasClock = oneIn(5);
+  const [hasClock, drift] = [oneIn(4), below(2)];
   const model = modelOf(dice, hasClock);
   const stateAtom = () => {
     const value = below(2);
@@ -103,7 +104,6 @@ export function risingProtocols(dice: Dice): Spec {
     { network: 'fifo' },
     { faults: { loss: 'unlimited' } },
     { faults: { crash: 1, restart: 1 } },
-    { drift: hasClock ? 1 : 0 },
   );
   const limits = {
     rising: { epoch: pick(1, 1, 2) },
@@ -113,7 +113,12 @@ export function risingProtocols(dice: Dice): Spec {
     atom,
     stateAtom,
     specWith: (properties) =>
-      spec(model, { about: 'rising numbers in a protocol', properties, ...limits, ...environment }),
+      spec(model, {
+        about: 'rising numbers in a protocol',
+        properties,
+        ...limits,
+        ...(hasClock ? { drift } : environment),
+      }),
   };
   if (oneIn(6)) return tiny.specWith(livenessProperties(dice, tiny, ['act0']));
   // A clock can always advance, so its protocol has no deadlock.

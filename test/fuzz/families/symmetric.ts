@@ -34,6 +34,8 @@ function conditionOf({ below, pick }: Dice): Condition<State, ProcessId> {
     ({ at }, self) => at.get(self) === value,
     ({ at }, self) => at.get(self) === value,
     ({ at }) => at.count((one) => one > 0) === value,
+    ({ at }, self) => at.some((one, id) => id !== self && one === value),
+    ({ at }) => at.every((one) => one !== value),
     ({ choice }, self) => choice.includes(self),
     (state, self) => state[set].has(self),
     (state, self) => !state[set].has(self),
