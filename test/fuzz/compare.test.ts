@@ -6,7 +6,7 @@ import { FAMILIES } from './families.ts';
 const { HOLDS_SEED = 1 } = process.env;
 
 test.each(FAMILIES)('the fast engine agrees with the oracle on $name', async (family) => {
-  const required = runs(5 * family.weight);
+  const required = runs(4 * family.weight);
   const first = 1000 * Number(HOLDS_SEED);
   let compared = 0;
   for (let seed = first; compared < required && seed < first + 1000; seed++) {

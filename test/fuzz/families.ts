@@ -23,15 +23,15 @@ export interface Family {
 }
 
 export const FAMILIES: readonly Family[] = [
-  { name: 'numbers', draw: numbers, weight: 9, trials: 20 },
-  { name: 'collections', draw: collections, weight: 4, trials: 6 },
+  { name: 'numbers', draw: numbers, weight: 7, trials: 20 },
+  { name: 'collections', draw: collections, weight: 3, trials: 6 },
   { name: 'structured-values', draw: structuredValues, weight: 1, trials: 3 },
   { name: 'symmetric', draw: symmetric, weight: 2, trials: 6 },
-  { name: 'protocols', draw: protocols, weight: 8, trials: 6 },
-  { name: 'networks', draw: networks, weight: 6, trials: 4 },
+  { name: 'protocols', draw: protocols, weight: 6, trials: 6 },
+  { name: 'networks', draw: networks, weight: 20, trials: 2 },
   { name: 'liveness', draw: liveness, weight: 4, trials: 6 },
-  { name: 'protocol-liveness', draw: protocolLiveness, weight: 4, trials: 3 },
+  { name: 'protocol-liveness', draw: protocolLiveness, weight: 7, trials: 2 },
   { name: 'refinement', draw: refinement, weight: 3, trials: 10 },
   { name: 'rising-numbers', draw: risingNumbers, weight: 3, trials: 1 },
-  { name: 'rising-protocols', draw: risingProtocols, weight: 2, trials: 1 },
+  { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
 ];

@@ -85,14 +85,19 @@ function reactionOf(dice: Dice, features: Features, made: (local: Local) => Loca
 export type DrawRoles = (
   dice: Dice,
   features: Features,
-  count: number,
-) => Readonly<{ [Name in RoleName]: ReturnType<typeof role<Local>> }>;
+) => { readonly a: TinyRole; readonly b: TinyRole; readonly count: number };
+
+type TinyRole = ReturnType<typeof role<Local>>;
 
 /** Roles whose handlers and actions are all random. */
-export const reactingRoles: DrawRoles = (dice, features, count) => ({
-  a: reactingRole(dice, features, count === 1 ? 1 : dice.below(2)),
-  b: reactingRole(dice, features, dice.pick(1, 1, 2)),
-});
+export const reactingRoles: DrawRoles = (dice, features) => {
+  const count = dice.pick(1, 1, 1, 1, 2, 2, 2, 3);
+  return {
+    a: reactingRole(dice, features, count === 1 ? 1 : dice.below(2)),
+    b: reactingRole(dice, features, dice.pick(1, 1, 2)),
+    count,
+  };
+};
 
 function reactingRole(dice: Dice, features: Features, actions: number) {
   const { below, oneIn, pick } = dice;

@@ -17,13 +17,13 @@ import {
 import { tinyProtocol } from './protocols.ts';
 
 /** Role `b` sends a script of messages, and counts them in `x`. Role `a` stores the latest value in `y`, and may acknowledge it. */
-export const scriptedRoles: DrawRoles = ({ below, oneIn, pick }, features, count) => {
-  const first = below(2);
+export const scriptedRoles: DrawRoles = ({ below, oneIn, pick }, features) => {
+  const [count, first] = [pick(1, 1, 1, 1, 2), below(2)];
   const script = times(
-    count === 1 ? pick(1, 2, 3, 3) : 1,
+    count === 1 ? pick(2, 3) : 1,
     (index): Message => ({ kind: 'm', value: 1 + ((first + (oneIn(4) ? 0 : index)) % 2) }),
   );
-  const [acknowledges, ticks] = [oneIn(3), 1 + below(2)];
+  const [acknowledges, ticks] = [oneIn(4), pick(1, 2, 2)];
   const sendNext = (local: Local, { all }: Known) => {
     const message = script[local.x];
     const x = features.isCyclic ? (local.x + 1) % script.length : local.x + 1;
@@ -33,6 +33,7 @@ export const scriptedRoles: DrawRoles = ({ below, oneIn, pick }, features, count
     );
   };
   return {
+    count,
     a: role<Local>({
       initial: () => FIRST,
       on: {
@@ -47,7 +48,7 @@ export const scriptedRoles: DrawRoles = ({ below, oneIn, pick }, features, count
       durable: pick([], ['x']),
       on: { n: (local, { value }) => step({ ...local, y: value }) },
       actions: { act0: (local, context) => !context.isRunning('t') && sendNext(local, context) },
-      ...(features.hasTimers && { timers: { t: sendNext } }),
+      ...(features.hasTimers && { timers: { t: sendNext }, durableTimers: pick([], ['t']) }),
       ...(features.hasAlphabet && { alphabet: () => script.slice(0, 1) }),
     }),
   };

@@ -167,10 +167,10 @@ function processAtomOf(dice: Dice, isObserved: boolean): Condition<Local, About<
 
 export function tinyProtocol(dice: Dice, drawRoles: DrawRoles, isCyclic = false): TinyProtocol {
   const { below, oneIn, pick } = dice;
-  const [hasTimers, isObserved, count] = [oneIn(3), oneIn(3), pick(1, 1, 1, 1, 2, 2, 2, 3)];
+  const [hasTimers, isObserved] = [oneIn(3), oneIn(3)];
   const environment = environmentOf(dice, hasTimers);
   const features = { hasTimers, isCyclic, hasAlphabet: environment.faults?.byzantine === 1 };
-  const { a, b } = drawRoles(dice, features, count);
+  const { a, b, count } = drawRoles(dice, features);
   const roles = { a: { count, symmetric: true, role: a }, b: { count: 1, role: b } };
   const plain = protocol<Locals>({ name: 'protocol', roles: () => roles });
   const model = isObserved ? observed(dice, plain) : plain;
