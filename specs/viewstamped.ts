@@ -142,6 +142,7 @@ export const viewstampedSpec: Spec = spec(observed, {
   scopes: {
     'two writes and a view change': {},
     'a duplicated message': { writes: 1, duplication: 1 },
+    'any network': { network: 'any' },
   },
   spare: {
     'isNormalIn in replica prepareOk':

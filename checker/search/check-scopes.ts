@@ -1,9 +1,11 @@
+import { UsageError } from '../language/errors.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { diagnose } from './diagnostics/diagnose.ts';
 import { combinedResult, violates } from './engine/combined-result.ts';
 import { betweenEvents } from './engine/limits/between-events.ts';
 import { Deadline } from './engine/limits/deadline.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from './engine/result.ts';
+import { isWitness } from './semantics/judge.ts';
 import type { Trace } from './trace/trace.ts';
 import { traceOf } from './trace/trace-of.ts';
 import { outlineOf } from './trace-outline.ts';
@@ -53,7 +55,7 @@ export async function drawn(
   deadline = new Deadline(),
 ): Promise<ScopedResult> {
   const combined = combinedResult(results, configurations[0]?.violates, keepGoing);
-  const result = diagnose(configurations, results, combined);
+  const result = diagnose(configurations, results, ofChosenScope(configurations, combined));
   const traceOfProperty = (property: PropertyResult) => {
     const scope = property.scope ?? result.scope;
     const configuration = configurations.find((one) => one.scope === scope);
@@ -63,6 +65,31 @@ export async function drawn(
     () => new Map(result.properties.map((one) => [one, traceOfProperty(one)])),
   );
   return { result, traceOf: (property) => traces.get(property) };
+}
+
+/** A scope that the user has chosen need not reach every witness, so it passes even if its covering search has skipped some. */
+function ofChosenScope([first]: readonly Configuration[], result: CheckResult): CheckResult {
+  const isDecided = ({ kind, status, isSkipped }: PropertyResult) =>
+    status !== 'undecided' || (isSkipped === true && isWitness(kind));
+  const passes = first?.isOneOfSeveral && result.complete && result.properties.every(isDecided);
+  return passes && result.outcome === 'inconclusive' ? { ...result, outcome: 'holds' } : result;
+}
+
+/**
+ * A covering search has one order, keeps its states in memory, and starts in the initial states. In a spec with other scopes too, the options
+ * that choose otherwise apply to those.
+ * @param given whether the user has given each of these options, by its name
+ * @throws UsageError if one is given, and every configuration has `network: 'any'`
+ */
+export function rejectOptionsForAnyNetwork(
+  configurations: readonly Configuration[],
+  given: Readonly<Record<string, unknown>>,
+): void {
+  const option = Object.keys(given).find((name) => given[name]);
+  if (option === undefined || configurations.some((one) => !one.environment.isAnyNetwork)) return;
+  throw new UsageError(
+    `${configurations[0]?.spec}: ${option} does not work with network=any, whose covering search keeps sets of states in memory and has an order of its own. Leave it out, or set network=unordered, loss=unlimited and duplication=unlimited.`,
+  );
 }
 
 /** The trace of a violation or a witness; undefined if the property has no path. */

@@ -52,8 +52,8 @@ function withoutPath(
   decision: Exclude<Decision, { kind: 'found' }>,
 ): PropertyResult {
   if (decision.kind === 'undecided') {
-    const { reason } = decision;
-    return { name, kind, status: 'undecided', ...(reason !== undefined && { reason }) };
+    const { kind: _, ...why } = decision;
+    return { name, kind, status: 'undecided', ...why };
   }
   const isEmpty = decision.readsConstants && (kind === 'invariant' || kind === 'step-invariant');
   const untested = 'everything that it reads is the same in every state';

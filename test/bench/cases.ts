@@ -1,5 +1,7 @@
 const MODELS = 'test/bench/models';
 
+const ANY_NETWORK = '--scope deep --set network=any --set crash=unlimited --set restart=unlimited';
+
 /** The files that are copied into the checkout of an earlier commit, so that both measure the same models. */
 export const SHARED_FILES: readonly string[] = [
   MODELS,
@@ -15,6 +17,8 @@ export const CASES: Readonly<Record<string, string>> = {
   'lock server, start-up': 'lock-server',
   'raft, all scopes': 'raft',
   'raft, no symmetry': 'raft --scope deep --symmetry off',
+  'raft, any network, 3 terms': `raft ${ANY_NETWORK} --set maxTerm=3`,
+  'raft, any network, 5 servers': `raft ${ANY_NETWORK} --set servers=5 --set maxLog=1`,
   'redis lock, timers': 'redis-lock --scope deep',
   'paxos register, 4 clients': `${MODELS}/paxos-register.ts --set clients=4`,
   'webhook, 6 deliveries': `${MODELS}/webhook.ts`,

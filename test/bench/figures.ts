@@ -45,5 +45,5 @@ const cellsOf = ([name, row]: Rows[number]): readonly string[] => [
   row.transitions.toLocaleString('en'),
   row.seconds.toFixed(1),
   row.cpuSeconds.toFixed(1),
-  row.timesReference.toLocaleString('en', { maximumSignificantDigits: 2 }),
+  row.timesReference?.toLocaleString('en', { maximumSignificantDigits: 2 }) ?? 'n/a',
 ];

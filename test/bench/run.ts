@@ -24,6 +24,7 @@ interface Report {
   readonly seconds: number;
   readonly bytesPerState: number;
   readonly modelRuns?: number;
+  readonly covering?: true;
 }
 
 export interface Run extends Usage {

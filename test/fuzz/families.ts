@@ -1,4 +1,5 @@
 import type { Spec } from '../../checker/index.ts';
+import { anyNetworkSpec } from './any-network/protocols.ts';
 import type { Dice } from './dice.ts';
 import { collections } from './families/collections.ts';
 import { liveness } from './families/liveness.ts';
@@ -34,4 +35,5 @@ export const FAMILIES: readonly Family[] = [
   { name: 'refinement', draw: refinement, weight: 3, trials: 10 },
   { name: 'rising-numbers', draw: risingNumbers, weight: 3, trials: 1 },
   { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
+  { name: 'any-network', draw: anyNetworkSpec, weight: 1, trials: 1 },
 ];

@@ -8,7 +8,7 @@ import { type Fault, faultReport, jsonFault } from '../../output/report/fault.ts
 import { duration } from '../../output/report/figures.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';
-import { drawn } from '../../search/check-scopes.ts';
+import { drawn, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
@@ -133,6 +133,7 @@ async function checkSpec(
   if (keep !== undefined) keptIn(keep, io.files);
   const start = saved && (await startingPointOf(spec, saved.trace, request, saved.file));
   const configurations = start ? [start.configuration] : configuredScopes(spec, request);
+  rejectOptionsForAnyNetwork(configurations, { '--for': time !== undefined });
   const left = () => (time ?? 0) - seconds();
   const check = time === undefined ? tools.check : stoppingIfHopeless(tools.check, time, left);
   const own = secondsFromNow();

@@ -134,10 +134,16 @@ export async function finished(
 
 /** The options that would continue an unfinished search with guided search, as far as the other options allow them. */
 function optionsToGoDeeper(
-  { strategy, reexecution, stopped }: CheckResult,
+  { strategy, reexecution, stopped, isCovering }: CheckResult,
   { engine, disk, from }: CheckRequest,
 ): string | undefined {
-  if (strategy === 'guided' || reexecution || engine === 'reference' || stopped === 'depth')
+  if (
+    strategy === 'guided' ||
+    reexecution ||
+    isCovering ||
+    engine === 'reference' ||
+    stopped === 'depth'
+  )
     return undefined;
   if (disk !== undefined) return '--strategy guided without --disk';
   const allowsBudget = strategy === 'bfs' && from === undefined;

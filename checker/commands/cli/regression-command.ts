@@ -1,5 +1,5 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { DEEP } from '../../language/spec/scopes.ts';
+import { isDeep } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
@@ -193,8 +193,8 @@ async function checked(
         : undefined;
   const trace = property && answer.traceOf(property);
   const { files } = tools.io;
-  // `check NAME` skips the scope `deep`.
-  const scope = answer.result.scope === DEEP ? DEEP : undefined;
+  // `check NAME` skips the deep scopes.
+  const scope = isDeep(answer.result.scope) ? answer.result.scope : undefined;
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { answer, command, files: [] };
   const all = filesOf(withRuleComments(trace, spec.file, files.read));

@@ -9,7 +9,7 @@ import {
 } from '../../language/spec/variant.ts';
 import { type Answer, failed, failureToShow } from '../../output/report/outcome.ts';
 import type { check } from '../../search/check.ts';
-import { checkScopes } from '../../search/check-scopes.ts';
+import { checkScopes, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { noted } from '../../search/engine/limits/running-call.ts';
 import { NEEDLESS, type SearchLimits, type SearchOptions } from '../../search/engine/result.ts';
@@ -71,22 +71,23 @@ export async function searchScopes(
   const { workers = queue === undefined ? io.cores : 1 } = request;
   const limits = { ...limitsOf(request, io), ...(declaredLimit && { states: declaredLimit }) };
   const isReexecuted = configurations.some((one) => executorOf(one) !== undefined);
-  if (isReexecuted && queue !== undefined) throw needsStates(configurations[0]!.spec, '--queue');
+  rejectOptions(configurations, request);
   // A violation makes the searches of later scopes needless.
   const done = new AbortController();
   const either = AbortSignal.any([signal, done.signal]);
+  const options = { engine, strategy, seed, symmetry, keepGoing, workers, signal: either };
   const search = async (configuration: Configuration, left: SearchLimits) => {
     const scope = configurations.length === 1 ? '' : `${configuration.scope}  `;
     const part = scope === '' ? undefined : configuration.scope?.replaceAll(/[/\\]/g, '-');
     const display = new ProgressDisplay(io.err, prefix + scope);
     const run: typeof check =
-      strategy === 'guided' && !isReexecuted
+      strategy === 'guided' && !isReexecuted && !configuration.environment.isAnyNetwork
         ? (one, options) => searchInRounds(one, options, check, lanes.most)
         : check;
     try {
       return await run(configuration, {
-        ...{ engine, strategy, seed, symmetry, keepGoing, signal: either, limits: left },
-        workers,
+        ...options,
+        limits: limitsFor(configuration, left),
         ...(request.prefix && { prefix: request.prefix }),
         ...(request.show !== undefined && { show: request.show }),
         // A mutant runs the same functions as the original model, which is searched first.
@@ -132,6 +133,37 @@ export async function searchScopes(
     isStrict: request.strict,
   };
 }
+
+/** @throws UsageError if an option does not work with the kind of search that the configurations need */
+function rejectOptions(
+  configurations: readonly Configuration[],
+  {
+    queue,
+    engine,
+    explicit,
+    disk,
+    limits,
+    prefix,
+  }: SearchRequest & { readonly prefix?: Path | undefined },
+): void {
+  if (queue !== undefined && configurations.some((one) => executorOf(one) !== undefined))
+    throw needsStates(configurations[0]!.spec, '--queue');
+  rejectOptionsForAnyNetwork(configurations, {
+    '--from': prefix,
+    '--engine reference': engine === 'reference',
+    [`--strategy ${explicit.strategy}`]: (explicit.strategy ?? 'bfs') !== 'bfs',
+    '--disk': disk,
+    '--max-depth': limits.depth !== undefined,
+  });
+}
+
+/** The covering search of a mutant may store this many states. It is slow per state, and a mutant that needs unlimited faults fails early. */
+const MUTANT_COVERING_STATES = 20_000;
+
+const limitsFor = ({ removal, environment }: Configuration, limits: SearchLimits): SearchLimits =>
+  removal !== undefined && environment.isAnyNetwork
+    ? { ...limits, states: Math.min(limits.states ?? Infinity, MUTANT_COVERING_STATES) }
+    : limits;
 
 /** An explicit option overrides what a variant declares, which overrides the default. */
 const chosenSearch = (
@@ -181,10 +213,11 @@ export async function failsAnyway(
   // The original model need not allow the prefix, and a search from the start to that depth would hardly end.
   if (answer.result.prefix !== undefined) return false;
   const correct = correctForms(spec, variant, set, found.scope ?? scope, found.name);
-  const hasDepth = found.path?.loop === undefined && !spec.model.isReexecuted;
+  const { strategy, complete, states, isCovering } = answer.result;
+  const isInOrder = !spec.model.isReexecuted && !correct[0]?.environment.isAnyNetwork;
+  const hasDepth = found.path?.loop === undefined && isInOrder;
   const depth = hasDepth ? found.path?.steps.length : undefined;
-  const { strategy, complete, states } = answer.result;
-  const isPartial = strategy !== 'bfs';
+  const isPartial = strategy !== 'bfs' || isCovering === true;
   if (isPartial && (await replaysIn(correct[0], answer.traceOf(found)))) return true;
   const most = Math.max(CONTROL_STATES, complete ? 2 * states : 0);
   const limits = {

@@ -24,7 +24,11 @@ import {
   missesDeclaredLimit,
 } from '../../output/report/outcome.ts';
 import { check as checkOne } from '../../search/check.ts';
-import { checkScopes, type ScopedResult } from '../../search/check-scopes.ts';
+import {
+  checkScopes,
+  rejectOptionsForAnyNetwork,
+  type ScopedResult,
+} from '../../search/check-scopes.ts';
 import {
   namingSource,
   type StartingPoint,
@@ -110,11 +114,13 @@ export interface Checked {
   readonly from?: Continuation;
   /** Present with real servers or live fakes: how far the search came, and what the outcome does not cover. */
   readonly reexecution?: Reexecution;
+  /** Set if every scope has `network: 'any'`. Then `states` counts covering states, each of which stands for many. */
+  readonly isCovering?: true;
   /** Present if the reference semantics has audited the pass: in how many states, and whether those are all. */
   readonly audit?: Audit;
   readonly properties: readonly Pick<
     PropertyResult,
-    'name' | 'status' | 'reason' | 'stack' | 'unconfirmed' | 'foundByAudit'
+    'name' | 'status' | 'reason' | 'stack' | 'unconfirmed' | 'foundByAudit' | 'isSkipped'
   >[];
   /**
    * The witnesses that no scope reaches, so that everything that depends on them is untested. Empty if `scope` or `set` is given, since
@@ -196,6 +202,12 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     );
   const start = from === undefined ? undefined : await startFrom(spec, from, chosen);
   const configurations = start ? [start.configuration] : configureScopes(spec, chosen);
+  rejectOptionsForAnyNetwork(configurations, {
+    'the option from': start,
+    "engine: 'reference'": engine === 'reference',
+    [`strategy: '${strategy}'`]: strategy !== undefined && strategy !== 'bfs',
+    'limits.depth': given.depth !== undefined,
+  });
   const declared = configurations[0]?.search ?? {};
   const declaredLimit = given.states === undefined ? declared.maxStates : undefined;
   const limits = { ...given, ...(declaredLimit && { states: declaredLimit }) };
@@ -234,6 +246,7 @@ function checkedOf(
       }),
     ...(continuation && { from: continuation }),
     ...(result.reexecution && { reexecution: result.reexecution }),
+    ...(result.isCovering && { isCovering: true }),
     ...(result.audit && { audit: result.audit }),
     properties: result.properties,
     unreached: configurations.every((one) => one.hasDeclaredSettings)

@@ -174,6 +174,9 @@ function textOf(checked: Checked): string {
   }
   if (checked.from?.exhausted)
     return `the search is inconclusive: it found no violation in the ${size} reachable from the end of the trace, but did not check other executions. To expect this result, call check() and test that from.exhausted is true.`;
+  const skipped = checked.properties.filter(({ isSkipped }) => isSkipped);
+  if (outcome === 'inconclusive' && checked.audit !== undefined && skipped.length > 0)
+    return `the search is inconclusive, because network: 'any' does not decide ${skipped.map(({ name, reason }) => `"${name}" (${reason})`).join(', ')}. Add a scope with another network.`;
   if (outcome === 'inconclusive')
     return `the search is inconclusive: it stopped after ${size}.${reexecution ? ` ${completedText(reexecution)}` : ''}`;
   if (unreached.length > 0)

@@ -5,7 +5,7 @@ import { unknownName } from '../nearest.ts';
 import { isPlain } from '../values/canonical-key.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { value } from '../values/value.ts';
-import { observe } from './history.ts';
+import { observed } from './history.ts';
 import type { StepKind } from './instance.ts';
 import { aModel } from './model.ts';
 import type { Protocol } from './protocol.ts';
@@ -75,7 +75,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
     // It is only called with local states of its own role.
     noteOf(establishes as Establishes),
   ]);
-  return observe<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(protocol, {
+  return observed<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(protocol, {
     initial: facts,
     note: Object.fromEntries(notes),
     record: (history, established) =>
@@ -86,6 +86,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
           known.union(established.flatMap((one) => (one.kind === kind ? [one.fact] : []))),
         ]),
       ) as F,
+    isMonotonic: true,
   });
 }
 

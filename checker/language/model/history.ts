@@ -46,6 +46,14 @@ export function observe<Locals, Parameters, History, Event, R extends Rules>(
   history: HistoryDefinition<Locals, History, Event>,
 ): Protocol<Locals, Parameters, History, R> {
   refuseUnlike('observe', OBSERVED, { protocol, history });
+  return observed(protocol, history);
+}
+
+/** Like `observe`, for a definition that the checker has made. */
+export function observed<Locals, Parameters, History, Event, R extends Rules>(
+  protocol: Protocol<Locals, Parameters, undefined, R>,
+  history: HistoryDefinition<Locals, History, Event> & Pick<HistoryVariable, 'isMonotonic'>,
+): Protocol<Locals, Parameters, History, R> {
   const { initial } = history;
   // A history is data, so a function can only be the one that computes it from this protocol's initial states.
   const initialFrom = initial as (start: unknown) => unknown;

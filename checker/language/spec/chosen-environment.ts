@@ -1,26 +1,32 @@
 import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { type ParameterValues, UNLIMITED } from '../model/parameters.ts';
+import { anyEnvironment } from './any-network.ts';
 import { type Environment, FAULTS, type Fault, type NetworkOrder, NO_FAULTS } from './faults.ts';
 import type { Spec } from './spec.ts';
 
 /** The environment of a protocol with these parameters. @throws ModelError if some choices conflict */
 export function environmentOf(spec: Spec, values: ParameterValues): Environment {
+  if (values['network'] === 'any') return anyEnvironment(spec, budgetOf(values));
   const synchronous = values['synchronous'] === true;
   const network = values['network'] === 'fifo' ? 'fifo' : 'unordered';
   const conflict = conflictOf(spec, synchronous, network);
   if (conflict !== undefined) throw new ModelError(`${spec.name}: ${conflict}`);
-  const budget: Record<Fault, number> = { ...NO_FAULTS };
-  for (const fault of FAULTS)
-    budget[fault] = values[fault] === UNLIMITED ? Infinity : Number(values[fault] ?? 0);
   return {
     ...spec.choices,
     network,
-    budget,
+    budget: budgetOf(values),
     jumpBy: Number(values['jumpBy'] ?? 1),
     synchronous,
     drift: Number(values['drift'] ?? 0),
   };
+}
+
+function budgetOf(values: ParameterValues): Environment['budget'] {
+  const budget: Record<Fault, number> = { ...NO_FAULTS };
+  for (const fault of FAULTS)
+    budget[fault] = values[fault] === UNLIMITED ? Infinity : Number(values[fault] ?? 0);
+  return budget;
 }
 
 /** The conflict between settings of the network, and the remedy; undefined if there is none. */

@@ -9,6 +9,7 @@ import type { Measure } from '../property/bound.ts';
 import { type Property, predicatesOf } from '../property/property.ts';
 import { watchingFields } from '../values/watched.ts';
 import { changeBy } from './ablations.ts';
+import { validateAnyNetwork, withAnyNetwork } from './any-network.ts';
 import { exclusionOf } from './assumption.ts';
 import { environmentOf, refuseUnlikeClocks } from './chosen-environment.ts';
 import { DECLARATIONS } from './environment.ts';
@@ -74,27 +75,30 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
       ? undefined
       : chosen(`variant of ${specName}`, selection.variant, variants);
   const change = removal === undefined ? variant : changeBy(removal);
-  const values: Record<string, ParameterValue> = {};
-  for (const [name, parameter] of Object.entries(spec.parameters)) values[name] = parameter.default;
+  const given: Record<string, ParameterValue> = {};
+  for (const [name, parameter] of Object.entries(spec.parameters)) given[name] = parameter.default;
   const set = (chosen: Settings = {}) => {
     for (const [name, value] of Object.entries(chosen)) {
       const parameter = ownMember(spec.parameters, name);
       if (parameter === undefined) throw noParameter(spec, name);
-      values[name] = readValue(name, parameter, value);
+      given[name] = readValue(name, parameter, value);
     }
   };
   if (scope !== undefined) set(chosen(`scope of ${specName}`, scope, scopes));
   set(change?.set);
-  const declared = { ...values };
+  const declared = withAnyNetwork(spec, { ...given });
   set(selection.set);
+  const values = withAnyNetwork(spec, given);
   // A variant may break the assumption on purpose.
   const excluded =
-    variant === undefined && made(`${specName}: assume`, () => exclusionOf(spec, values));
+    variant === undefined &&
+    made(`${specName}: assume`, () => exclusionOf(spec, { ...given, ...values }));
   if (excluded) throw new ModelError(`${specName}: ${excluded}`);
-  const asked = refusingMisspelt(values);
+  const asked = refusingMisspelt({ ...given, ...values });
   const model = made(`${specName}: the model`, () => modelOf(spec, change, asked));
   // Parameters of a plain system can have the names of faults.
   const environment = environmentOf(spec, model.kind === 'system' ? {} : values);
+  if (environment.isAnyNetwork) validateAnyNetwork(spec, model, values);
   refuseUnlikeClocks(spec, model, environment);
   const properties = spec.properties.map((property) =>
     'at' in property
@@ -211,7 +215,9 @@ function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
       measure: { over: 'spread' as const, family, fromFirst },
     })),
   ];
-  return measures.map((one) => ({ ...one, limit: Number(values[one.name]) }));
+  return measures
+    .filter(({ name }) => name in values)
+    .map((one) => ({ ...one, limit: Number(values[one.name]) }));
 }
 
 /**
@@ -266,6 +272,10 @@ function noParameter({ name: spec, model, parameters }: Spec, name: string): Usa
   if (Object.hasOwn(model.rules, name))
     return new UsageError(
       `"${name}" is a rule of ${spec}, not a parameter. To override it, add a variant to the spec: variants: { other: { set: { ${name}: … }, violates: '…' } }.`,
+    );
+  if (name === 'network' && model.kind !== 'protocol')
+    return new UsageError(
+      `${spec} has no setting "network", because only a protocol has one. A state-machine model keeps any messages in its own state.`,
     );
   const declaration = model.kind === 'protocol' ? DECLARATIONS.get(name) : undefined;
   return declaration === undefined

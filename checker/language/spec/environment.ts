@@ -13,14 +13,14 @@ import {
   type Fault,
   type Ignored,
   type Names,
-  type NetworkOrder,
+  type Network,
   type Partitions,
 } from './faults.ts';
 
 /** The part of a spec that describes the environment of a protocol: network, faults and time. */
 export interface EnvironmentDefinition<RoleName extends string> {
-  /** The order of messages between two processes. Default: 'unordered'. */
-  readonly network?: NetworkOrder;
+  /** The order of messages between two processes, or 'any' for a network with unlimited faults. Default: 'unordered'. */
+  readonly network?: Network;
   /** What happens to a message that its receiver ignores. Default: 'received'. */
   readonly ignored?: Ignored;
   /** What happens to a message that is sent while an equal one is on its way. Default: 'kept'. */
@@ -65,14 +65,17 @@ export interface EnvironmentDefinition<RoleName extends string> {
 
 /** The part of the environment that variants and `--set` can change. */
 export type EnvironmentSettings = { readonly [F in Fault]?: number | Unlimited } & {
-  readonly network?: NetworkOrder;
+  readonly network?: Network;
   readonly jumpBy?: number;
   readonly synchronous?: boolean;
   readonly drift?: number;
 };
 
 /** The part of the environment that only the spec itself can choose. */
-export type EnvironmentChoices = Omit<Environment, keyof EnvironmentSettings | 'budget'>;
+export type EnvironmentChoices = Omit<
+  Environment,
+  keyof EnvironmentSettings | 'budget' | 'isAnyNetwork'
+>;
 
 /** The largest budget of a fault. The fast engine has a table of all combinations of fault counts. */
 const MOST_FAULTS = 30;
@@ -114,8 +117,10 @@ const budgetOf = (budget: number | Unlimited = 0): Parameter => ({
   orUnlimited: true,
 });
 
-const networkParameter = (network: NetworkOrder = 'unordered') =>
-  network === 'unordered' ? choice('unordered', 'fifo') : choice('fifo', 'unordered');
+const networkParameter = (network: Network = 'unordered'): Parameter => ({
+  ...choice('unordered', 'fifo', 'any'),
+  default: network,
+});
 
 /** The parameters of the environment that not every spec of a protocol has, each with what gives it to a spec. */
 export const DECLARATIONS: ReadonlyMap<string, string> = new Map([

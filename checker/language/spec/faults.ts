@@ -4,6 +4,9 @@
  */
 export type NetworkOrder = 'unordered' | 'fifo';
 
+/** The network of a spec. 'any': messages are lost, duplicated, delayed and reordered without limit. */
+export type Network = NetworkOrder | 'any';
+
 /**
  * What happens to an ignored message, one whose delivery would neither change the receiver nor send anything.
  * 'received': its delivery is a transition that removes it from the network. 'kept': it stays in the network without
@@ -69,6 +72,8 @@ export type Names = readonly string[] | 'all';
 /** The environment of a protocol with all parameters chosen. `EnvironmentDefinition` describes the fields. */
 export interface Environment {
   readonly network: NetworkOrder;
+  /** Whether the spec's network is 'any'. The other fields then describe such a network, and a covering search explores it. */
+  readonly isAnyNetwork?: true;
   readonly ignored: Ignored;
   readonly equalMessages: EqualMessages;
   /** The most messages in flight from one process to another. */

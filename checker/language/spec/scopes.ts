@@ -1,13 +1,14 @@
 import type { Spec } from './spec.ts';
 
-/** The scope that is only searched by `--all` and `--scope deep`. */
-export const DEEP = 'deep';
+/** Whether a scope is searched only with `--all` and `--scope`. */
+export const isDeep = (scope: string | undefined): boolean =>
+  scope === 'deep' || scope === 'deep any network';
 
 /**
  * The scopes in which a spec is searched; undefined stands for the spec's own settings, where it declares no scopes.
- * @param withDeep whether to search also the scope `deep`
+ * @param withDeep whether to search also the deep scopes
  */
 export function scopesOf({ scopes }: Spec, withDeep: boolean): readonly (string | undefined)[] {
-  const names = Object.keys(scopes).filter((name) => withDeep || name !== DEEP);
+  const names = Object.keys(scopes).filter((name) => withDeep || !isDeep(name));
   return names.length === 0 ? [undefined] : names;
 }

@@ -116,7 +116,7 @@ const ROLES = optional(listOf(aText));
 
 /** What the fields that describe the environment of a protocol must be. */
 const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Expected>> = {
-  network: oneOf('unordered', 'fifo'),
+  network: oneOf('unordered', 'fifo', 'any'),
   ignored: oneOf('received', 'kept'),
   equalMessages: oneOf('kept', 'merged'),
   partitions: oneOf('symmetric', 'one-way', 'both'),

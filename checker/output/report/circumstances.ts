@@ -2,18 +2,20 @@ import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
 import { allOf } from '../../language/values/readable.ts';
+import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
 import { count, counted, duration } from './figures.ts';
 import { WIDTH, wrapped } from './layout.ts';
 import { type Answer, continuationOf, faultsOf, sizeOf } from './outcome.ts';
-import { isOfSeveral } from './scopes-section.ts';
+import { searchesOf } from './scopes-section.ts';
 
 /** What was explored: parameters, bounds, faults and network, summarised over all scopes; then the kind of search and its size. */
 export function circumstances(answer: Answer, areScopesListed: boolean): readonly string[] {
   const { result, kind, choices, hasFaults = kind === 'protocol' } = answer;
-  const searches = isOfSeveral(result) ? (result.scopes ?? []) : [result];
+  const all = searchesOf(result);
+  const searches = ordinaryAmong(all);
   const valuesOf = (name: string) => [
     ...new Set(searches.flatMap(({ parameters }) => parameters[name] ?? [])),
   ];
@@ -46,14 +48,34 @@ export function circumstances(answer: Answer, areScopesListed: boolean): readonl
       ? listed('faults', faultBudgets(valuesOf, result.reexecution !== undefined))
       : []),
     ...(kind === 'protocol'
-      ? listed('network', [alternatives(valuesOf('network')), ...(choices ? chosen(choices) : [])])
+      ? listed('network', [
+          alternatives(valuesOf('network')),
+          ...(choices && !result.isCovering ? chosen(choices) : []),
+        ])
       : []),
     ...(result.prefix === undefined
       ? []
       : listed('from', [`the end of a trace of ${counted(result.prefix, 'step')}`])),
     ...listed('search', searchText(answer)),
     ...listed('explored', found(result)),
+    ...all
+      .filter((one) => !searches.includes(one))
+      .flatMap((one) => listed('any network', coveringScope(one), '; ')),
     ...auditLines(result),
+  ];
+}
+
+/** A scope with `network: 'any'` beside others, whose figures the lines above it give. */
+function coveringScope(result: CheckResult): readonly string[] {
+  const { scope, parameters, limits } = result;
+  const listedElsewhere = [...limits.map(({ name }) => name), ...faultsOf(result), 'network'];
+  return [
+    `scope '${scope}'`,
+    ...Object.entries(parameters).flatMap(([name, value]) =>
+      listedElsewhere.includes(name) ? [] : `${name} = ${value}`,
+    ),
+    ...limits.map(({ name, limit }) => `${name} ≤ ${limit}`),
+    sizeOf(result),
   ];
 }
 
@@ -67,6 +89,7 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
 
 function searchText({ result, seed }: Answer): readonly string[] {
   if (result.reexecution) return ['re-execution', 'fewest preemptions and faults first'];
+  if (result.isCovering) return ['covering search', symmetryText(result)];
   return [
     STRATEGIES[result.strategy].title,
     ...(STRATEGIES[result.strategy].isSeeded ? [`seed ${seed}`] : []),
@@ -115,6 +138,8 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
 function found(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
   if (result.reexecution) return [sizeOf(result), counted(transitions, 'step'), duration(seconds)];
+  if (result.isCovering)
+    return [`${sizeOf(result)} (each stands for many states)`, duration(seconds)];
   // Rounds, and the episodes within them, do not know which states the others have visited.
   const isSum =
     result.rounds !== undefined && !result.complete && !continuationOf(result)?.exhausted;

@@ -3,7 +3,7 @@ import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { count, counted, perSecond } from './figures.ts';
 import { clip, hanging, table, WIDTH, widest, wrap, wrapped } from './layout.ts';
-import { type Answer, titleOf } from './outcome.ts';
+import { type Answer, titleOf, unitOf } from './outcome.ts';
 import type { Paint } from './paint.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
@@ -72,7 +72,7 @@ function markOf({ status, untested }: PropertyResult, paint: Paint): Mark {
   }
 }
 
-function statusOf({ status, kind, path, reason, untested }: PropertyResult): string {
+function statusOf({ status, kind, path, reason, untested, isSkipped }: PropertyResult): string {
   if (path?.loop !== undefined) return `violated: ${runOf(path.steps.length, path.loop)}`;
   const steps = path === undefined ? '' : counted(path.steps.length, 'step');
   switch (status) {
@@ -83,6 +83,7 @@ function statusOf({ status, kind, path, reason, untested }: PropertyResult): str
     case 'unreachable':
       return 'never reached';
     case 'undecided':
+      if (isSkipped) return 'not checked with this network';
       if (reason !== undefined) return 'undecided within the bounds';
       return kind.startsWith('reachable') ? 'not reached so far' : 'undecided';
     case 'holds':
@@ -151,7 +152,8 @@ export function aligned(
 /** The cost of the search. */
 export function figures(result: CheckResult): readonly string[] {
   const { states, transitions, seconds, modelRuns, hashBits } = result;
-  if (result.reexecution) return [`  ${count(perSecond(states, seconds))} executions/s`];
+  if (result.reexecution || result.isCovering)
+    return [`  ${count(perSecond(states, seconds))} ${unitOf(result)}s/s`];
   return [
     `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${bytes(result.bytesPerState)} per state`,
     ...(modelRuns === undefined ? [] : [runsText(modelRuns, transitions)]),

@@ -19,7 +19,10 @@ export function jsonReport(answer: Answer): object {
     seed: STRATEGIES[result.strategy].isSeeded ? seed : undefined,
     rounds: result.rounds,
     from: continuationOf(result),
-    symmetry: result.symmetry,
+    symmetry:
+      result.symmetry && result.isCovering
+        ? { ...result.symmetry, unreduced: undefined }
+        : result.symmetry,
     whyUnreduced: result.whyUnreduced,
     asymmetry: result.asymmetry,
     workers: result.workers,
@@ -30,6 +33,7 @@ export function jsonReport(answer: Answer): object {
     stopped: result.stopped ?? null,
     states: result.states,
     ...(result.reexecution && { executions: result.states, ...result.reexecution }),
+    covering: result.isCovering,
     transitions: result.transitions,
     depth: result.depth,
     seconds: rounded(result.seconds, 1000),
@@ -54,6 +58,7 @@ export function jsonReport(answer: Answer): object {
       reason: property.reason,
       stack: property.stack,
       unconfirmed: property.unconfirmed,
+      skipped: property.isSkipped,
       foundByAudit: property.foundByAudit,
       state: property.state,
       ...shorteningOf(property, result),
@@ -76,9 +81,11 @@ const scopeForm = ({
   seconds,
   limits,
   audit,
+  isCovering,
 }: CheckResult): object => ({
   ...{ name: scope, parameters, outcome, complete, states, transitions, depth },
   seconds: rounded(seconds, 1000),
   limits,
   audit,
+  covering: isCovering,
 });

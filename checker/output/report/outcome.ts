@@ -134,11 +134,11 @@ export const missesDeclaredLimit = ({
 export const declaredLimitText = (limit: number, unit: string): string =>
   `The variant declares that its violation is found within ${counted(limit, unit)}, but it was not. Check that the variant still has its bug, then raise search.maxStates or try another search.seed.`;
 
-type Size = Pick<CheckResult, 'states' | 'reexecution'>;
+type Size = Pick<CheckResult, 'states' | 'reexecution' | 'isCovering'>;
 
 /** What a search counts. */
-export const unitOf = ({ reexecution }: Pick<Size, 'reexecution'>): string =>
-  reexecution === undefined ? 'state' : 'execution';
+export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): string =>
+  isCovering ? 'covering state' : reexecution === undefined ? 'state' : 'execution';
 
 /** The size of a search: `12 states`, or `12 executions`. */
 export const sizeOf = (result: Size): string => counted(result.states, unitOf(result));
@@ -177,9 +177,13 @@ export interface Shortening {
   readonly shortenedFrom?: number;
 }
 
-export function shorteningOf({ path }: PropertyResult, { strategy }: CheckResult): Shortening {
+export function shorteningOf(
+  { path }: PropertyResult,
+  { strategy, isCovering }: CheckResult,
+): Shortening {
   const { steps = [], prefix = 0, removed } = path ?? {};
-  if (strategy === 'bfs' || (steps.length === prefix && removed === undefined)) return {};
+  if ((strategy === 'bfs' && !isCovering) || (steps.length === prefix && removed === undefined))
+    return {};
   return { mayNotBeShortest: true, ...(removed && { shortenedFrom: steps.length + removed }) };
 }
 

@@ -22,6 +22,7 @@ import {
   unitOf,
 } from './outcome.ts';
 import type { Paint } from './paint.ts';
+import { anyNetworkRemarks } from './scopes-section.ts';
 import { growingParts } from './state-parts-section.ts';
 
 /** The verdict in one word. */
@@ -68,7 +69,11 @@ export function meaningOf(answer: Answer, isTold = false): readonly string[] {
       ];
     case 'inconclusive':
       if (answer.result.complete && answer.result.stopped === undefined)
-        return [...failures(answer, isTold), ...notDecided(answer)];
+        return [
+          ...failures(answer, isTold),
+          ...anyNetworkRemarks(answer.result),
+          ...notDecided(answer),
+        ];
       if (answer.result.stopped === 'continuations exhausted')
         return [
           `${shortfall(answer)} No violation was found, but executions that begin differently were not checked.`,
@@ -78,6 +83,7 @@ export function meaningOf(answer: Answer, isTold = false): readonly string[] {
       return [
         `${shortfall(answer)} No violation was found, but the unexplored ${unitOf(answer.result)}s may contain one.`,
         ...(answer.result.reexecution ? [completedText(answer.result.reexecution)] : []),
+        ...anyNetworkRemarks(answer.result),
         ...endOf(answer),
         ...(answer.deeper ? [`To look for bugs that lie deeper, try ${answer.deeper}.`] : []),
       ];
@@ -124,8 +130,9 @@ function wholeSpace(answer: Answer): readonly string[] {
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
     ];
   return [
-    `Every ${unitOf(answer.result)} within these bounds was explored, and no property is violated.${ownBounds(answer.result)}`,
+    `Every ${reexecution ? 'execution' : 'state'} within these bounds was ${answer.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${ownBounds(answer.result)}`,
     ...(reexecution?.caveats ?? []),
+    ...anyNetworkRemarks(answer.result),
     ...aboutWarnings(answer),
     answer.isBudgeted
       ? 'This verdict does not cover larger configurations.'
@@ -232,8 +239,8 @@ function shortening(
 }
 
 /** Re-execution finds the counterexample with the fewest preemptions and faults instead. */
-const isShortest = ({ strategy, reexecution }: CheckResult): boolean =>
-  strategy === 'bfs' && reexecution === undefined;
+const isShortest = ({ strategy, reexecution, isCovering }: CheckResult): boolean =>
+  strategy === 'bfs' && reexecution === undefined && !isCovering;
 
 /** The end of a sentence about a violation: its reason, and where an exception was thrown. */
 function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
@@ -254,8 +261,8 @@ function whyItStops({ isStuck }: PropertyResult, { result }: Answer): string {
 /** The liveness properties that the bounds leave undecided: one sentence for all with the same reason. */
 function notDecided({ result }: Answer): readonly string[] {
   const names = new Map<string, readonly string[]>();
-  for (const { name, status, reason, scope } of result.properties) {
-    if (status !== 'undecided' || reason === undefined) continue;
+  for (const { name, status, reason, scope, isSkipped } of result.properties) {
+    if (status !== 'undecided' || isSkipped || reason === undefined) continue;
     const why = `undecided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
     names.set(why, [...(names.get(why) ?? []), `"${name}"`]);
   }

@@ -12,10 +12,12 @@ import { transitionSystemOf } from '../semantics/system-of.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { pathOf, type Run } from '../trace/run.ts';
 import { AuditedGraph, type Missed, type Node, WORK_OF_TRANSITION } from './audited-graph.ts';
+import { walkAnyNetwork } from './covering-walks.ts';
 
 /** The work that any audit may do, and how much more for each transition of the search. Only counts decide, never the clock. */
 const BASE_WORK = 300_000;
 const WORK_PER_TRANSITION = 0.1;
+const WORK_PER_COVERING_TRANSITION = 3;
 /** If the whole search does not fit the budget, these shares of it are spent breadth-first and on random walks. */
 const BREADTH = 0.2;
 const WALKS = 0.55;
@@ -23,7 +25,7 @@ const WALKS = 0.55;
 const SLACK = 1.25;
 
 /** The extent of the audit of a pass; or the exploration that replaces one that has missed a violation. */
-type AuditResult = { readonly audit?: Audit; readonly corrected?: Exploration };
+type AuditResult = { readonly audit?: Audit | undefined; readonly corrected?: Exploration };
 
 /**
  * Compares a complete search with the reference semantics: along the engine's sample of paths and, if the search found no violation, in all
@@ -51,22 +53,42 @@ export function auditSearch(
     const system = transitionSystemOf(configuration);
     const graph = new AuditedGraph(configuration, system, [...open, ...unreached]);
     // A breadth-first search goes first, because it finds the shorter counterexample.
-    const isWhole = isPass && explore(graph, exploration);
+    const audit = isPass ? explore(configuration, graph, exploration) : undefined;
     for (const run of samples) graph.follow(run);
-    const { missed, disagreement, nodes } = graph;
+    const { missed, disagreement } = graph;
     // An impure function is the more likely cause, and this names it.
     const suspect = missed ?? disagreement;
     if (suspect !== undefined) refuseImpurityIn(configuration, [suspect.run]);
     if (missed !== undefined) return { corrected: corrected(exploration, properties, missed) };
-    const finding =
-      disagreement?.finding ?? (isWhole ? otherCounts(graph, exploration) : undefined);
-    if (finding !== undefined) throw auditFailure(spec, finding, disagreement?.run);
-    return isPass ? { audit: { states: nodes.size, isWhole } } : {};
+    if (disagreement !== undefined)
+      throw auditFailure(spec, disagreement.finding, disagreement.run);
+    const counts = audit?.isWhole && otherCounts(graph, exploration);
+    if (counts) throw auditFailure(spec, counts, undefined);
+    return { audit };
   });
 }
 
+function explore(
+  configuration: Configuration,
+  graph: AuditedGraph,
+  exploration: Exploration,
+): Audit {
+  const { isCovered, transitions, depth } = exploration;
+  if (isCovered === undefined) {
+    const isWhole = searchGraph(graph, exploration);
+    return { states: graph.nodes.size, isWhole };
+  }
+  const budget = BASE_WORK + WORK_PER_COVERING_TRANSITION * transitions;
+  // A covering state also stands for the silent steps that follow it.
+  const states = walkAnyNetwork(configuration, graph, isCovered, {
+    budget,
+    length: 20 + 3 * depth,
+  });
+  return { states, isWhole: false };
+}
+
 /** Searches breadth-first, and takes random walks if that cannot finish. Returns whether it has expanded every reachable state. */
-function explore(graph: AuditedGraph, exploration: Exploration): boolean {
+function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
   const { states, transitions, depth, symmetry, searched } = exploration;
   const budget = BASE_WORK + WORK_PER_TRANSITION * transitions;
   const hasAllInitial = graph.start(searched?.(), budget / 2);

@@ -89,7 +89,7 @@ export class AuditedGraph {
   /** Checks the transitions of a state and their targets. Returns undefined if the work exceeds `limit` before all are checked. */
   expand(from: Node, limit: number): readonly Node[] | undefined {
     if (from.next !== undefined) return from.next;
-    const successors = this.#catching(from, () => this.#system.successors(from.state));
+    const successors = this.catching(from, () => this.#system.successors(from.state));
     if (successors === undefined) return undefined;
     if (isDeadlock(successors)) this.#check('deadlock', from, { state: from.view });
     const searched = from.searched?.successors();
@@ -148,19 +148,20 @@ export class AuditedGraph {
       const place = () => `property "${name}"`;
       // An exception on a step belongs to the state in which the step is taken.
       const source = by === 'step' ? (at.incoming?.from ?? at) : at;
-      const reason = this.#catching(source, () => named(place, () => reasonOf(property, moment)));
+      const reason = this.catching(source, () => named(place, () => reasonOf(property, moment)));
       if (reason === undefined) continue;
       if (isWitness(kind)) this.#disagree(at, `a witness of "${name}", which the engine missed`);
       else this.missed ??= { run: runTo(this.#system, at), cause: property };
     }
   }
 
-  #catching<Result>(at: Arrival, work: () => Result): Result | undefined {
+  /** Runs work in the last state of an execution. An exception of the model there is a violation that the engine has missed. */
+  catching<Result>(at: Arrival | Run, work: () => Result): Result | undefined {
     try {
       return work();
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
-      this.missed ??= { run: runTo(this.#system, at), cause: error };
+      this.missed ??= { run: 'steps' in at ? at : runTo(this.#system, at), cause: error };
       return undefined;
     }
   }

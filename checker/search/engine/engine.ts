@@ -2,6 +2,7 @@ import type { FunctionFailed } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Receivers } from '../diagnostics/model/unhandled-messages.ts';
+import type { ProtocolState } from '../semantics/protocol-state.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { Path } from '../trace/trace.ts';
 import type { Figures, SearchOptions, Stop } from './result.ts';
@@ -26,6 +27,8 @@ export interface Exploration extends Figures {
   readonly samples?: readonly Path[];
   /** The initial states as the fast engine has them after a complete search. An audit starts there. */
   readonly searched?: () => readonly SearchedState[];
+  /** After a complete covering search, whether it has reached the local states and the history of a state. */
+  readonly isCovered?: (state: ProtocolState) => boolean;
   /** Whether the canonical key of any value in a state contains all these substrings. The reference engine tests whole states. */
   readonly hasInKey: (parts: readonly string[]) => boolean;
   /** The messages that a protocol sent, excluding Byzantine ones. */
@@ -55,8 +58,8 @@ export type Decision =
   | { readonly kind: 'found'; readonly path: Path }
   /** An exhaustive search found no violation or witness. `readsConstants` is set if the property always read the same values. */
   | { readonly kind: 'nothing'; readonly readsConstants?: boolean }
-  /** The search ended early, or `reason` explains why the property cannot be decided. */
-  | { readonly kind: 'undecided'; readonly reason?: string };
+  /** The search ended early, or `reason` explains why the property cannot be decided. See `PropertyResult` for `isSkipped`. */
+  | { readonly kind: 'undecided'; readonly reason?: string; readonly isSkipped?: true };
 
 /** The result of a search that ended before it had explored a state. */
 export const unexplored = (

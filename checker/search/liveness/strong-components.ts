@@ -1,5 +1,7 @@
 import type { Graph } from './graph.ts';
 
+type Edges = Pick<Graph, 'size' | 'starts' | 'targets'>;
+
 /** In place of the index of a state whose component is complete; larger than any index. */
 const DONE = 0x7fffffff;
 
@@ -8,7 +10,7 @@ const DONE = 0x7fffffff;
  * 1972), without recursion, so the depth of the graph is not limited.
  */
 export class StrongComponents {
-  readonly #graph: Graph;
+  readonly #graph: Edges;
   /** For each state the order in which the search visited it, from 1; 0 before, DONE after. */
   readonly #index: Int32Array;
   /** For each state the lowest index of its component that is known so far. */
@@ -23,7 +25,7 @@ export class StrongComponents {
   #length = 0;
   #lastIndex = 0;
 
-  constructor(graph: Graph) {
+  constructor(graph: Edges) {
     this.#graph = graph;
     this.#index = new Int32Array(graph.size);
     this.#low = new Int32Array(graph.size);
@@ -33,7 +35,7 @@ export class StrongComponents {
   }
 
   /**
-   * The components of a part that have a cycle: more than one state, or a transition from a state to itself.
+   * The components of a part that have a cycle: more than one state, or a transition from a state to itself. Each comes after all that it leads to.
    *
    * @param states the states of the part
    * @param part for each state of the graph the id of its part

@@ -1,4 +1,5 @@
 import type { Parameter, ParameterValues } from '../../language/model/parameters.ts';
+import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { type Spec, spreadName } from '../../language/spec/spec.ts';
 
@@ -32,7 +33,8 @@ export function raisableIn(spec: Spec, scopes: readonly ParameterValues[]): read
 export function optionBeyond(spec: Spec, scopes: readonly ParameterValues[]): string | undefined {
   if (spec.model.isReexecuted)
     return `--set interruptions=${Math.max(...scopes.map((scope) => Number(scope['interruptions']))) + 1}`;
-  if (raisableIn(spec, scopes).length > 0) return '--for 10m';
+  if (raisableIn(spec, scopes).length > 0 && !scopes.every((one) => hasAnyNetwork(spec, one)))
+    return '--for 10m';
   for (const name of Object.keys(spec.model.parameters)) {
     const most = Math.max(...scopes.map((scope) => Number(scope[name])));
     if (most < mostOf(spec.parameters[name])) return `--set ${name}=${most + 1}`;

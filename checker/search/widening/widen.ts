@@ -1,4 +1,5 @@
 import type { ParameterValues } from '../../language/model/parameters.ts';
+import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
@@ -55,12 +56,19 @@ export interface Widened {
  */
 export async function widen(
   given: SearchContext,
-  scopes: Scopes,
+  declared: Scopes,
   budget: Budget,
   kept?: KeptSearches,
 ): Promise<Widened> {
   const { spec, variant, options } = given;
   const total = budget.left();
+  // Guided search, and the estimates of how a search grows, do not apply to a covering search.
+  const isOrdinary = ({ parameters }: Chosen) => !hasAnyNetwork(spec, parameters);
+  const scopes = {
+    ...declared,
+    complete: declared.complete.filter(isOrdinary),
+    unfinished: declared.unfinished.filter(isOrdinary),
+  };
   const isWithinScopes = scopes.unfinished.length > 0;
   const breaksAssumption = [...scopes.complete, ...scopes.unfinished].some(
     ({ parameters }) => !isAssumed(spec, parameters),

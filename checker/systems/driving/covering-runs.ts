@@ -3,6 +3,7 @@ import { type Configuration, configureScopes } from '../../language/spec/configu
 import type { Spec } from '../../language/spec/spec.ts';
 import type { Settings } from '../../language/spec/variant.ts';
 import { check } from '../../search/check.ts';
+import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { after, type Run, statesOf } from '../../search/trace/run.ts';
@@ -47,7 +48,10 @@ export async function coveringRuns(
 ): Promise<readonly CoveringRun[]> {
   const covered = new Set<string>();
   const runs: CoveringRun[] = [];
-  for (const one of configureScopes(spec, options))
+  const all = configureScopes(spec, options);
+  const ordinary = all.filter(({ environment }) => !environment.isAnyNetwork);
+  rejectOptionsForAnyNetwork(all, { 'generating tests': true });
+  for (const one of ordinary)
     runs.push(...(await runsIn(scopeOf(one, options.cover), options, covered)));
   return runs;
 }

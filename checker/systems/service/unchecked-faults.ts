@@ -15,7 +15,11 @@ const inScopes = (spec: Spec, setting: string) =>
     (scope = '') => spec.scopes[scope]?.[setting] ?? spec.parameters[setting]?.default ?? 0,
   );
 
-const isPossible = (spec: Spec, fault: string) => inScopes(spec, fault).some((one) => one !== 0);
+const hasAnyNetwork = (spec: Spec) => inScopes(spec, 'network').includes('any');
+
+const isPossible = (spec: Spec, fault: string) =>
+  inScopes(spec, fault).some((one) => one !== 0) ||
+  ((fault === 'loss' || fault === 'duplication') && hasAnyNetwork(spec));
 
 /** The faults that no scope of the spec has for a role, so that no search has tried them. */
 export const uncheckedFaults = (spec: Spec, role: string): readonly ServiceFault[] =>
@@ -53,7 +57,7 @@ export function warnOfOrderlyNetwork(spec: Spec, never: readonly ServiceFault[])
       'overtaking',
       "was never checked with reordered messages, which a queue can deliver after a failure. Add a scope such as unordered: { network: 'unordered' }.",
     );
-  if (spec.choices.connections.length > 0 && isPossible(spec, 'crash'))
+  if (spec.choices.connections.length > 0 && isPossible(spec, 'crash') && !hasAnyNetwork(spec))
     warn(
       'outliving',
       'was never checked with messages that survive a crash of their sender or receiver, as they do in a queue or an outbox. Its scopes use connections, which drop messages on a crash, so pass coreOf a spec without connections.',

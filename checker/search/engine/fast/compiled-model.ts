@@ -7,10 +7,18 @@ import type { StateParts } from './guided/state-parts.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';
 import type { MemoisedPropertyChecker } from './properties/memoised-property-checker.ts';
+import type { PredicateView } from './properties/predicate-view.ts';
 import type { StateBounds } from './properties/state-bounds.ts';
 import type { EnvironmentSteps } from './protocol/environment-steps.ts';
+import type { HistorySlots } from './protocol/history-slots.ts';
+import type { LocalTransitions } from './protocol/local-transitions.ts';
+import type { ProcessStates } from './protocol/process-states.ts';
+import type { ProtocolComponents } from './protocol/protocol-components.ts';
+import type { ProtocolValues } from './protocol/protocol-values.ts';
 import type { Representatives } from './reduction/representatives.ts';
+import type { ProtocolSymmetry } from './reduction/symmetry/protocol-symmetry.ts';
 import type { Symmetry } from './reduction/symmetry/symmetry.ts';
+import type { TransformedStates } from './reduction/symmetry-check.ts';
 import type { Transformations } from './reduction/transformations.ts';
 import type { Layout, Slots } from './slots/slots.ts';
 import type { StepLabels } from './steps/step-labels.ts';
@@ -21,6 +29,21 @@ interface MentionedMessage {
   readonly id: number;
   /** A bit mask of the normalised families of rising numbers that occur in the message. */
   readonly families: number;
+}
+
+/** The parts of a compiled protocol from which a covering search builds its own states. */
+export interface ProtocolParts {
+  readonly values: ProtocolValues;
+  readonly calls: ModelCalls;
+  readonly labels: StepLabels;
+  readonly local: LocalTransitions;
+  readonly history: HistorySlots;
+  readonly processStates: readonly ProcessStates[];
+  readonly components: ProtocolComponents;
+  readonly view: PredicateView;
+  readonly symmetry: ProtocolSymmetry | undefined;
+  /** The symmetry comes first, if there is one. */
+  readonly transformed: readonly TransformedStates[];
 }
 
 /** A configuration with the choices that the engine has made for it. */
@@ -71,6 +94,8 @@ export interface CompiledModel {
   readonly sent?: Receivers;
   /** The slot layout of a state-machine model; undefined for a protocol. */
   readonly slotLayout?: Slots;
+  /** Undefined for a state-machine model. */
+  readonly protocol?: ProtocolParts;
   /** See `Exploration.unsentFields`. */
   unsentFields(): readonly Finding[];
 }

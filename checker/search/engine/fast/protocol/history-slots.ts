@@ -111,6 +111,11 @@ export class HistorySlots {
     return this.#slots?.vectorOf(this.#initial[at]!) ?? [];
   }
 
+  /** The slots of any value that the history can have. */
+  slotsOf(history: unknown): readonly number[] {
+    return this.#slots?.vectorOf(this.#isObject ? Object(history) : { [WHOLE]: history }) ?? [];
+  }
+
   get fields(): readonly Field[] {
     return this.#slots?.fields ?? [];
   }

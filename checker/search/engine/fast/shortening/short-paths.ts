@@ -19,12 +19,16 @@ const EFFORT = 250_000;
 /** The effort that all other traces of a search share. Most are witnesses, which a guided search finds again in every round. */
 const SHARED_EFFORT = 20_000;
 
+type Finished = Pick<Search, 'compiled' | 'stopped'> & {
+  readonly found: readonly { readonly property: number }[];
+};
+
 /**
  * Builds the paths of a finished search, and shortens them unless it was breadth-first. This calls the model in further states, so the figures
  * of the search must have been read before.
  */
 export class ShortPaths {
-  readonly #search: Search;
+  readonly #search: Finished;
   readonly #deadline: Deadline;
   /** The properties whose traces get only a share of `SHARED_EFFORT`. */
   readonly #minor: readonly number[];
@@ -33,14 +37,15 @@ export class ShortPaths {
 
   /** @param elapsed the seconds that count towards the time limit so far */
   constructor(
-    search: Search,
+    search: Finished,
     { properties, violates }: Configuration,
     { strategy, limits, signal, show }: SearchOptions,
     elapsed: number,
+    mayBeLong = strategy !== 'bfs',
   ) {
     this.#search = search;
     this.#deadline = new Deadline((limits.seconds ?? Infinity) - elapsed, signal);
-    this.#isEnabled = strategy !== 'bfs' && search.stopped !== 'memory';
+    this.#isEnabled = mayBeLong && search.stopped !== 'memory';
     const found = search.found.map(({ property }) => property);
     const isExpected = found.some((property) => properties[property]?.name === violates);
     this.#minor = found.filter((property) => {

@@ -1,0 +1,57 @@
+import { ModelError } from '../errors.ts';
+import type { ModelInstance } from '../model/instance.ts';
+import { type ParameterValues, UNLIMITED } from '../model/parameters.ts';
+import { environmentChoices } from './environment.ts';
+import { type Environment, NO_FAULTS } from './faults.ts';
+import type { Spec } from './spec.ts';
+
+/** A state-machine model may have a parameter of its own that is called `network`. */
+export const hasAnyNetwork = ({ model }: Spec, values: ParameterValues): boolean =>
+  model.kind === 'protocol' && values['network'] === 'any';
+
+/** The parameters with what `network: 'any'` implies: unlimited loss and duplication, and no bound on the messages in flight. */
+export function withAnyNetwork(spec: Spec, values: ParameterValues): ParameterValues {
+  if (!hasAnyNetwork(spec, values)) return values;
+  const kept = Object.entries(values).filter(
+    ([name]) => spec.bounds[name]?.measure.over !== 'in-flight',
+  );
+  return { ...Object.fromEntries(kept), loss: UNLIMITED, duplication: UNLIMITED };
+}
+
+/** The environment for `network: 'any'`. Partitions, pauses, connections and capacities only delay or lose messages, so it includes them all. */
+export const anyEnvironment = (
+  { choices: { crashing } }: Spec,
+  { loss, duplication, crash, restart }: Environment['budget'],
+): Environment => ({
+  ...environmentChoices({ crashing }),
+  network: 'unordered',
+  isAnyNetwork: true,
+  budget: { ...NO_FAULTS, loss, duplication, crash, restart },
+  jumpBy: 1,
+  synchronous: false,
+  drift: 0,
+});
+
+/** @throws ModelError if a covering search cannot handle the model with these parameters */
+export function validateAnyNetwork(
+  spec: Spec,
+  model: ModelInstance,
+  values: ParameterValues,
+): void {
+  const reject = (reason: string): never => {
+    throw new ModelError(
+      `${spec.name}: network=any cannot be used, because ${reason}. Use network=unordered with budgets for loss and duplication instead.`,
+    );
+  };
+  for (const { roleName, role } of model.processes) {
+    if (role.clock !== undefined)
+      reject(`role ${roleName} has a clock, and time couples the steps of all processes`);
+    if (Object.keys(role.timers ?? {}).length > 0)
+      reject(`role ${roleName} has timers, and time couples the steps of all processes`);
+  }
+  if ((values['byzantine'] ?? 0) !== 0) reject('it does not support Byzantine processes');
+  if (spec.rising.length > 0)
+    reject(
+      'the spec bounds rising numbers by their distance, which depends on the messages in flight',
+    );
+}

@@ -1,0 +1,72 @@
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { randomNumbers } from '../../language/values/random-numbers.ts';
+import { checkDeadline } from '../engine/limits/deadline.ts';
+import type { ProtocolState } from '../semantics/protocol-state.ts';
+import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
+import type { ModelState, Successor } from '../semantics/transition-system.ts';
+import { statesOf } from '../trace/run.ts';
+import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
+
+/**
+ * Audits a covering search with seeded random executions of the reference semantics, whose states are endless in such a network. The search
+ * must have covered every combination of local states and history on them.
+ * @returns the number of distinct states that were checked
+ */
+export function walkAnyNetwork(
+  configuration: Configuration,
+  graph: AuditedGraph,
+  isCovered: (state: ProtocolState) => boolean,
+  { budget, length }: { readonly budget: number; readonly length: number },
+): number {
+  const { environment } = configuration;
+  // Losing a message leads to no local state that never receiving it does not lead to.
+  const lossless = { ...environment, budget: { ...environment.budget, loss: 0 } };
+  const system = transitionSystemOf({ ...configuration, environment: lossless });
+  const random = randomNumbers(1);
+  const checked = new Set<string>();
+  let work = 0;
+  const stepFrom = (state: ModelState): Successor | undefined => {
+    checkDeadline();
+    const successors = system.successors(state);
+    work += WORK_OF_TRANSITION * (1 + successors.length);
+    const inFlight = new Set(system.view(state).inFlight.map(canonicalKey));
+    const useful = successors.filter(
+      ({ transition: { kind }, step, sent = [] }) =>
+        step !== undefined ||
+        sent.some((one) => !inFlight.has(canonicalKey(one))) ||
+        kind === 'restart' ||
+        ((kind === 'duplication' || kind === 'crash') && random(4) === 0),
+    );
+    // Crashes and timeouts are always possible, and would keep a walk from making progress.
+    const calm = useful.filter(({ transition: { kind }, step }) => !step || kind === 'deliver');
+    const among = calm.length > 0 && random(4) > 0 ? calm : useful;
+    const first = random(Math.max(1, among.length));
+    return [...among.slice(first), ...among.slice(0, first), ...useful].find(
+      ({ target }) => brokenBound(configuration, target, system.view(target)) === undefined,
+    );
+  };
+  while (work < budget && graph.missed === undefined) {
+    const run = {
+      system,
+      start: system.initial[random(system.initial.length)]!,
+      steps: [] as Successor[],
+    };
+    graph.catching(run, () => {
+      for (let step = stepFrom(run.start); step !== undefined; step = stepFrom(step.target))
+        if (run.steps.push(step) >= length) break;
+    });
+    graph.follow(run);
+    for (const [at, state] of statesOf(run).entries()) {
+      work += system.key(state).length;
+      checked.add(system.key(state));
+      // Only a protocol has a network.
+      if (!isCovered(state as ProtocolState))
+        graph.disagreement ??= {
+          run: { ...run, steps: run.steps.slice(0, at) },
+          finding: 'local states that no covering state stands for',
+        };
+    }
+  }
+  return checked.size;
+}

@@ -1,0 +1,174 @@
+import { checkDeadline } from '../../limits/deadline.ts';
+import { internPair, pairInterner } from '../memo/pair-interner.ts';
+import type { Draft } from './draft.ts';
+import { type Effect, type LocalGraph, type Move, NO_EFFECT } from './local-graph.ts';
+import type { Seen } from './message-classes.ts';
+import type { NodeSets } from './node-sets.ts';
+
+/** The nodes that a process reaches from its anchor by silent moves, and its other moves from there. */
+export interface Closure {
+  /** An id in `NodeSets`. */
+  readonly set: number;
+  /** The moves that lead to other covering states. */
+  readonly exits: readonly Move[];
+  /** The moves that decide a step property, or in which a function throws. */
+  readonly decisive: readonly Move[];
+}
+
+/** A decision tree over the effects that a closure depends on. */
+type Memo = Closure | { readonly effect: Effect; silent: Memo | undefined; loud: Memo | undefined };
+
+/** The memo is cleared when it has this many effects and exits. */
+const MAX_MEMO_SIZE = 2 ** 22;
+
+/** The most nodes that are visited to find the exits that others make needless. */
+const MAX_COMPARED = 500;
+
+/** Computes the closures of the processes in a draft. They are memoised by anchor, by inbox and by the effects that are silent. */
+export class Closures {
+  /** Every move of a closure so far, for the coverage of actions and bounds. */
+  readonly taken = new Set<Move>();
+  readonly seen: Seen = { nodes: new Set(), messages: new Set(), active: new Set() };
+  readonly #graph: LocalGraph;
+  readonly #draft: Draft;
+  readonly #sets: NodeSets;
+  #maxDepth: number;
+  #keys = pairInterner();
+  #memos = new Map<number, Memo>();
+  #size = 0;
+
+  /** @param maxDepth a silent path may be endless, so after this many moves its next one counts as an exit */
+  constructor(graph: LocalGraph, draft: Draft, sets: NodeSets, maxDepth: number) {
+    this.#graph = graph;
+    this.#draft = draft;
+    this.#sets = sets;
+    this.#maxDepth = maxDepth;
+  }
+
+  get maxDepth(): number {
+    return this.#maxDepth;
+  }
+
+  /** Makes every move that changes a local state an exit. */
+  disable(): void {
+    this.#maxDepth = 0;
+    this.#clear();
+  }
+
+  of(process: number): Closure {
+    if (this.#size > MAX_MEMO_SIZE) this.#clear();
+    const draft = this.#draft;
+    const anchor = draft.anchors[process]!;
+    const inbox: number[] = [];
+    let key = internPair(this.#keys, 0, anchor);
+    for (const message of draft.messages) {
+      if (this.#graph.receiverOf(message) !== process) continue;
+      inbox.push(message);
+      key = internPair(this.#keys, key + 1, message);
+    }
+    let memo = this.#memos.get(key);
+    while (memo !== undefined && 'effect' in memo)
+      memo = draft.isSilent(memo.effect) ? memo.silent : memo.loud;
+    if (memo !== undefined) return memo;
+    const asked = new Map<Effect, boolean>();
+    const closure = this.#compute(anchor, inbox, asked);
+    this.#memos.set(key, withEntry(this.#memos.get(key), [...asked], closure));
+    this.#size += asked.size + closure.exits.length + inbox.length;
+    for (const { sends } of asked.keys()) for (const one of sends) this.seen.messages.add(one);
+    if (closure.exits.length > 0) this.seen.active.add(process);
+    return closure;
+  }
+
+  #clear(): void {
+    this.#keys = pairInterner();
+    this.#memos = new Map();
+    this.#size = 0;
+  }
+
+  /** @param asked receives each effect that the result depends on, with whether it is silent */
+  #compute(anchor: number, inbox: readonly number[], asked: Map<Effect, boolean>): Closure {
+    const depths = new Map([[anchor, 0]]);
+    const loud = new Map<Effect, Move[]>();
+    const [exits, decisive]: [Move[], Move[]] = [[], []];
+    const visit = (move: Move) => {
+      const { from, to, effect } = move;
+      this.taken.add(move);
+      if (move.decides.length > 0 || move.failure) decisive.push(move);
+      if (effect !== NO_EFFECT && !asked.has(effect))
+        asked.set(effect, this.#draft.isSilent(effect));
+      if (asked.get(effect) === false) loud.get(effect)?.push(move) ?? loud.set(effect, [move]);
+      else if (depths.has(to)) return;
+      else if (depths.get(from)! < this.#maxDepth) depths.set(to, depths.get(from)! + 1);
+      else exits.push(move);
+    };
+    for (const node of depths.keys()) {
+      checkDeadline();
+      this.seen.nodes.add(node);
+      this.#forEachMove(node, inbox, visit);
+    }
+    // The moves of a node that may be silent after an exit. They are listed once, since many exits have the same target.
+    const quiet = new Map<number, readonly Move[]>();
+    const quietAt = (node: number) => {
+      if (quiet.has(node)) return quiet.get(node)!;
+      const moves: Move[] = [];
+      this.#forEachMove(node, inbox, (move) => {
+        if (move.to !== node && (move.effect === NO_EFFECT || asked.has(move.effect)))
+          moves.push(move);
+      });
+      quiet.set(node, moves);
+      return moves;
+    };
+    for (const moves of loud.values())
+      exits.push(
+        ...(moves.length > 1 && this.#maxDepth > 0 ? needed(moves, quietAt, asked) : moves),
+      );
+    return { set: this.#sets.idOf([...depths.keys()]), exits, decisive };
+  }
+
+  #forEachMove(node: number, inbox: readonly number[], visit: (move: Move) => void): void {
+    for (const move of this.#graph.own(node)) visit(move);
+    for (const message of inbox)
+      for (const move of this.#graph.deliveries(node, message)) visit(move);
+  }
+}
+
+/** Of some moves with one effect, those whose target no earlier target reaches silently once the effect has happened. */
+function needed(
+  moves: readonly Move[],
+  movesAt: (node: number) => readonly Move[],
+  asked: ReadonlyMap<Effect, boolean>,
+): readonly Move[] {
+  const { effect: own } = moves[0]!;
+  const isSilent = (effect: Effect) =>
+    effect === own ? own.event < 0 && !own.fault : effect === NO_EFFECT || asked.get(effect);
+  const open = new Set(moves.map(({ to }) => to));
+  const reached = new Set<number>();
+  return moves.filter((move) => {
+    if (!open.delete(move.to)) return false;
+    for (
+      const stack = [move.to];
+      stack.length > 0 && open.size > 0 && reached.size < MAX_COMPARED;
+    )
+      for (const { to, effect } of movesAt(stack.pop()!))
+        if (!reached.has(to) && isSilent(effect)) {
+          reached.add(to);
+          open.delete(to);
+          stack.push(to);
+        }
+    return true;
+  });
+}
+
+/** Adds a path to a decision tree, and returns its root. */
+function withEntry(root: Memo | undefined, path: readonly [Effect, boolean][], closure: Closure) {
+  const nodeAt = (at: number): Memo =>
+    at === path.length ? closure : { effect: path[at]![0], silent: undefined, loud: undefined };
+  const first = root ?? nodeAt(0);
+  for (let memo = first, at = 0; 'effect' in memo; at++) {
+    const branch: 'silent' | 'loud' = path[at]![1] ? 'silent' : 'loud';
+    const next: Memo = memo[branch] ?? nodeAt(at + 1);
+    memo[branch] = next;
+    memo = next;
+  }
+  return first;
+}

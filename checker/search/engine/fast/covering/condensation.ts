@@ -1,0 +1,54 @@
+import { StrongComponents } from '../../../liveness/strong-components.ts';
+import type { LocalGraph } from './local-graph.ts';
+
+/** The strongly connected components of a part of the local graph. Each comes after all that it leads to. */
+export interface Condensation {
+  readonly components: readonly Component[];
+  readonly componentOf: ReadonlyMap<number, number>;
+}
+
+interface Component {
+  readonly nodes: readonly number[];
+  /** The other components that its moves lead to. */
+  readonly next: readonly number[];
+  /** The length of the longest path to it. */
+  depth: number;
+}
+
+/** Condenses the moves between some nodes of one process, with any of some messages. Yields after each node, since this runs the handlers. */
+export function* condensationOf(
+  graph: LocalGraph,
+  nodes: readonly number[],
+  messages: readonly number[],
+): Generator<void, Condensation, void> {
+  const indices = new Map(nodes.map((node, index) => [node, index]));
+  const edges: (readonly number[])[] = [];
+  for (const node of nodes) {
+    const targets = new Set(graph.own(node).map(({ to }) => to));
+    for (const message of messages)
+      for (const { to } of graph.deliveries(node, message)) targets.add(to);
+    // With a loop at every node, a single node counts as a component too.
+    edges.push([...targets.add(node)].flatMap((to) => indices.get(to) ?? []));
+    yield;
+  }
+  const starts = new Int32Array(nodes.length + 1);
+  for (const [index, { length }] of edges.entries()) starts[index + 1] = starts[index]! + length;
+  const found = new StrongComponents({
+    size: nodes.length,
+    starts,
+    targets: Int32Array.from(edges.flat()),
+  }).within(Int32Array.from(nodes.keys()), new Int32Array(nodes.length), 0);
+  const componentOf = new Map(
+    found.flatMap((members, at) => Array.from(members, (index) => [nodes[index]!, at] as const)),
+  );
+  const components = found.map((members, at): Component => {
+    const targets = [...members].flatMap((index) => edges[index]!);
+    const next = new Set(targets.map((index) => componentOf.get(nodes[index]!)!));
+    next.delete(at);
+    return { nodes: Array.from(members, (index) => nodes[index]!), next: [...next], depth: 0 };
+  });
+  for (const { next, depth } of components.toReversed())
+    for (const later of next)
+      components[later]!.depth = Math.max(components[later]!.depth, depth + 1);
+  return { components, componentOf };
+}

@@ -1,0 +1,36 @@
+import type { ProtocolState } from '../../../semantics/protocol-state.ts';
+import type { ProtocolParts } from '../compiled-model.ts';
+import { UP } from '../protocol/conditions.ts';
+import type { CoveringSearch } from './search.ts';
+
+/** Returns a test of whether a complete search has evaluated the properties on the local states and the history of a state. */
+export function coverageTest(
+  { store, group, graph, sets, histories }: CoveringSearch,
+  { values }: ProtocolParts,
+): (state: ProtocolState) => boolean {
+  const stateOf = (node: number) => values.stateOf(graph.localOf(node));
+  const byHistory = new Map<number, (readonly number[])[]>();
+  for (const { history, sets: product } of store.states)
+    if (product) byHistory.get(history)?.push(product) ?? byHistory.set(history, [product]);
+  return ({ processes, history: value }) => {
+    const { history, permutations } = group.leastImageOf(histories.idOfValue(value));
+    const nodes = processes.map(({ local }, at) => graph.node(at, values.localId(local, UP)));
+    const products = byHistory.get(history) ?? [];
+    return permutations.some((permutation) => {
+      const wanted = group.elements[permutation]!.from.map((source) =>
+        stateOf(group.nodes.of(nodes[source]!, permutation)),
+      );
+      const results = new Map<number, boolean>();
+      // A set has the nodes of only one process.
+      const hasWanted = (set: number, process: number) => {
+        if (!results.has(set))
+          results.set(
+            set,
+            sets.nodesOf(set).some((node) => stateOf(node) === wanted[process]),
+          );
+        return results.get(set);
+      };
+      return products.some((product) => product.every(hasWanted));
+    });
+  };
+}

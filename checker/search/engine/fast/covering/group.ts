@@ -1,0 +1,148 @@
+import type { ProtocolParts } from '../compiled-model.ts';
+import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
+import type { Histories } from './histories.ts';
+import type { LocalGraph } from './local-graph.ts';
+
+/** A representative is found by trying permutations, so a larger symmetry group is replaced by a subgroup. */
+const MAX_SIZE = 720;
+
+/** A permutation, as an earlier one followed by a transposition. Number 0 is the identity. */
+interface Element {
+  readonly parent: number;
+  /** An id in the engine's `Permutations`. */
+  readonly generator: number;
+  /** The image of each member of the symmetry classes, which may be a process or a value. */
+  readonly members: readonly number[];
+  /** The image of each process, and its inverse. */
+  readonly to: readonly number[];
+  readonly from: readonly number[];
+}
+
+/** The images of one kind of id. Only transpositions touch values; all other images are composed from theirs. */
+export class Images {
+  readonly #group: Group;
+  readonly #transposed: (id: number, generator: number) => number;
+  readonly #byGenerator = pairTable();
+  readonly #orbits: (Int32Array | undefined)[] = [];
+
+  constructor(group: Group, transposed: (id: number, generator: number) => number) {
+    this.#group = group;
+    this.#transposed = transposed;
+  }
+
+  of(id: number, permutation: number): number {
+    if (permutation === 0) return id;
+    while (this.#orbits.length <= id) this.#orbits.push(undefined);
+    this.#orbits[id] ??= this.orbitOf(id);
+    return this.#orbits[id][permutation]!;
+  }
+
+  /** The image under each permutation. */
+  orbitOf(id: number): Int32Array {
+    const { elements } = this.#group;
+    const orbit = new Int32Array(elements.length).fill(id);
+    for (let at = 1; at < elements.length; at++)
+      orbit[at] = this.#image(orbit[elements[at]!.parent]!, elements[at]!.generator);
+    return orbit;
+  }
+
+  /** The union of the orbits of some ids. */
+  closureOf(ids: Iterable<number>): readonly number[] {
+    const all = new Set(ids);
+    for (const id of all) for (const one of this.#group.generators) all.add(this.#image(id, one));
+    return [...all];
+  }
+
+  #image(id: number, generator: number): number {
+    const known = findPair(this.#byGenerator, id, generator);
+    if (known >= 0) return known;
+    const image = this.#transposed(id, generator);
+    setPair(this.#byGenerator, id, generator, image);
+    return image;
+  }
+}
+
+/** The permutations by which a covering search reduces its states. Without symmetry, there is only the identity. */
+export class Group {
+  readonly generators: number[] = [];
+  readonly elements: Element[];
+  readonly nodes: Images;
+  readonly messages: Images;
+  readonly events: Images;
+  readonly histories: Images;
+  readonly #least = new Map<number, { history: number; permutations: readonly number[] }>();
+
+  constructor({ symmetry }: ProtocolParts, graph: LocalGraph, histories: Histories) {
+    const identity = Array.from({ length: graph.processes }, (_, process) => process);
+    const members = [...(symmetry?.permutations.members.ids.keys() ?? [])];
+    this.elements = [{ parent: 0, generator: 0, members, to: identity, from: identity }];
+    // Only a symmetry has generators.
+    const images = () => symmetry!.images;
+    this.nodes = new Images(this, (node, by) =>
+      graph.node(
+        images().process(graph.processOf(node), by),
+        images().local(graph.localOf(node), by),
+      ),
+    );
+    this.messages = new Images(this, (message, by) =>
+      graph.message(
+        images().process(graph.receiverOf(message), by),
+        images().envelope(graph.envelopeOf(message), by),
+      ),
+    );
+    this.events = new Images(this, (event, by) => images().events.image(event, by));
+    this.histories = new Images(this, (history, by) => {
+      const state = histories.vectorOf(history);
+      const image = new Int32Array(state.length);
+      symmetry!.states.imageOf(state, by, image);
+      return histories.idIn(image);
+    });
+    if (symmetry !== undefined) this.#generate(symmetry);
+  }
+
+  inverseOf(permutation: number): number {
+    const { members } = this.elements[permutation]!;
+    return this.elements.findIndex((other) =>
+      members.every((one, at) => other.members[one] === at),
+    );
+  }
+
+  /** The least image of a history, and the permutations that give it. */
+  leastImageOf(history: number): { history: number; permutations: readonly number[] } {
+    let least = this.#least.get(history);
+    if (least === undefined) {
+      const orbit = this.histories.orbitOf(history);
+      const image = Math.min(...orbit);
+      least = {
+        history: image,
+        permutations: [...orbit.keys()].filter((at) => orbit[at] === image),
+      };
+      this.#least.set(history, least);
+    }
+    return least;
+  }
+
+  #generate({ permutations, images }: NonNullable<ProtocolParts['symmetry']>): void {
+    let size = 1;
+    for (const { start, end } of permutations.members.ranges)
+      for (let last = start + 1; last < end && size * (last - start + 1) <= MAX_SIZE; last++) {
+        size *= last - start + 1;
+        this.generators.push(permutations.exchange(last - 1, last));
+      }
+    const known = new Set([this.elements[0]!.members.join()]);
+    for (const [parent, element] of this.elements.entries())
+      for (const generator of this.generators) {
+        const members = element.members.map((member) => permutations.to(generator, member));
+        if (known.has(members.join())) continue;
+        known.add(members.join());
+        const to = element.to.map((process) => images.process(process, generator));
+        this.elements.push({
+          parent,
+          generator,
+          members,
+          to,
+          from: to.map((_, at) => to.indexOf(at)),
+        });
+      }
+  }
+}

@@ -1,0 +1,68 @@
+import { FunctionFailed } from '../../../../language/errors.ts';
+import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
+import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
+import { TupleInterner } from '../memo/tuple-interner.ts';
+
+/** Numbers the values of the history variable, which the fast engine divides into slots. */
+export class Histories {
+  readonly #parts: ProtocolParts;
+  readonly #isMonotonic: boolean;
+  /** A state vector in which only the history matters. */
+  readonly #template: Int32Array;
+  readonly #firstSlot: number;
+  readonly #slots = new TupleInterner();
+  /** Maps (history, event) to the next history. */
+  readonly #recorded = pairTable();
+
+  /** @param isMonotonic see `HistoryVariable` */
+  constructor({ initial }: CompiledModel, parts: ProtocolParts, isMonotonic: boolean) {
+    this.#parts = parts;
+    this.#isMonotonic = isMonotonic;
+    this.#template = initial[0]!;
+    this.#firstSlot = parts.values.processes.length + 1;
+  }
+
+  /** The history in a state vector. */
+  idIn(state: Int32Array): number {
+    return this.#slots.idOf([...state.subarray(this.#firstSlot)]);
+  }
+
+  idOfValue(value: unknown): number {
+    return this.#slots.idOf(this.#parts.history.slotsOf(value));
+  }
+
+  /** A state vector with the history, and with every process in its initial state. */
+  vectorOf(history: number): Int32Array {
+    const state = this.#template.slice();
+    state.set(this.#slots.tupleOf(history), this.#firstSlot);
+    return state;
+  }
+
+  /** @throws FunctionFailed if the spec's `record` throws */
+  after(history: number, event: number): number {
+    if (event < 0) return history;
+    const known = findPair(this.#recorded, history, event);
+    if (known >= 0) return known;
+    const state = this.vectorOf(history);
+    const next = this.idIn(this.#parts.history.after(state, event));
+    this.#parts.symmetry?.record.test(state, event);
+    setPair(this.#recorded, history, event, next);
+    return next;
+  }
+
+  /** Whether an event changes neither this history nor any later one. */
+  absorbs(history: number, event: number): boolean {
+    return event < 0 || (this.#isMonotonic && this.keeps(history, event));
+  }
+
+  /** Whether an event leaves this history unchanged. */
+  keeps(history: number, event: number): boolean {
+    try {
+      return this.after(history, event) === history;
+    } catch (error) {
+      // It is thrown again when the search takes the move.
+      if (error instanceof FunctionFailed) return false;
+      throw error;
+    }
+  }
+}

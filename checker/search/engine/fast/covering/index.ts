@@ -1,0 +1,182 @@
+import type { Subject } from '../../../../language/model/subject.ts';
+import { isLiveness, type Property } from '../../../../language/property/property.ts';
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { actionNames } from '../../../semantics/action-names.ts';
+import type { Decision, Exploration } from '../../engine.ts';
+import { betweenEvents } from '../../limits/between-events.ts';
+import { isEnoughFor } from '../../limits/is-enough.ts';
+import { runWithin } from '../../limits/run-within.ts';
+import type { SearchOptions } from '../../result.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import { withoutGuards } from '../memo/call-context.ts';
+import { whyUnreduced } from '../reduction/applicability.ts';
+import { endOf, formOfWalk, type Walk } from '../search/path.ts';
+import { LazyGraph } from '../shortening/lazy-graph.ts';
+import { ShortPaths } from '../shortening/short-paths.ts';
+import { coverageTest } from './coverage-test.ts';
+import type { Execution } from './execution.ts';
+import { CoveringSearch } from './search.ts';
+
+/** Why a covering search does not decide a property; undefined if it does, unless the property turns out to read the network. */
+function obstacleTo({ kind, predicate }: Property<Subject>): string | undefined {
+  if (isLiveness(kind)) return 'it is a liveness property';
+  if (kind === 'deadlock-free') return 'it is about deadlocks';
+  if (kind === 'refinement') return 'it is a refinement';
+  return predicate.over === 'states' ? 'it compares two whole states' : undefined;
+}
+
+/**
+ * Explores a configuration with `network: 'any'`. The properties that a covering search cannot decide are left out, and marked as skipped.
+ * @param explore compiles a configuration, and passes it to `runCoveringSearch`
+ */
+export async function exploreDecidable(
+  configuration: Configuration,
+  { limits: { depth: _, ...limits }, disk: __, ...options }: SearchOptions,
+  explore: (configuration: Configuration, options: SearchOptions) => Promise<Exploration>,
+): Promise<Exploration> {
+  const properties = configuration.properties.filter((one) => obstacleTo(one) === undefined);
+  // A message stays in flight anyway, so the engine need not build the steps that ignore one.
+  const environment = { ...configuration.environment, ignored: 'kept' } as const;
+  // Where a spec has other scopes too, these options are meant for those.
+  const own: SearchOptions = { ...options, limits, strategy: 'bfs' };
+  const exploration = await explore({ ...configuration, environment, properties }, own);
+  const decisions = configuration.properties.map(
+    (one) => exploration.decisions[properties.indexOf(one)] ?? skipped(obstacleTo(one)!),
+  );
+  return { ...exploration, decisions, isCovering: true };
+}
+
+const skipped = (reason: string): Decision => ({ kind: 'undecided', reason, isSkipped: true });
+
+/** Runs a covering search to its end, and collects the result. */
+export async function runCoveringSearch(
+  compiled: CompiledModel,
+  configuration: Configuration,
+  options: SearchOptions,
+  seconds: () => number,
+): Promise<Exploration> {
+  // Only a protocol has a network.
+  const parts = compiled.protocol!;
+  const goal = {
+    maxStates: options.limits.states ?? Number.MAX_SAFE_INTEGER,
+    isEnough: isEnoughFor(configuration, options),
+  };
+  const search = new CoveringSearch(compiled, parts, configuration, goal);
+  await runWithin(options, search, search.run(), seconds);
+  return betweenEvents(() => explorationOf(search, compiled, configuration, options, seconds()));
+}
+
+/**
+ * @param elapsed the seconds that count towards the time limit so far
+ * @param shortens whether to shorten the paths
+ */
+export function explorationOf(
+  search: CoveringSearch,
+  compiled: CompiledModel,
+  configuration: Configuration,
+  options: SearchOptions,
+  elapsed: number,
+  shortens = true,
+): Exploration {
+  const parts = compiled.protocol!;
+  const { isComplete, stopped, states, transitions, depth } = search;
+  const { runs: modelRuns, sampled: sampledCalls } = compiled.calls;
+  const group = search.group.elements.length;
+  return {
+    complete: isComplete,
+    stopped,
+    states,
+    transitions,
+    depth,
+    workers: 1,
+    bytesPerState: 0,
+    modelRuns,
+    sampledCalls,
+    // The states that covering states stand for are not counted.
+    symmetry: group > 1 && { group, unreduced: states, isProven: parts.symmetry?.untested === 0 },
+    whyUnreduced: whyUnreduced(configuration, options),
+    ...movesTaken(search, compiled, configuration),
+    ...(isComplete && {
+      unsentFields: compiled.unsentFields(),
+      isCovered: coverageTest(search, parts),
+    }),
+    hasInKey: compiled.hasInKey,
+    sent: compiled.sent,
+    ...findingsOf(search, compiled, configuration, options, elapsed, shortens),
+  };
+}
+
+/** A move counts once, in however many states it is possible. Loss and duplication are no steps of this search. */
+function movesTaken(
+  { closures, cuts: ofStates }: CoveringSearch,
+  { labels }: CompiledModel,
+  configuration: Configuration,
+): Pick<Exploration, 'actions' | 'cuts'> {
+  const cuts = [...ofStates];
+  const taken = new Set<number>();
+  for (const move of closures.taken) {
+    if (move.cut >= 0 && !move.failure) cuts[move.cut]!++;
+    for (const label of move.labels) taken.add(label);
+  }
+  const actions = labels
+    .coverage(actionNames(configuration), (label) => Number(taken.has(label)))
+    .filter(({ name }) => !['loss', 'duplication', 'discard'].includes(name));
+  return { actions, cuts };
+}
+
+/** The decision on each property, the exception that ended the search, and the path to its last state as a sample. */
+function findingsOf(
+  search: CoveringSearch,
+  compiled: CompiledModel,
+  configuration: Configuration,
+  options: SearchOptions,
+  elapsed: number,
+  shortens: boolean,
+): Pick<Exploration, 'decisions' | 'failure' | 'samples'> {
+  const { found, stopped, isComplete, properties } = search;
+  const graph = new LazyGraph(compiled);
+  let failure: { error: NonNullable<Exploration['failure']>['error']; walk: Walk } | undefined;
+  /** Undefined if a function throws on the way, because no trace can pass such a state. */
+  const walkOf = ({ start, labels }: Execution): Walk | undefined => {
+    const walk = { start: compiled.initial[start]!, steps: [] as Walk['steps'][number][] };
+    for (const label of labels) {
+      const { steps, failure: error } = withoutGuards(() => graph.expand(endOf(walk)));
+      if (error !== undefined) {
+        failure ??= { error, walk };
+        return undefined;
+      }
+      walk.steps.push(steps.find((step) => step.label === label)!);
+    }
+    return walk;
+  };
+  const walks = new Map(
+    Array.from(found, ([property, execution]) => [property, walkOf(execution)]),
+  );
+  const failing = search.failure && walkOf(search.failure.execution);
+  if (failing) failure ??= { error: search.failure!.error, walk: failing };
+  const last = isComplete && search.executionTo({ state: search.store.states.at(-1)! });
+  const sample = last && walkOf(last);
+  const decided = Array.from(found.keys(), (property) => ({ property }));
+  const paths = new ShortPaths(
+    { compiled, stopped, found: decided },
+    configuration,
+    options,
+    elapsed,
+    shortens,
+  );
+  return {
+    samples: sample ? [formOfWalk(compiled, sample)] : [],
+    ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),
+    decisions: configuration.properties.map((_, property): Decision => {
+      const walk = walks.get(property);
+      if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
+      const read = properties.undecidable.get(property);
+      if (read !== undefined) return skipped(`it reads ${read}`);
+      if (!isComplete || found.has(property)) return { kind: 'undecided' };
+      return {
+        kind: 'nothing',
+        ...(properties.readsConstants(property) && { readsConstants: true }),
+      };
+    }),
+  };
+}

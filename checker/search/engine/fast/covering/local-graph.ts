@@ -1,0 +1,196 @@
+import { FunctionFailed } from '../../../../language/errors.ts';
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { isAmong } from '../../../../language/spec/faults.ts';
+import type { ProtocolParts } from '../compiled-model.ts';
+import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
+import type { LocalTransition } from '../protocol/local-transitions.ts';
+
+/** What the other processes, the history and the fault budgets see of a move. Equal effects are one object. */
+export interface Effect {
+  readonly id: number;
+  readonly sends: readonly number[];
+  /** The id of the event for the history, or -1. */
+  readonly event: number;
+  /** The budget that it uses, if that is limited. */
+  readonly fault: 'crash' | 'restart' | undefined;
+}
+
+/** An edge of the local graph. A transition that a bound prunes, or in which a function throws, is a loop without an effect. */
+export interface Move {
+  readonly from: number;
+  readonly to: number;
+  readonly effect: Effect;
+  /** The message that it receives, or -1. */
+  readonly message: number;
+  /** The labels of its transitions. There are two if a restart follows a crash at once. */
+  readonly labels: readonly number[];
+  /** The step properties that it violates or witnesses. */
+  readonly decides: readonly number[];
+  /** The index of the bound that prunes it, or -1. */
+  readonly cut: number;
+  readonly failure: FunctionFailed | undefined;
+}
+
+export const NO_EFFECT: Effect = { id: 0, sends: [], event: -1, fault: undefined };
+
+const NONE: readonly never[] = [];
+
+/**
+ * The transitions of single processes, learned on demand. A **node** is a process with a local state, and a **message** is an envelope with its
+ * receiver. Both are numbered.
+ */
+export class LocalGraph {
+  readonly processes: number;
+  readonly #parts: ProtocolParts;
+  readonly #configuration: Configuration;
+  readonly #nodes = pairInterner();
+  readonly #messages = pairInterner();
+  readonly #effects = new Map([['', NO_EFFECT]]);
+  /** The moves of each node: first its own, and then those for each message to its process. */
+  readonly #moves: (readonly Move[] | undefined)[][] = [];
+  /** For each message its index in those lists, and for each process the last index. */
+  readonly #columns: number[] = [];
+  readonly #lastColumns: number[];
+
+  constructor(parts: ProtocolParts, configuration: Configuration) {
+    this.#parts = parts;
+    this.#configuration = configuration;
+    this.processes = parts.values.processes.length;
+    this.#lastColumns = parts.values.processes.map(() => 0);
+  }
+
+  node(process: number, local: number): number {
+    const node = internPair(this.#nodes, process, local);
+    if (node === this.#moves.length) this.#moves.push([]);
+    return node;
+  }
+
+  processOf(node: number): number {
+    return firstOf(this.#nodes, node);
+  }
+
+  localOf(node: number): number {
+    return secondOf(this.#nodes, node);
+  }
+
+  message(receiver: number, envelope: number): number {
+    const message = internPair(this.#messages, receiver, envelope);
+    if (message === this.#columns.length) this.#columns.push(++this.#lastColumns[receiver]!);
+    return message;
+  }
+
+  receiverOf(message: number): number {
+    return firstOf(this.#messages, message);
+  }
+
+  envelopeOf(message: number): number {
+    return secondOf(this.#messages, message);
+  }
+
+  get messageCount(): number {
+    return this.#messages.ids.size;
+  }
+
+  /** The moves that need no message: actions, crashes and restarts. */
+  own(node: number): readonly Move[] {
+    return this.#moves[node]![0] ?? this.#learn(node, -1, 0);
+  }
+
+  /** The moves that receive a message. There are none if the process ignores it. */
+  deliveries(node: number, message: number): readonly Move[] {
+    const column = this.#columns[message]!;
+    return this.#moves[node]![column] ?? this.#learn(node, message, column);
+  }
+
+  #learn(node: number, message: number, column: number): readonly Move[] {
+    let moves: readonly Move[];
+    try {
+      moves = message < 0 ? this.#ownMoves(node) : this.#deliver(node, message);
+    } catch (failure) {
+      // A bound that throws does so here. It counts only if the search reaches the node with the message.
+      if (!(failure instanceof FunctionFailed)) throw failure;
+      moves = [{ ...loopAt(node, message), failure }];
+    }
+    const row = this.#moves[node]!;
+    while (row.length < column) row.push(undefined);
+    row[column] = moves.length === 0 ? NONE : moves;
+    return moves;
+  }
+
+  #deliver(node: number, message: number): readonly Move[] {
+    if (this.#isDown(node)) return NONE;
+    return this.#parts.local
+      .deliveries(this.processOf(node), this.localOf(node), this.envelopeOf(message))
+      .map((transition) => this.#move(node, transition, message))
+      .filter(({ to, effect, cut }) => to !== node || effect !== NO_EFFECT || cut >= 0);
+  }
+
+  #ownMoves(node: number): readonly Move[] {
+    const { local, values } = this.#parts;
+    const { budget, crashing } = this.#configuration.environment;
+    const [process, state] = [this.processOf(node), this.localOf(node)];
+    // A process restarts at most as often as it crashes.
+    const countsRestarts = budget.restart < budget.crash;
+    if (this.#isDown(node))
+      return (budget.restart === 0 ? NONE : local.restarts(process, state)).map((one) =>
+        this.#move(node, one, -1, countsRestarts ? 'restart' : undefined),
+      );
+    const { role, roleName } = values.process(process);
+    const mayCrash = budget.crash > 0 && isAmong(roleName, crashing);
+    const crashes = (mayCrash ? local.crashes(process, state) : NONE).map((one) =>
+      this.#move(node, one, -1, budget.crash === Infinity ? undefined : 'crash'),
+    );
+    // A restart that runs no code and uses no budget only enables more moves, so the state in between is left out.
+    const isAtOnce = !countsRestarts && role.recover === undefined;
+    return [
+      ...local.actions(process, state).map((one) => this.#move(node, one, -1)),
+      ...crashes.map((crash) => (isAtOnce && crash.cut < 0 ? this.#withRestart(crash) : crash)),
+    ];
+  }
+
+  #withRestart(crash: Move): Move {
+    const { to, labels } = this.own(crash.to)[0]!;
+    return { ...crash, to, labels: [...crash.labels, ...labels] };
+  }
+
+  #isDown(node: number): boolean {
+    return this.#parts.values.conditionOf(this.localOf(node)).is === 'down';
+  }
+
+  #move(from: number, transition: LocalTransition, message: number, fault?: Effect['fault']): Move {
+    const { label, local, own, others, event, cut } = transition;
+    const { labels, values } = this.#parts;
+    if (cut >= 0) return { ...loopAt(from, message), cut, failure: labels.failureOf(label) };
+    const sends = (own ? [own, ...others] : others).flatMap(({ to, envelopes }) =>
+      values.batches.tupleOf(envelopes).map((envelope) => this.message(to, envelope)),
+    );
+    return {
+      from,
+      to: this.node(this.processOf(from), local),
+      effect: this.#effect(sends, event, fault),
+      message,
+      labels: [label],
+      decides: labels.decidedBy(label),
+      cut,
+      failure: undefined,
+    };
+  }
+
+  #effect(sends: readonly number[], event: number, fault: Effect['fault']): Effect {
+    const key = `${sends}${event < 0 ? '' : ` ${event}`}${fault ?? ''}`;
+    const effect = this.#effects.get(key) ?? { id: this.#effects.size, sends, event, fault };
+    this.#effects.set(key, effect);
+    return effect;
+  }
+}
+
+const loopAt = (node: number, message: number): Move => ({
+  from: node,
+  to: node,
+  effect: NO_EFFECT,
+  message,
+  labels: NONE,
+  decides: NONE,
+  cut: -1,
+  failure: undefined,
+});

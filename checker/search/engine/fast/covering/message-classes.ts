@@ -1,0 +1,195 @@
+import { checkDeadline } from '../../limits/deadline.ts';
+import { type Condensation, condensationOf } from './condensation.ts';
+import type { Group } from './group.ts';
+import type { Effect, LocalGraph } from './local-graph.ts';
+
+/** The class of a message to which no later local state of its receiver reacts. */
+export const DEAD = -1;
+
+/** What a search has seen so far. */
+export interface Seen {
+  readonly nodes: Set<number>;
+  readonly messages: Set<number>;
+  /** The processes that have had an exit. Analysing the others, such as learners, would cost much and merge no states. */
+  readonly active: Set<number>;
+}
+
+/** Numbers the messages to one process so that equivalent ones get the same number, and dead ones 0. */
+type Partition = Int32Array;
+
+/** For each message, the one that stands for its class, or DEAD. A message beyond the end stands for itself. */
+type Representatives = Int32Array;
+
+/**
+ * Dead and equivalent messages. Two messages are equivalent at a node if they have the same moves there and at every node that can follow.
+ * This is a guess from the nodes and messages seen so far, which a later analysis must confirm.
+ */
+export class MessageClasses {
+  /** Both are indexed by node. */
+  readonly #representatives: (Representatives | undefined)[] = [];
+  readonly #depths = new Map<number, number>();
+
+  /** The message that stands for another at a node of its receiver, or DEAD. */
+  of(node: number, message: number): number {
+    const row = node < this.#representatives.length ? this.#representatives[node] : undefined;
+    return row !== undefined && message < row.length ? row[message]! : message;
+  }
+
+  /** The length of the longest path to a node, counted in strongly connected components; 0 if it was not analysed. */
+  depthOf(node: number): number {
+    return this.#depths.get(node) ?? 0;
+  }
+
+  /** Whether everything that an earlier guess dropped or merged is still dropped or merged. */
+  confirms(earlier: MessageClasses): boolean {
+    return earlier.#representatives.every((row = new Int32Array(), node) =>
+      row.every(
+        (one, message) => this.of(node, message) === (one === DEAD ? DEAD : this.of(node, one)),
+      ),
+    );
+  }
+
+  /**
+   * Runs the handlers of one process of each symmetric role with every pair of a node and a message. Yields regularly.
+   * @param maxPairs nothing is assumed about the messages of a process that has more pairs
+   */
+  static *analyse(
+    graph: LocalGraph,
+    group: Group,
+    seen: Seen,
+    maxPairs: number,
+  ): Generator<void, MessageClasses, void> {
+    const analysed = yield* analysedProcesses(graph, group, seen, maxPairs);
+    const classes = new MessageClasses();
+    const unmerged = Int32Array.from({ length: graph.messageCount }, (_, message) => message);
+    // The first pass finds the messages that are equivalent at all nodes. The second no longer distinguishes moves by sending those.
+    const everywhere = unmerged.slice();
+    const first = partitionsOf(graph, analysed, unmerged);
+    for (const one of analysed) merge(first.get(one.future)!.reduce(refined), one, everywhere);
+    yield;
+    const second = partitionsOf(graph, analysed, everywhere);
+    for (const one of analysed) {
+      const { future, nodes, toFirst } = one;
+      const rows = second.get(future)!.map((partition) => merge(partition, one, unmerged.slice()));
+      for (const node of nodes) {
+        const component = future.componentOf.get(group.nodes.of(node, toFirst))!;
+        while (classes.#representatives.length <= node) classes.#representatives.push(undefined);
+        classes.#representatives[node] = rows[component];
+        classes.#depths.set(node, future.components[component]!.depth);
+      }
+    }
+    return classes;
+  }
+}
+
+/** The local graph of the first process of an orbit, with the messages that its partitions are indexed by. */
+interface Future extends Condensation {
+  readonly messages: readonly number[];
+}
+
+interface AnalysedProcess {
+  readonly nodes: readonly number[];
+  /** In ascending order, each with the index of its image in `future.messages`. */
+  readonly messages: readonly (readonly [message: number, column: number])[];
+  readonly future: Future;
+  /** A permutation that maps the process to the first one of its orbit. */
+  readonly toFirst: number;
+}
+
+function* analysedProcesses(graph: LocalGraph, group: Group, seen: Seen, maxPairs: number) {
+  const { elements } = group;
+  const isActive = (process: number) => elements.some(({ to }) => seen.active.has(to[process]!));
+  const active = new Set(elements[0]!.to.filter(isActive));
+  const allNodes = group.nodes.closureOf(
+    [...seen.nodes].filter((one) => active.has(graph.processOf(one))),
+  );
+  const allMessages = group.messages.closureOf(seen.messages).toSorted((a, b) => a - b);
+  const futures = new Map<number, Future>();
+  const analysed: AnalysedProcess[] = [];
+  for (const process of active) {
+    const nodes = allNodes.filter((node) => graph.processOf(node) === process);
+    const messages = allMessages.filter((message) => graph.receiverOf(message) === process);
+    if (nodes.length === 0 || nodes.length * messages.length > maxPairs) continue;
+    const first = Math.min(...elements.map(({ to }) => to[process]!));
+    if (first === process)
+      futures.set(first, { ...(yield* condensationOf(graph, nodes, messages)), messages });
+    const future = futures.get(first)!;
+    const toFirst = elements.findIndex(({ to }) => to[process] === first);
+    const columns = new Map(future.messages.map((message, column) => [message, column]));
+    const columnOf = (message: number) => columns.get(group.messages.of(message, toFirst))!;
+    analysed.push({
+      nodes,
+      messages: messages.map((one) => [one, columnOf(one)]),
+      future,
+      toFirst,
+    });
+  }
+  return analysed;
+}
+
+/** For each component of each future, the partition by the moves from there on. Sent messages are compared by their representatives. */
+function partitionsOf(
+  graph: LocalGraph,
+  analysed: readonly AnalysedProcess[],
+  sent: Representatives,
+): ReadonlyMap<Future, readonly Partition[]> {
+  const outputs = new Map<Effect, string>();
+  const outputOf = (effect: Effect): string => {
+    if (!outputs.has(effect)) {
+      const sends = new Set(effect.sends.map((one) => sent[one] ?? one));
+      sends.delete(DEAD);
+      outputs.set(effect, `${[...sends].sort()}${effect.event < 0 ? '' : `!${effect.event}`}`);
+    }
+    return outputs.get(effect)!;
+  };
+  const reactionsAt = (node: number, messages: readonly number[]): Partition => {
+    checkDeadline();
+    const numbers = new Map([['', 0]]);
+    return Int32Array.from(messages, (message) => {
+      let reaction = '';
+      for (const { to, effect, failure } of graph.deliveries(node, message)) {
+        const output = failure ? 'throws' : outputOf(effect);
+        if (to !== node || output !== '') reaction += `${to}:${output};`;
+      }
+      if (!numbers.has(reaction)) numbers.set(reaction, numbers.size);
+      return numbers.get(reaction)!;
+    });
+  };
+  const partitionsIn = ({ components, messages }: Future) => {
+    const all: Partition[] = [];
+    for (const { nodes, next } of components) {
+      const own = nodes.map((node) => reactionsAt(node, messages));
+      all.push([...own, ...next.map((later) => all[later]!)].reduce(refined));
+    }
+    return all;
+  };
+  const futures = new Set(analysed.map(({ future }) => future));
+  return new Map(Array.from(futures, (future) => [future, partitionsIn(future)]));
+}
+
+/** The coarsest partition that refines two others. A message is dead in it only if it is dead in both. */
+function refined(one: Partition, other: Partition): Partition {
+  // For each class of `one`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
+  const latest: number[] = Array(one.length + 1).fill(-1);
+  latest[0] = 0;
+  const previous = [-1];
+  const inOther = [0];
+  return one.map((first, at) => {
+    let known = latest[first]!;
+    while (known >= 0 && inOther[known] !== other[at]) known = previous[known]!;
+    if (known >= 0) return known;
+    previous.push(latest[first]!);
+    latest[first] = inOther.push(other[at]!) - 1;
+    return latest[first];
+  });
+}
+
+/** Lets the least message of each class stand for the others. */
+function merge(partition: Partition, { messages }: AnalysedProcess, into: Representatives) {
+  const least = new Map([[0, DEAD]]);
+  for (const [message, column] of messages) {
+    if (!least.has(partition[column]!)) least.set(partition[column]!, message);
+    into[message] = least.get(partition[column]!)!;
+  }
+  return into;
+}

@@ -1,0 +1,268 @@
+import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { isWitness } from '../../../semantics/judge.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import type { ProtocolParts } from '../compiled-model.ts';
+import {
+  componentsReadBy,
+  countOfComponentsReadBy,
+  type DecisionTree,
+  hasSingleEntry,
+  lookUpVisiting,
+  MISS,
+} from '../memo/decision-tree.ts';
+import { Memo, type Note } from '../memo/memo.ts';
+import type { MemoisedPredicate } from '../memo/memoised-predicate.ts';
+import { internPair, pairInterner } from '../memo/pair-interner.ts';
+import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
+import {
+  memoisedPredicate,
+  type PredicateView,
+  processTuplesOf,
+} from '../properties/predicate-view.ts';
+import { StateBounds } from '../properties/state-bounds.ts';
+import { SymmetryCheck } from '../reduction/symmetry-check.ts';
+import type { Contents } from './draft.ts';
+import type { Histories } from './histories.ts';
+import type { LocalGraph } from './local-graph.ts';
+import type { NodeSets } from './node-sets.ts';
+
+/** A combination of nodes that decides a property, or in which it throws. */
+export interface Decided {
+  readonly property: number;
+  readonly nodes: readonly number[];
+  readonly failure?: FunctionFailed;
+}
+
+/** A property for one process, one pair of processes or the whole state, memoised over the components of the state. */
+interface Instance {
+  readonly property: number;
+  readonly memo: { readonly tree: DecisionTree; ask(state: Int32Array): number };
+  /** The number of components that the memo had read when `passed` was emptied, and those components. */
+  countOfReads: number;
+  reads: readonly number[];
+  /** The products that do not decide it, identified by their sets and history in `reads`. */
+  passed: PairTable;
+}
+
+/** What a world offers besides the history. A covering state represents none of it. */
+const UNKNOWN = [
+  'inFlight',
+  'faults',
+  'isUp',
+  'isPaused',
+  'isByzantine',
+  'isCut',
+  'remaining',
+  'now',
+];
+
+/**
+ * Evaluates the state properties on products of sets of nodes. A set is split only by the fields that a property reads, so a product takes
+ * one look-up for each path of the property's decision tree that it reaches, however many combinations it has.
+ */
+export class ProductProperties {
+  /** The properties that read something other than local states and the history, with the name of that part. */
+  readonly undecidable = new Map<number, string>();
+  readonly #parts: ProtocolParts;
+  readonly #graph: LocalGraph;
+  readonly #sets: NodeSets;
+  readonly #histories: Histories;
+  readonly #configuration: Configuration;
+  readonly #bounds: StateBounds;
+  readonly #trees = new Map<number, DecisionTree>();
+  readonly #keys = pairInterner();
+  #instances: readonly Instance[];
+  /** The part of the world that the running function has tried to read. */
+  #unknownRead: string | undefined;
+
+  constructor(
+    configuration: Configuration,
+    parts: ProtocolParts,
+    { graph, sets, histories }: { graph: LocalGraph; sets: NodeSets; histories: Histories },
+  ) {
+    this.#configuration = configuration;
+    this.#parts = parts;
+    this.#graph = graph;
+    this.#sets = sets;
+    this.#histories = histories;
+    const { values, calls, transformed } = parts;
+    const view = this.#viewWithoutNetwork();
+    this.#bounds = new StateBounds(values.name, configuration.bounds, calls, view, transformed);
+    this.#instances = configuration.properties.flatMap(({ kind, name, predicate }, property) => {
+      if (predicate.over === 'step') return [];
+      const place = `${values.name}: property "${name}"`;
+      const shared = memoisedPredicate(place, predicate, isWitness(kind), view, calls);
+      this.#trees.set(property, shared.tree);
+      return processTuplesOf(predicate, view).map((tuple) => {
+        const memo = this.#memoOf(place, shared, tuple);
+        return { property, memo, countOfReads: 0, reads: [], passed: pairTable() };
+      });
+    });
+  }
+
+  drop(property: number): void {
+    this.#instances = this.#instances.filter((one) => one.property !== property);
+  }
+
+  readsConstants(property: number): boolean {
+    const tree = this.#trees.get(property);
+    return tree !== undefined && hasSingleEntry(tree);
+  }
+
+  /** For each property that some combination of a product decides, one such combination. The caller must drop the property. */
+  *decidedBy(sets: readonly number[], history: number): Generator<Decided> {
+    for (const instance of this.#instances) {
+      if (this.#isKnown(instance, sets, history) || !this.#instances.includes(instance)) continue;
+      const decided = this.#search(instance, sets, this.#histories.vectorOf(history));
+      if (this.#unknownRead !== undefined) {
+        this.undecidable.set(instance.property, this.#unknownRead);
+        this.#unknownRead = undefined;
+        this.drop(instance.property);
+      } else if (decided !== undefined) yield decided;
+      else this.#notePassed(instance, sets, history);
+    }
+  }
+
+  /** Whether a bound on whole states has read a local state. It then needs every combination as a state of its own. */
+  get boundsReadLocals(): boolean {
+    for (let index = 0; index < this.#bounds.count; index++)
+      if (this.#bounds.componentsRead(index).some((one) => one < this.#graph.processes))
+        return true;
+    return false;
+  }
+
+  /**
+   * The index of a bound on whole states that the anchors and the history exceed, or -1.
+   * @throws ModelError if a bound reads the network or the faults
+   */
+  boundOn({ anchors, history }: Contents): number {
+    for (let index = 0; index < this.#bounds.count; index++) {
+      try {
+        const bound = this.#bounds.boundOn(
+          index,
+          this.#fill(this.#histories.vectorOf(history), anchors),
+        );
+        if (bound >= 0 && this.#unknownRead === undefined) return bound;
+      } catch (error) {
+        if (this.#unknownRead === undefined) throw error;
+      }
+      if (this.#unknownRead === undefined) continue;
+      const { spec, bounds } = this.#configuration;
+      const { name } = bounds.filter(({ measure }) => measure.over === 'state')[index]!;
+      throw new ModelError(
+        `${spec}: bound "${name}" reads ${this.#unknownRead}, which a search with network=any does not represent. Bound only local states and the history, or use another network.`,
+      );
+    }
+    return -1;
+  }
+
+  /** Evaluates the first combination of a product, and then each part of the product that differs from it in a field that was read. */
+  #search(instance: Instance, product: readonly number[], state: Int32Array): Decided | undefined {
+    checkDeadline();
+    const { property } = instance;
+    const sets = [...product];
+    const nodes = sets.map((set) => this.#sets.nodesOf(set)[0]!);
+    const reads: [process: number, field: number][] = [];
+    try {
+      const isDecided = this.#evaluate(instance, this.#fill(state, nodes), (component, field) => {
+        if (component < sets.length) reads.push([component, field]);
+      });
+      if (isDecided) return { property, nodes };
+    } catch (failure) {
+      if (failure instanceof FunctionFailed) return { property, nodes, failure };
+      if (this.#unknownRead !== undefined) return undefined;
+      throw failure;
+    }
+    for (const [process, field] of reads) {
+      const subsets = this.#sets.split(sets[process]!, field);
+      for (let at = 1; at < subsets.length; at++) {
+        const decided = this.#search(instance, sets.with(process, subsets[at]!), state);
+        if (decided !== undefined) return decided;
+      }
+      sets[process] = subsets[0]!;
+    }
+    return undefined;
+  }
+
+  #evaluate({ memo }: Instance, state: Int32Array, note: Note): boolean {
+    const { components } = this.#parts;
+    // The reads of a miss are a prefix of those of the entry, and noting a read twice is harmless.
+    let result = lookUpVisiting(memo.tree, components, state, note);
+    if (result === MISS) {
+      memo.ask(state);
+      result = lookUpVisiting(memo.tree, components, state, note);
+    }
+    return result === 1;
+  }
+
+  #fill(state: Int32Array, nodes: readonly number[]): Int32Array {
+    const { processStates, values } = this.#parts;
+    for (let process = 0; process < nodes.length; process++)
+      state[process] = processStates[process]!.idOf(
+        this.#graph.localOf(nodes[process]!),
+        values.inboxes.empty,
+      );
+    return state;
+  }
+
+  #isKnown(instance: Instance, sets: readonly number[], history: number): boolean {
+    return findPair(instance.passed, this.#keyOf(instance, sets, history), 0) >= 0;
+  }
+
+  #notePassed(instance: Instance, sets: readonly number[], history: number): void {
+    const { tree } = instance.memo;
+    if (countOfComponentsReadBy(tree) !== instance.countOfReads) {
+      instance.countOfReads = countOfComponentsReadBy(tree);
+      // All slots of the history count as one component, the one after the processes.
+      const reads = new Set(componentsReadBy(tree).map((one) => Math.min(one, sets.length)));
+      instance.reads = [...reads].sort((a, b) => a - b);
+      instance.passed = pairTable();
+    }
+    setPair(instance.passed, this.#keyOf(instance, sets, history), 0, 0);
+  }
+
+  #keyOf({ reads }: Instance, sets: readonly number[], history: number): number {
+    let key = 0;
+    for (const read of reads)
+      key = 1 + internPair(this.#keys, key, read < sets.length ? sets[read]! : history);
+    return key;
+  }
+
+  /** Under symmetry, each entry has been tested with the permutations, and so depends on the reads of all images. */
+  #memoOf(place: string, predicate: MemoisedPredicate, tuple: readonly number[]): Instance['memo'] {
+    const { components, symmetry, transformed } = this.#parts;
+    if (symmetry !== undefined)
+      return new SymmetryCheck(transformed[0]!, {
+        place,
+        resultOf: (state) => predicate.ask(state, tuple),
+        result: (image, permutation, note) => {
+          const processes = tuple.map((one) => symmetry.images.process(one, permutation));
+          return predicate.askWithReads(image, processes, note) === 1 ? 'decided' : 'not decided';
+        },
+      });
+    let asked: Int32Array;
+    const memo = new Memo(components, (reader) =>
+      predicate.askWithReads(asked, tuple, (component, field) => reader.field(component, field)),
+    );
+    return {
+      tree: memo.tree,
+      ask: (state) => {
+        asked = state;
+        return memo.ask(state);
+      },
+    };
+  }
+
+  /** The view of the engine, with a world in which reading anything but the history throws. */
+  #viewWithoutNetwork(): PredicateView {
+    const { view } = this.#parts;
+    const get = (world: object, name: string | symbol) => {
+      if (typeof name !== 'string' || !UNKNOWN.includes(name)) return Reflect.get(world, name);
+      // The function may catch the error, so the read is noted first.
+      this.#unknownRead = name;
+      throw new ModelError(`reads ${name}`);
+    };
+    return { ...view, world: (reader) => new Proxy(Object(view.world(reader)), { get }) };
+  }
+}

@@ -1,0 +1,325 @@
+import { FunctionFailed } from '../../../../language/errors.ts';
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { randomNumbers } from '../../../../language/values/random-numbers.ts';
+import type { Stoppable } from '../../limits/run-within.ts';
+import type { Stop } from '../../result.ts';
+import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
+import { type Closure, Closures } from './closures.ts';
+import { type Contents, Draft } from './draft.ts';
+import { type Execution, executionTo, type Target } from './execution.ts';
+import { Group } from './group.ts';
+import { Histories } from './histories.ts';
+import { LocalGraph, type Move } from './local-graph.ts';
+import { MessageClasses } from './message-classes.ts';
+import { NodeSets } from './node-sets.ts';
+import { ProductProperties } from './product-properties.ts';
+import { type CoveringState, Store } from './store.ts';
+
+/** These counts affect the speed of a search, but never what it reaches. Tests lower them, so that tiny models take every path. */
+export const tuning = {
+  /** A search that ends within this many expansions makes no guesses about messages. */
+  unguessed: 200,
+  /** Random walks collect nodes and messages for a guess, until this many in a row have shown nothing new. */
+  idleWalks: 10,
+  /** The first number of expansions after which a guess is checked. It doubles each time. */
+  firstCheck: 1000,
+  /** See `Closures`. */
+  silentDepth: 16,
+};
+
+const MAX_WALKS = 2000;
+const WALK_LENGTH = 60;
+
+/** The most pairs of a node and a message that are analysed for one process, in all and for each state that the search may store. */
+const MAX_PAIRS = 2 ** 20;
+const PAIRS_PER_STATE = 10;
+
+/** The conditions under which a search ends early. */
+interface Goal {
+  readonly maxStates: number;
+  readonly isEnough: (properties: readonly number[]) => boolean;
+}
+
+/** Explores a protocol in a network that keeps every message; ARCHITECTURE.md explains the reductions. */
+export class CoveringSearch implements Stoppable {
+  transitions = 0;
+  stopped: Stop | undefined;
+  /** Whether every state has been expanded, and all guesses are confirmed. */
+  isComplete = false;
+  /** The real executions that decide properties. They are kept when the search restarts. */
+  readonly found = new Map<number, Execution>();
+  failure: { readonly error: FunctionFailed; readonly execution: Execution } | undefined;
+  /** For each bound on whole states, the number of moves that it has pruned. */
+  cuts: number[] = [];
+  store: Store;
+  readonly graph: LocalGraph;
+  readonly group: Group;
+  readonly histories: Histories;
+  readonly sets: NodeSets;
+  readonly closures: Closures;
+  readonly properties: ProductProperties;
+  readonly #parts: ProtocolParts;
+  readonly #configuration: Configuration;
+  readonly #goal: Goal;
+  readonly #draft: Draft;
+  readonly #initial: readonly Contents[];
+  /** The amount of seen nodes and messages from which the current classes were guessed; undefined before the first guess. */
+  #analysed: number | undefined;
+  /** Set if the states so far cannot be trusted, so that the search must restart. */
+  #isStale = false;
+
+  constructor(
+    compiled: CompiledModel,
+    parts: ProtocolParts,
+    configuration: Configuration,
+    goal: Goal,
+  ) {
+    const { model, spec } = configuration;
+    const graph = new LocalGraph(parts, configuration);
+    const isMonotonic = model.kind === 'protocol' && model.history?.isMonotonic === true;
+    this.#parts = parts;
+    this.#configuration = configuration;
+    this.#goal = goal;
+    this.graph = graph;
+    this.histories = new Histories(compiled, parts, isMonotonic);
+    this.group = new Group(parts, graph, this.histories);
+    this.sets = new NodeSets(graph, parts.components);
+    this.#draft = new Draft(spec, graph, this.histories);
+    this.closures = new Closures(graph, this.#draft, this.sets, tuning.silentDepth);
+    this.properties = new ProductProperties(configuration, parts, this);
+    this.store = new Store(this.group);
+    this.#initial = compiled.initial.map((state) => this.#contentsOf(state));
+  }
+
+  /** A search that the limit has stopped counts the covered states too, as the limit does. */
+  get states(): number {
+    return this.stopped === 'states' ? this.#goal.maxStates : this.store.kept;
+  }
+
+  get depth(): number {
+    return this.store.depth;
+  }
+
+  get frontier(): number {
+    return this.store.queued;
+  }
+
+  stop(reason: Stop): void {
+    this.stopped = reason;
+  }
+
+  get #isOver(): boolean {
+    return (
+      this.stopped !== undefined ||
+      this.failure !== undefined ||
+      this.#goal.isEnough([...this.found.keys()])
+    );
+  }
+
+  /** Runs the search, and yields regularly. */
+  *run(): Generator<void, void, void> {
+    while (!this.#isOver && !this.isComplete) {
+      this.#restart();
+      const isExhausted = yield* this.#expandAll();
+      if (this.#isOver) return;
+      if (isExhausted && this.#analysed !== undefined) yield* this.#analyse();
+      this.isComplete = isExhausted && !this.#isStale && this.stopped === undefined;
+      if (this.isComplete) return;
+      // A wrong guess shows that the model is large, so more walks pay.
+      yield* this.#walk(tuning.idleWalks * (this.#analysed === undefined ? 1 : 10));
+      yield* this.#analyse();
+    }
+  }
+
+  /** A real execution that leads to a place in a stored state; undefined if a guess is wrong. */
+  executionTo(target: Target): Execution | undefined {
+    const { graph, group, histories } = this;
+    const [parts, initial] = [this.#parts, this.#initial];
+    const [{ classes }, { maxDepth }] = [this.#draft, this.closures];
+    return executionTo(target, { parts, graph, group, histories, classes, initial, maxDepth });
+  }
+
+  #restart(): void {
+    this.store = new Store(this.group);
+    this.transitions = 0;
+    this.cuts = this.#configuration.bounds.map(() => 0);
+    this.#isStale = false;
+    for (const [index, contents] of this.#initial.entries()) {
+      for (const message of contents.messages) this.closures.seen.messages.add(message);
+      this.#boundOn(contents);
+      this.#draft.load(contents);
+      this.#draft.saturate(0, -1);
+      this.store.add(this.#draft, index);
+    }
+  }
+
+  /** Returns whether the queue is empty. Otherwise the search is over or stale, or needs its first guess. */
+  *#expandAll(): Generator<void, boolean, void> {
+    let nextCheck = tuning.firstCheck;
+    for (let expanded = 1; !this.#isOver && !this.#isStale; expanded++) {
+      const state = this.store.pop();
+      if (state === undefined) return true;
+      this.#expand(state);
+      if (this.store.stored > this.#goal.maxStates) this.stop('states');
+      if (this.#analysed === undefined && expanded >= tuning.unguessed) return false;
+      if (this.#analysed !== undefined && expanded >= nextCheck) {
+        nextCheck *= 2;
+        yield* this.#analyse();
+      }
+      yield;
+    }
+    return false;
+  }
+
+  #expand(state: CoveringState): void {
+    const closures = this.#closuresOf(state);
+    state.sets = closures.map(({ set }) => set);
+    for (const { property, nodes, failure } of this.properties.decidedBy(state.sets, state.history))
+      this.#decide(failure ?? property, { state, nodes });
+    for (const { decisive } of closures) for (const move of decisive) this.#checkMove(state, move);
+    for (const move of this.#exitsOf(state, closures))
+      try {
+        this.#take(state, move);
+      } catch (error) {
+        if (!(error instanceof FunctionFailed)) throw error;
+        this.#decide(error, { state, enable: move });
+      }
+  }
+
+  #closuresOf(state: CoveringState): readonly Closure[] {
+    this.#draft.load(state);
+    return state.anchors.map((_, process) => this.closures.of(process));
+  }
+
+  #exitsOf(state: CoveringState, closures: readonly Closure[]): readonly Move[] {
+    const all: Move[] = [];
+    for (const { exits } of closures)
+      for (const move of exits) if (this.#isAffordable(state, move)) all.push(move);
+    return all;
+  }
+
+  #isAffordable({ crashes, restarts }: Contents, { effect: { fault } }: Move): boolean {
+    const { budget } = this.#configuration.environment;
+    return fault === undefined || (fault === 'crash' ? crashes : restarts) < budget[fault];
+  }
+
+  #checkMove(state: CoveringState, move: Move): void {
+    if (!this.#isAffordable(state, move)) return;
+    if (move.failure) this.#decide(move.failure, { state, enable: move });
+    for (const property of move.decides) {
+      if (this.found.has(property)) continue;
+      try {
+        this.#draft.take(state, move);
+        if (this.#boundOn(this.#draft) < 0) this.#decide(property, { state, take: move });
+      } catch (error) {
+        if (!(error instanceof FunctionFailed)) throw error;
+        this.#decide(error, { state, enable: move });
+      }
+    }
+  }
+
+  #take(parent: CoveringState, move: Move): void {
+    const draft = this.#draft;
+    const known = draft.take(parent, move);
+    const bound = this.#boundOn(draft);
+    if (bound >= 0) {
+      this.cuts[bound]!++;
+      return;
+    }
+    this.transitions++;
+    draft.saturate(known, this.graph.processOf(move.to));
+    this.store.add(draft, { parent, move });
+  }
+
+  #boundOn(contents: Contents): number {
+    const bound = this.properties.boundOn(contents);
+    if (this.closures.maxDepth > 0 && this.properties.boundsReadLocals) {
+      this.closures.disable();
+      this.#isStale = true;
+    }
+    return bound;
+  }
+
+  /** Records a finding if a real execution leads to it. */
+  #decide(finding: number | FunctionFailed, target: Target): void {
+    if (this.#isStale) return;
+    const execution = this.executionTo(target);
+    if (execution === undefined) this.#doubt();
+    else if (finding instanceof FunctionFailed) this.failure ??= { error: finding, execution };
+    else {
+      this.found.set(finding, execution);
+      this.properties.drop(finding);
+    }
+  }
+
+  /** Only a guess that the latest nodes or messages refute can lead to a state that has no real execution. */
+  #doubt(): void {
+    if (this.#analysed === undefined || this.#analysed === this.#amountSeen)
+      throw new Error('no execution leads to a state of the covering search');
+    this.#isStale = true;
+  }
+
+  get #amountSeen(): number {
+    const { nodes, messages, active } = this.closures.seen;
+    return nodes.size + messages.size + active.size;
+  }
+
+  /** Renews the guess if anything new has been seen. The states are stale if it contradicts the earlier one. */
+  *#analyse(): Generator<void, void, void> {
+    if (this.#analysed === this.#amountSeen || this.stopped !== undefined) return;
+    const maxPairs = Math.min(MAX_PAIRS, PAIRS_PER_STATE * this.#goal.maxStates);
+    const analysis = MessageClasses.analyse(this.graph, this.group, this.closures.seen, maxPairs);
+    let step = analysis.next();
+    for (; !step.done; step = analysis.next()) {
+      yield;
+      if (this.stopped !== undefined) return;
+    }
+    if (!step.value.confirms(this.#draft.classes)) this.#isStale = true;
+    this.#draft.classes = step.value;
+    this.#analysed = this.#amountSeen;
+  }
+
+  /** Takes random walks, so that the next guess knows late nodes and messages too. They decide nothing. */
+  *#walk(maxIdle: number): Generator<void, void, void> {
+    const random = randomNumbers(1);
+    for (let walks = 0, idle = 0, seen = 0; idle < maxIdle && walks < MAX_WALKS; walks++) {
+      this.#restart();
+      // Each walk has its own chance of taking an action, such as a timeout, while it could receive or only send.
+      const patience = random(8);
+      for (let steps = 0; steps < WALK_LENGTH && this.#step(random, patience); steps++);
+      if (this.#amountSeen > 1.01 * seen) [idle, seen] = [0, this.#amountSeen];
+      else idle++;
+      yield;
+      if (this.stopped !== undefined) return;
+    }
+  }
+
+  /** Takes a random exit from the next state. Returns false if there is none. */
+  #step(random: (limit: number) => number, patience: number): boolean {
+    const state = this.store.pop();
+    const exits = state ? this.#exitsOf(state, this.#closuresOf(state)) : [];
+    if (state === undefined || exits.length === 0) return false;
+    const calm = exits.filter(({ message, from, to }) => message >= 0 || from === to);
+    const among = calm.length > 0 && random(8) < patience ? calm : exits;
+    try {
+      this.#take(state, among[random(among.length)]!);
+    } catch (error) {
+      if (!(error instanceof FunctionFailed)) throw error;
+    }
+    return true;
+  }
+
+  #contentsOf(state: Int32Array): Contents {
+    const { processStates, values } = this.#parts;
+    const { graph } = this;
+    return {
+      anchors: processStates.map((states, at) => graph.node(at, states.localOf(state[at]!))),
+      history: this.histories.idIn(state),
+      messages: processStates.flatMap((states, at) =>
+        values.inboxes.envelopesOf(states.inboxOf(state[at]!)).map((one) => graph.message(at, one)),
+      ),
+      crashes: 0,
+      restarts: 0,
+    };
+  }
+}

@@ -1,0 +1,96 @@
+import type { Configuration } from '../../../checker/language/spec/configuration.ts';
+import { combinationsOf } from '../../../checker/language/values/combinations.ts';
+import { replay } from '../../../checker/search/confirm.ts';
+import { compile } from '../../../checker/search/engine/fast/compile.ts';
+import { explorationOf } from '../../../checker/search/engine/fast/covering/index.ts';
+import { CoveringSearch, tuning } from '../../../checker/search/engine/fast/covering/search.ts';
+import { Deadline } from '../../../checker/search/engine/limits/deadline.ts';
+import type { SearchOptions } from '../../../checker/search/engine/result.ts';
+import type { Dice } from '../dice.ts';
+import { type Unreduced, unreducedSearch, viewOf } from './unreduced.ts';
+
+const MIN_VIEWS = 8;
+const MAX_CORES = 120;
+
+/**
+ * Compares a covering search with an unreduced one. Both must reach exactly the same local states and histories and
+ * decide the same properties, and every path must replay.
+ * @returns the differences; undefined if the protocol is too small or too large
+ */
+export function compareAnyNetwork(
+  configuration: Configuration,
+  dice: Dice,
+): readonly string[] | undefined {
+  const expected = unreducedSearch(configuration, MAX_CORES);
+  if (expected === undefined || expected.views.size < MIN_VIEWS) return undefined;
+  // Early guesses from few walks are often wrong, which tests the restarts.
+  const settings = {
+    unguessed: dice.pick(1, 1, 1, 4, 200),
+    idleWalks: dice.pick(0, 0, 0, 1),
+    firstCheck: dice.pick(1, 5, 1000),
+    silentDepth: dice.pick(1, 2, 16, 16),
+  };
+  return withTuning(settings, () => differencesFrom(expected, configuration, !dice.oneIn(4)));
+}
+
+export function withTuning<Result>(settings: Partial<typeof tuning>, work: () => Result): Result {
+  const usual = { ...tuning };
+  Object.assign(tuning, settings);
+  try {
+    return work();
+  } finally {
+    Object.assign(tuning, usual);
+  }
+}
+
+export function differencesFrom(
+  expected: Unreduced,
+  configuration: Configuration,
+  symmetry: boolean,
+) {
+  const options: SearchOptions = {
+    strategy: 'bfs',
+    seed: 1,
+    limits: {},
+    symmetry,
+    keepGoing: true,
+  };
+  const compiled = compile(configuration, options);
+  const goal = { maxStates: 100 * MAX_CORES, isEnough: () => false };
+  const search = new CoveringSearch(compiled, compiled.protocol!, configuration, goal);
+  for (const _ of search.run());
+  if (!search.isComplete) return ['The covering search does not end.'];
+  const views = viewsOf(search, compiled);
+  const exploration = explorationOf(search, compiled, configuration, options, 0, false);
+  const results = replay(configuration, exploration, new Deadline());
+  return [
+    ...[...expected.views].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),
+    ...[...views].flatMap((view) => (expected.views.has(view) ? [] : `It invents ${view}`)),
+    ...results.flatMap(({ name, status, path }) =>
+      status !== 'undecided' && (path !== undefined) === expected.decided.has(name)
+        ? []
+        : `${name} is ${status}`,
+    ),
+  ].slice(0, 3);
+}
+
+/** Every combination that the expanded states stand for, with all its images. */
+function viewsOf(
+  { store, sets, graph, group, histories }: CoveringSearch,
+  { protocol }: ReturnType<typeof compile>,
+): ReadonlySet<string> {
+  const { values, history: slots } = protocol!;
+  const views = new Set<string>();
+  for (const { sets: product, history } of store.states)
+    for (const [permutation, { from }] of product ? group.elements.entries() : []) {
+      const image = histories.vectorOf(group.histories.of(history, permutation));
+      const localsOf = (process: number) =>
+        sets
+          .nodesOf(product![process]!)
+          .map((node) => values.local(graph.localOf(group.nodes.of(node, permutation))));
+      const seen = slots.fields[0]?.values.valueOf(image.at(-1)!);
+      for (const locals of combinationsOf(from.map(localsOf)))
+        views.add(viewOf(locals, seen && { seen }));
+    }
+  return views;
+}

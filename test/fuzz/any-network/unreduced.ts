@@ -1,0 +1,130 @@
+// The oracle for `network: 'any'`: a breadth-first search in a network that keeps every message. It uses nothing of the fast engine.
+import type { ProtocolInstance } from '../../../checker/language/model/instance.ts';
+import type { Envelope } from '../../../checker/language/model/subject.ts';
+import type { Configuration } from '../../../checker/language/spec/configuration.ts';
+import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
+import { stateValue } from '../../../checker/language/values/state-value.ts';
+import { casesOf, isWitness, type Moment } from '../../../checker/search/semantics/judge.ts';
+import type { ProtocolState } from '../../../checker/search/semantics/protocol-state.ts';
+import { protocolSystem } from '../../../checker/search/semantics/protocol-system.ts';
+import { brokenBound } from '../../../checker/search/semantics/system-of.ts';
+import type { Successor } from '../../../checker/search/semantics/transition-system.ts';
+
+/** Identifies a combination of local states and history. */
+export const viewOf = (locals: readonly unknown[], history: unknown): string =>
+  [...locals, history].map(canonicalKey).join(' ');
+
+export interface Unreduced {
+  readonly views: ReadonlySet<string>;
+  /** The names of the properties that are violated or witnessed. */
+  readonly decided: ReadonlySet<string>;
+}
+
+/** A state without its messages, numbered by its canonical key. */
+interface Core {
+  readonly id: number;
+  readonly state: ProtocolState;
+  /** The steps that need no message (-1) or one message. */
+  readonly steps: Map<number, readonly { readonly core: Core; readonly sent: bigint }[]>;
+}
+
+/** The state with at most one message in flight, to the process with the index `receiver`. */
+const withMessage = (
+  state: ProtocolState,
+  receiver: number,
+  envelope?: Envelope,
+): ProtocolState => ({
+  ...state,
+  processes: state.processes.map((one, at) => ({
+    ...one,
+    inbox: envelope && at === receiver ? [envelope] : [],
+  })),
+});
+
+/** The reference semantics without loss and duplication, and a form of it that only delivers. */
+function systemsOf(model: ProtocolInstance, environment: Configuration['environment']) {
+  const budget = { ...environment.budget, loss: 0, duplication: 0 };
+  const system = protocolSystem(model, { ...environment, budget });
+  const passive = model.processes.map((one) => ({ ...one, role: { ...one.role, actions: {} } }));
+  const receiving = protocolSystem(
+    { ...model, processes: passive },
+    { ...environment, budget: { ...budget, crash: 0, restart: 0 } },
+  );
+  return { system, receiving };
+}
+
+/** Returns undefined if there are more than `maxCores` states apart from their messages, or many times as many with them. */
+export function unreducedSearch(
+  configuration: Configuration,
+  maxCores: number,
+): Unreduced | undefined {
+  const { model, environment, properties } = configuration;
+  if (model.kind !== 'protocol') throw new Error('only a protocol has a network');
+  const { system, receiving } = systemsOf(model, environment);
+  const [views, decided] = [new Set<string>(), new Set<string>()];
+  const messages: Envelope[] = [];
+  const numbers = new Map<string, number>();
+  const cores = new Map<string, Core>();
+
+  const maskOf = (sent: readonly Envelope[]) =>
+    sent.reduce((mask, envelope) => {
+      const key = canonicalKey(envelope);
+      if (!numbers.has(key)) numbers.set(key, messages.push(envelope) - 1);
+      return mask | (1n << BigInt(numbers.get(key)!));
+    }, 0n);
+  const evaluate = (moment: Moment) => {
+    for (const { name, kind, predicate } of properties)
+      for (const { verdict } of casesOf(predicate, moment))
+        if ((verdict === true) === isWitness(kind)) decided.add(name);
+  };
+  const coreOf = (whole: ProtocolState): Core => {
+    const state = stateValue(withMessage(whole, -1));
+    const key = canonicalKey(state);
+    if (!cores.has(key)) {
+      cores.set(key, { id: cores.size, state, steps: new Map() });
+      views.add(
+        viewOf(
+          state.processes.map(({ local }) => local),
+          state.history,
+        ),
+      );
+      evaluate({ state: system.view(state) });
+    }
+    return cores.get(key)!;
+  };
+  const take = ({ target, step, sent = [] }: Successor<ProtocolState>, before: ProtocolState) => {
+    const view = system.view(target);
+    if (brokenBound(configuration, target, view) !== undefined) return [];
+    if (step !== undefined) evaluate({ state: view, before: system.view(before), step });
+    return [{ core: coreOf(target), sent: maskOf(sent) }];
+  };
+  const stepsOf = ({ state, steps }: Core, message: number) => {
+    if (!steps.has(message)) {
+      const envelope = messages[message];
+      const receiver = model.processes.findIndex(({ id }) => id === envelope?.to);
+      const all = (envelope ? receiving : system).successors(
+        withMessage(state, receiver, envelope),
+      );
+      steps.set(
+        message,
+        all.flatMap((one) => take(one, state)),
+      );
+    }
+    return steps.get(message)!;
+  };
+
+  const queue = system.initial.map((state) => ({
+    core: coreOf(state),
+    sent: maskOf(state.processes.flatMap(({ inbox }) => inbox)),
+  }));
+  const seen = new Set<string>();
+  for (const { core, sent } of queue) {
+    if (cores.size > maxCores || queue.length > 50 * maxCores) return undefined;
+    const inFlight = [...messages.keys()].filter((message) => (sent >> BigInt(message)) & 1n);
+    for (const step of [-1, ...inFlight].flatMap((message) => stepsOf(core, message))) {
+      const next = { core: step.core, sent: sent | step.sent };
+      if (seen.size < seen.add(`${next.core.id} ${next.sent}`).size) queue.push(next);
+    }
+  }
+  return { views, decided };
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { configure } from '../../../../../checker/language/spec/configuration.ts';
+import { check } from '../../../../../checker/search/check.ts';
+import { paxosSpec } from '../../../../../specs/paxos.ts';
+import { raftSpec } from '../../../../../specs/raft.ts';
+import { searching } from '../../../../reference/agreement.ts';
+
+const set = { network: 'any', crash: 'unlimited', restart: 'unlimited' };
+const options = searching('bfs', { symmetry: true, limits: { states: 10_000 } });
+
+// These counts rise if any of the five reductions stops reducing.
+test.each([
+  { spec: raftSpec, states: 930 },
+  { spec: paxosSpec, states: 129 },
+])('$spec.name has $states covering states', async ({ spec, states }) => {
+  const result = await check(configure(spec, { set }), options);
+  expect(result).toMatchObject({ complete: true, states });
+  expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+});
+
+test('the counterexample of a vote that is not durable is as short as in the ordinary scope', async () => {
+  const { properties } = await check(
+    configure(raftSpec, { set, variant: 'vote-not-durable' }),
+    options,
+  );
+  const saved = await import('../../../../../counterexamples/raft/vote-not-durable.json', {
+    with: { type: 'json' },
+  });
+  expect(properties[0]?.path?.steps).toHaveLength(saved.default.steps.length);
+});
