@@ -22,6 +22,8 @@ export interface SpecResults {
     readonly states: number;
     readonly transitions: number;
     readonly depth: number;
+    /** Present if `states` counts covering states. */
+    readonly isCovering?: true | undefined;
   }[];
   readonly properties: readonly Pick<PropertyResult, 'name' | 'kind' | 'status'>[];
   /** Each variant, the property it violates, and the length of its counterexample; null for a missing witness. */
@@ -48,8 +50,13 @@ export function resultsOf(
     section,
     picture,
     scopes: (result.scopes ?? [result]).map(
-      ({ scope = null, parameters, states, transitions, depth }) => ({
-        ...{ name: scope, parameters, states, transitions, depth },
+      ({ scope = null, parameters, states, transitions, depth, isCovering }) => ({
+        name: scope,
+        parameters,
+        states,
+        transitions,
+        depth,
+        isCovering,
       }),
     ),
     properties: properties.map(({ name, kind, status }) => ({ name, kind, status })),

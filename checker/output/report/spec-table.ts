@@ -1,4 +1,5 @@
 import { settingsToShow, settingText } from '../../language/spec/settings-to-show.ts';
+import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import { count, counted } from './figures.ts';
 import { markdownTable, markdownText, withText } from './markdown.ts';
 import type { SpecResults } from './spec-results.ts';
@@ -31,12 +32,7 @@ function specTable(results: readonly SpecResults[]): string {
         ...(sections.length > 1 ? [[at === 0 ? section : '']] : []),
         [linkTo(spec)],
         [about],
-        [
-          sizeText(
-            scopes.reduce((sum, { states }) => sum + states, 0),
-            isReexecuted,
-          ),
-        ],
+        [sizeText(scopes, isReexecuted)],
         [String(variants.length)],
       ]),
   );
@@ -44,8 +40,12 @@ function specTable(results: readonly SpecResults[]): string {
   return markdownTable(sections.length > 1 ? ['subject', ...columns] : columns, rows);
 }
 
-const sizeText = (size: number, isReexecuted = false): string =>
-  isReexecuted ? counted(size, 'execution') : count(size);
+function sizeText(scopes: SpecResults['scopes'], isReexecuted = false): string {
+  const summed = ordinaryAmong(scopes);
+  const size = summed.reduce((sum, { states }) => sum + states, 0);
+  if (isReexecuted) return counted(size, 'execution');
+  return summed[0]?.isCovering ? counted(size, 'covering state') : count(size);
+}
 
 /** By name, with numbers in numeric order; specs without a section come last. */
 const bySection = (one: string, other: string): number =>
