@@ -182,7 +182,7 @@ describe('an unknown name is refused with the most similar known one', () => {
     );
     expect(refusal(undefined, { loss: 'Unlimited' })).toContain('Try loss=unlimited.');
     expect(refusal(undefined, { network: 'lifo' })).toMatchInlineSnapshot(
-      `"network=lifo is invalid: network must be one of fifo, unordered. Try network=fifo."`,
+      `"network=lifo is invalid: network must be one of unordered, fifo, any. Try network=fifo."`,
     );
   });
 

@@ -1,3 +1,4 @@
+import { is } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import * as api from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
@@ -113,7 +114,7 @@ describe.each(rowsOf('Temporal formulas'))('%s', (tla, inFormula = '', shorter =
   const fairness = { fairness: api.weak(api.anyStep) };
   const long = api.formula<never>(
     'long',
-    (words) => evaluated(inFormula, { ...words, ...MEANINGS }),
+    (words) => evaluated(inFormula, { ...words, ...MEANINGS, is }),
     fairness,
   );
   const isLive = /^(eventually|always|leads)/.test(shorter);

@@ -8,6 +8,7 @@ import {
 import { sqlOf } from '../../../../checker/systems/programs/servers/postgres/sql.ts';
 import { RedisCodec } from '../../../../checker/systems/programs/servers/redis/codec.ts';
 import { encode } from '../../../../checker/systems/programs/servers/redis/resp.ts';
+import { SessionChanges } from '../../../../checker/systems/programs/servers/sessions/changes.ts';
 import type { Codec, WireRequest } from '../../../../checker/systems/programs/servers/wire.ts';
 
 /** Feeds a codec one byte at a time, and returns the text of all that it reports. */
@@ -38,7 +39,11 @@ test("PostgreSQL's messages may arrive in any pieces", () => {
 
 test("Redis's values may arrive in any pieces", () => {
   const response = '>3\r\n+message\r\n+news\r\n+hi\r\n%2\r\n+a\r\n$2\r\n\r\n\r\n+b\r\n_\r\n';
-  const seen = bytewise(new RedisCodec(), encode(['hgetall', 'é']), Buffer.from(response));
+  const seen = bytewise(
+    new RedisCodec(new SessionChanges()),
+    encode(['hgetall', 'é']),
+    Buffer.from(response),
+  );
   expect(seen).toEqual(['HGETALL é', 'news hi', '→ [a, ··, b, null]']);
 });
 
