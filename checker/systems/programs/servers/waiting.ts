@@ -83,7 +83,7 @@ export class WaitLimit {
   progress = (): unknown => undefined;
   readonly #controller = new AbortController();
   /** Is aborted with a ModelError on expiry. */
-  readonly signal = this.#controller.signal;
+  readonly signal: AbortSignal = this.#controller.signal;
   readonly #timer: NodeJS.Timeout;
   #turn: string | undefined;
   #seen: unknown;
