@@ -3,6 +3,7 @@
 
 interface ErrorConstructor {
   stackTraceLimit: number;
+  captureStackTrace(target: object, called: unknown): void;
 }
 
 declare var process: { readonly cwd?: () => string } | undefined;

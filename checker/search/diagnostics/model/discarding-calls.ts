@@ -1,6 +1,6 @@
 import type { Node } from 'estree';
-import { callSites } from '../../../language/findings/stack.ts';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
+import { callSites } from './call-sites.ts';
 
 /** A call of a method whose result is discarded. */
 export interface DiscardingCall {

@@ -1,7 +1,8 @@
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
-import { callerLocation, callSites } from '../../../language/findings/stack.ts';
+import { callerLocation } from '../../../language/findings/stack.ts';
 import { alternativesAmong, made, type Send, Step } from '../../../language/model/effects.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';
+import { callSites } from './call-sites.ts';
 
 /** The number of calls of a function that are followed. After that, it is followed only if it creates more than it returns. */
 const FOLLOWED = 128;
