@@ -7,6 +7,8 @@ const RAISE = 'UPDATE total SET n = n + 1';
 
 const SCHEMA = `CREATE TABLE seats (); CREATE TABLE total AS SELECT 0 AS n;
   CREATE PROCEDURE take() LANGUAGE sql AS '${TAKE}';
+  CREATE FUNCTION raise_once() RETURNS void LANGUAGE plpgsql AS 'BEGIN ${RAISE}; END';
+  CREATE FUNCTION raise_twice() RETURNS void LANGUAGE plpgsql AS 'BEGIN ${RAISE}; ${RAISE}; END';
   CREATE PROCEDURE raise_now() LANGUAGE plpgsql AS 'BEGIN ${RAISE}; COMMIT; END';
   CREATE PROCEDURE raise_later() LANGUAGE plpgsql AS 'BEGIN CALL raise_now(); END'`;
 
@@ -53,6 +55,7 @@ describe.skipIf(missingPostgres ?? missingRedis)('requests with several statemen
     [`${RAISE}; ${RAISE}`, 'UPDATE,UPDATE'],
     [`BEGIN; ${RAISE}; COMMIT; BEGIN; COMMIT`, 'BEGIN,UPDATE,COMMIT,BEGIN,COMMIT'],
     ['CALL raise_later()', 'CALL'],
+    ['SELECT raise_twice()', 'SELECT'],
     [`DO $$ BEGIN ${RAISE}; COMMIT; END $$`, 'DO'],
   ])('%s is warned of', async (request, response) => {
     expect(await verdictOf(request)).toEqual({
@@ -66,6 +69,10 @@ describe.skipIf(missingPostgres ?? missingRedis)('requests with several statemen
       verdict: ['holds'],
       responses: ['BEGIN,SET,UPDATE,COMMIT'],
     });
+  });
+
+  test('a function with one statement is not warned of', async () => {
+    expect((await verdictOf('SELECT raise_once()')).verdict).toEqual(['holds']);
   });
 
   test('an error skips the COMMIT and leaves the transaction open', async () => {

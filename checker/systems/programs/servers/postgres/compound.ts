@@ -6,6 +6,7 @@ import type { WireResponse } from '../wire.ts';
 import type { PostgresRequest } from './codec.ts';
 import { messagesIn } from './messages.ts';
 import { sqlOf } from './sql.ts';
+import type { Uses } from './uses.ts';
 
 /**
  * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.
@@ -34,15 +35,17 @@ const INERT =
  * @param canDeferCommit whether a `COMMIT` at its end is explored as a step of its own
  */
 export function compoundRequest(
-  { text, shape }: PostgresRequest,
+  { text, shape, sql }: PostgresRequest,
   response: WireResponse,
+  uses: Uses,
   canDeferCommit: () => boolean,
 ): Finding | undefined {
   const tags = messagesIn(response.bytes).flatMap(({ type, body }) =>
     type === 'C' ? body.toString('utf8', 0, body.length - 1) : type === 'E' ? 'ERROR' : [],
   );
   const steps = tags.filter((tag) => !INERT.test(tag));
-  const isRoutine = steps.includes('CALL') || steps.includes('DO');
+  const isRoutine =
+    steps.includes('CALL') || steps.includes('DO') || uses.callsCompoundFunction(sql);
   const commitsWrite = /(INSERT|UPDATE|DELETE|MERGE).*COMMIT/.test(tags.join());
   if (!isRoutine && steps.length < 2 && (!commitsWrite || canDeferCommit())) return undefined;
   return {

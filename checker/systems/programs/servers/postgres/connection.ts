@@ -239,7 +239,13 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
       );
     const { request } = this.flight ?? {};
     const finding =
-      request?.task && compoundRequest(request, response, () => !!splitOffCommit(request, true));
+      request?.task &&
+      compoundRequest(
+        request,
+        response,
+        this.#backends.uses,
+        () => !!splitOffCommit(request, true),
+      );
     if (finding) this.warn(finding);
     // After an error, the server would have skipped the client's COMMIT.
     if (this.#deferral?.isSplit && !this.#deferral.commit && this.codec.status !== 'T')

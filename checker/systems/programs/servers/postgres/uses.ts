@@ -29,6 +29,11 @@ const REMEDY = 'Pass the time from the code as a parameter, such as new Date().'
 /** Most timestamps from defaults and triggers are only stored, so a shorter lag is not reported. */
 const LAG_OF_STAMPS = 1000;
 
+/** A write, and another statement before or after it. A false match causes only a warning. */
+const WRITE = /\b(insert|update|delete|merge)\b/;
+const TWO_STATEMENTS =
+  /\b(insert|update|delete|merge|select|perform)\b[^;]*;.*\b(insert|update|delete|merge|select|perform)\b/s;
+
 export class Uses {
   #definitions = new Map<string, readonly Definition[]>();
   readonly #sources = new WeakMap<Sql, string>();
@@ -44,6 +49,13 @@ export class Uses {
     const source = this.#sources.get(sql) ?? this.#expand(sql, false);
     this.#sources.set(sql, source);
     return source;
+  }
+
+  /** Whether a statement calls a function of the database that writes, and that runs several statements. */
+  callsCompoundFunction(sql: Sql): boolean {
+    const [, ...functions] = this.sourceOf(sql).split('create or replace function');
+    const source = functions.join(';');
+    return WRITE.test(source) && TWO_STATEMENTS.test(source);
   }
 
   /** Notes the real clock and the random numbers that a statement uses. */
