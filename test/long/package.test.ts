@@ -73,7 +73,7 @@ import { expect, test } from 'vitest';
 import 'holds/vitest';
 import { lockServerSpec } from '../specs/lock-server.js';
 
-test('holds', async () => {
+test('holds', { timeout: 120_000 }, async () => {
   await expect(lockServerSpec).toHold();
   await expect(lockServerSpec).toBeViolated({ variant: 'duplication', by: 'two clients are never inside' });
 });
