@@ -63,8 +63,9 @@ export class SearchDiagnosis {
     nowIn('checking a sample of states');
     const examined = await deadline.run(() => examine(this.configuration, exploration));
     await deadline.run(() => this.#recorder?.stutter(examined.samples));
-    const lost = await deadline.run(() => this.#lostUpdates(examined.states));
     const hidden = (await this.#hiddenState?.(exploration, deadline)) ?? [];
+    // These calls come last, because they could set a changed variable back to its first value.
+    const lost = await deadline.run(() => this.#lostUpdates(examined.states));
     const first = this.configuration.properties.length - this.#premises.length;
     const missing = this.#premises.filter(
       (_, at) => exploration.decisions[first + at]?.kind === 'nothing',

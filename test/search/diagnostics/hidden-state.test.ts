@@ -52,7 +52,9 @@ describe('a function that depends on earlier calls is reported', () => {
     for (const strategy of ['bfs', 'dfs']) {
       const { code, out, err } = await started(['prices', '--strategy', strategy], program);
       expect({ code, out }).toEqual({ code: 2, out: '' });
-      expect(err).toMatch(/^prices: .*pay.*\n(.*\n)+A model must be pure/);
+      expect(err).toMatch(
+        /^prices: .*pay.*\n(.*\n)+.*(A model must be pure|The model may be impure)/,
+      );
     }
   });
 });
