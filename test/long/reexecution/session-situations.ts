@@ -98,19 +98,8 @@ export function locksAndChannels(setup: Setup): void {
     },
   );
 
-  test('a notification can overtake the response to a check', async () => {
-    const listener = await client();
-    async function wait() {
-      await listener.query('LISTEN news');
-      if ((await rows('SELECT FROM events')).length > 0) return;
-      await new Promise((resolve) => listener.once('notification', resolve));
-    }
-    const { counterexample } = await checkSituation({ world, runs: { work, wait } });
-    expect(counterexample?.property).toBe(NO_HANG);
-  });
-
   test.each([
-    [`${END}, subscription-outlives-execution`, false],
+    ['holds, subscription-outlives-execution', false],
     [END, true],
   ])('postgres.js remembers its channels: %s', async (verdict, unlistens) => {
     const listener = sql();

@@ -2,8 +2,8 @@
 const MIXED = '';
 
 /**
- * The servers for which tasks have been seen to queue, on one connection or in a pool, or from which they have received a message. The order
- * of such events depends on when the tasks receive their other responses, so these may then be late, at the cost of a preemption.
+ * The servers for which tasks have been seen to queue, on one connection or in a pool. The order of such a queue depends on when the
+ * tasks receive their other responses, so these may then be late, at the cost of a preemption.
  */
 export class Sharing {
   readonly #seen = new Set<string>();
