@@ -23,6 +23,7 @@ export const CASES: Readonly<Record<string, string>> = {
   'paxos register, 4 clients': `${MODELS}/paxos-register.ts --set clients=4`,
   'webhook, 6 deliveries': `${MODELS}/webhook.ts`,
   'Paxos, one set of messages, symmetry': `${MODELS}/paxos-tla.ts`,
+  'Fast Paxos, 144 permutations': `${MODELS}/fast-paxos.ts`,
   'eight puzzle': `${MODELS}/eight-puzzle.ts`,
   'Paxos Commit, one set of messages': `${MODELS}/paxos-commit.ts`,
   'MongoDB reconfiguration, 3 servers': `${MODELS}/mongo-reconfig.ts`,

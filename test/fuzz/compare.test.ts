@@ -12,7 +12,7 @@ test.each(FAMILIES)('the fast engine agrees with the oracle on $name', async (fa
   for (let seed = first; compared < required && seed < first + 1000; seed++) {
     const { searches, difference } = await compare(family, seed);
     expect(difference).toBeUndefined();
-    if (searches === family.trials) compared++;
+    if (searches >= family.trials) compared++;
   }
   expect(compared).toBe(required);
 });

@@ -18,9 +18,10 @@ export function differencesOf(trial: Trial, found: Exploration, oracle: Oracle):
     properties.some(({ kind }, index) => !isLiveness(kind) && isViolated(index));
   const { states = Infinity, depth } = trial.options.limits;
   const isLimited =
-    found.stopped === 'states'
+    trial.options.strategy === 'random' ||
+    (found.stopped === 'states'
       ? states < oracle.unreduced.states
-      : found.stopped === 'depth' && depth !== undefined;
+      : found.stopped === 'depth' && depth !== undefined);
   // A wrong step can leave all counts intact, for example if it mirrors the right one.
   for (const path of found.samples?.slice(0, 4) ?? []) oracle.replay(path);
   return [
@@ -28,11 +29,23 @@ export function differencesOf(trial: Trial, found: Exploration, oracle: Oracle):
     found.asymmetry && `the symmetry was rejected: ${found.asymmetry}`,
     !(found.complete || hasEnough || isLimited) && `the search ended early: ${found.stopped}`,
     ...(found.complete ? wrongCounts(trial, found, oracle) : []),
+    ...(hasEnough ? [] : missedByWalks(trial, found, oracle)),
     ...properties.map((property, index) => {
       const wrong = wrongDecision(trial, property, found.decisions[index]!, found.complete, oracle);
       return wrong && `${property.kind} "${property.name}" ${wrong}`;
     }),
   ].filter((difference) => typeof difference === 'string');
+}
+
+/** Walks of one step must decide whatever a first step decides, except a deadlock after it. */
+function missedByWalks({ configuration, options }: Trial, found: Exploration, oracle: Oracle) {
+  if (options.strategy !== 'random' || options.limits.depth !== 1) return [];
+  return configuration.properties
+    .filter(({ name, kind }, index) => {
+      const { distance = Infinity } = oracle.verdicts.get(name)!;
+      return kind !== 'deadlock-free' && distance <= 1 && found.decisions[index]?.kind !== 'found';
+    })
+    .map(({ name, kind }) => `${kind} "${name}" was missed by random walks`);
 }
 
 function wrongCounts(

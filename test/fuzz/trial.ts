@@ -46,6 +46,24 @@ export function drawTrial(dice: Dice, whole: Configuration, oracle: Oracle): Tri
   return { configuration, options, sizeLimits, ...(isOnDisk && { disk }) };
 }
 
+/**
+ * Random walks, which check only safety here. In a partial search, the limit on states also limits the steps. Walks of one step are so many
+ * that they take every first step.
+ */
+export function drawWalks(dice: Dice, whole: Configuration, oracle: Oracle): Trial {
+  const { below, oneIn } = dice;
+  const { options, sizeLimits } = drawTrial(dice, whole, oracle);
+  const properties = whole.properties.filter(
+    ({ name, kind }) => !isLiveness(kind) && oracle.verdicts.has(name) && oneIn(2),
+  );
+  const limits = oneIn(2) ? { depth: 1, states: 2000 } : { depth: 2 + below(20), states: 200 };
+  return {
+    configuration: { ...whole, properties },
+    options: { ...options, strategy: 'random', seed: 1 + below(100), isPartial: true, limits },
+    sizeLimits,
+  };
+}
+
 /** A limit that cuts the search short, or one that just suffices. */
 const drawLimit = ({ below, pick }: Dice, { unreduced: { states, depth } }: Oracle): SearchLimits =>
   pick({ states }, { states }, { states: 1 + below(states) }, { depth: 1 + below(depth + 1) });
@@ -81,6 +99,8 @@ function drawSizeLimits({ below, oneIn, pick }: Dice, states: number): Partial<S
     // A shard that grows writes several megabytes.
     ...(oneIn(40) && { shardLoad: 1 / 2500, shardBytes: pick(0, 2 ** 30) }),
     reviews: [review, 2 * review],
+    earlyReviews: [Math.ceil(review / 4)],
+    recentOrbits: 4 ** (review % 5),
     ...(oneIn(2) && { minCapacity: pick(1, 2), maxCapacity: pick(2, 8, 512) }),
   };
 }

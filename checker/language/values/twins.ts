@@ -4,6 +4,7 @@ import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical
 import { ProcessId } from './process-id.ts';
 import { withoutVainSearches } from './refused-calls.ts';
 import { isRising } from './rising.ts';
+import { ownFieldsOf } from './value.ts';
 import { type Reorder, withParts } from './with-parts.ts';
 
 const asGiven: Reorder = (items) => items;
@@ -55,7 +56,8 @@ export class Copier {
   #copied(value: object): object {
     // `withParts` returns a record itself if none of its fields change. The new one lacks private fields of its class, which no key
     // shows: a function that reads them fails.
-    const own = Record.isRecord(value) ? value.asMutable().asImmutable() : value;
+    const own =
+      Record.isRecord(value) && ownFieldsOf(value) === 0 ? value.asMutable().asImmutable() : value;
     const copy = withParts(own, this.copyOf, this.reordered);
     if (Array.isArray(copy) || isPlain(copy)) Object.freeze(copy);
     // All parts are already frozen; `stateValue` would visit them once more.

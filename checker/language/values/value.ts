@@ -9,8 +9,8 @@ type Maker = (fields: object) => object;
 /** For objects by the names of their fields, in the order that they have. */
 const makers = new Map<string, Maker>();
 
-/** For the prototype of the records of each maker, how many fields they have. */
-const ownFields = new WeakMap<object, number>();
+/** For the prototype of the records of each maker, the names of their fields. */
+const ownFields = new WeakMap<object, readonly string[]>();
 
 /**
  * Makes an object that sets and maps compare by its fields; they compare plain objects by identity. The result has the type of the given
@@ -38,7 +38,20 @@ export function value<Given extends object>(fields: Given): Given {
 
 /** The number of fields that a record has as own properties: 0, unless `value` made it. */
 export const ownFieldsOf = (record: object): number =>
-  ownFields.get(Object.getPrototypeOf(record)) ?? 0;
+  ownFields.get(Object.getPrototypeOf(record))?.length ?? 0;
+
+/** A new record with a replacement for each field; undefined unless `value` made this one. */
+export function valueWithParts(
+  record: object,
+  change: (part: unknown) => unknown,
+): object | undefined {
+  const prototype: object = Object.getPrototypeOf(record);
+  const names = ownFields.get(prototype);
+  if (names === undefined) return undefined;
+  const copy = Object.create(prototype);
+  for (const name of names) copy[name] = change(Reflect.get(record, name));
+  return Object.freeze(copy);
+}
 
 function makerFor(names: readonly string[]): Maker {
   const key = JSON.stringify(names);
@@ -88,7 +101,9 @@ function makerOf(names: readonly string[]): Maker {
     },
     equals(this: Fields, other: unknown) {
       const fields: Fields = Object(other);
-      if (Object.getPrototypeOf(fields) !== prototype) return equalsOther.call(this, other);
+      // The records of another maker have other fields.
+      if (Object.getPrototypeOf(fields) !== prototype)
+        return ownFieldsOf(fields) === 0 && equalsOther.call(this, other);
       return this === other || names.every((name) => is(this[name], fields[name]));
     },
     wasAltered: () => true,
@@ -99,6 +114,6 @@ function makerOf(names: readonly string[]): Maker {
         : make(this);
     },
   });
-  ownFields.set(prototype, names.length);
+  ownFields.set(prototype, names);
   return make;
 }

@@ -1,5 +1,6 @@
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
+import { valueWithParts } from './value.ts';
 
 /**
  * Puts items whose order has no meaning into another order.
@@ -15,24 +16,39 @@ export type Reorder = <Item>(items: readonly Item[], areFields?: boolean) => rea
 export function withParts(
   value: object,
   change: (part: unknown) => unknown,
-  reordered: Reorder = (items) => items,
+  reordered = asGiven,
 ): object {
   // `map` alone would make an array of the same class and context.
   if (Array.isArray(value)) return [...value].map(change);
-  if (Record.isRecord(value)) return recordWithParts(value, change);
+  if (Object.getPrototypeOf(value) === Object.prototype)
+    return objectWithParts(value, change, reordered);
+  if (Record.isRecord(value))
+    return valueWithParts(value, change) ?? recordWithParts(value, change);
   if (List.isList(value)) return List(value.toArray().map(change));
-  const entry = ([key, item]: readonly [unknown, unknown]): [string, unknown] =>
-    // Map keys can have any type; Map and fromEntries accept what the original had.
-    [change(key) as string, change(item)];
-  if (OrderedMap.isOrderedMap(value)) return OrderedMap(value.toArray().map(entry));
-  if (Map.isMap(value)) return Map(reordered(value.toArray()).map(entry));
+  if (OrderedMap.isOrderedMap(value)) return OrderedMap(changedEntries(value.toArray(), change));
+  if (Map.isMap(value)) return Map(changedEntries(reordered(value.toArray()), change));
   if (OrderedSet.isOrderedSet(value)) return OrderedSet(value.toArray().map(change));
   if (Set.isSet(value)) return Set(reordered(value.toArray()).map(change));
   if (Stack.isStack(value)) return Stack(value.toArray().map(change));
-  // Unlike an assignment, fromEntries keeps a field named __proto__.
-  return Object.fromEntries(
-    reordered(Object.entries(value), true).map(([name, item]) => [name, change(item)]),
-  );
+  return objectWithParts(value, change, reordered);
+}
+
+const asGiven: Reorder = (items) => items;
+
+const changedEntries = (
+  entries: readonly (readonly [unknown, unknown])[],
+  change: (part: unknown) => unknown,
+): [unknown, unknown][] => entries.map(([key, item]) => [change(key), change(item)]);
+
+function objectWithParts(value: object, change: (part: unknown) => unknown, reordered: Reorder) {
+  let copy: { [name: string]: unknown } = {};
+  for (const name of reordered(Object.keys(value), true)) {
+    const item = change(Reflect.get(value, name));
+    // An assignment would lose a field of this name.
+    if (name === '__proto__') copy = { ...copy, [name]: item };
+    else copy[name] = item;
+  }
+  return copy;
 }
 
 const recordWithParts = (record: Record<object>, change: (part: unknown) => unknown): object =>

@@ -8,7 +8,7 @@ export const MAX_BLOCK = 2 ** 9;
 export const sizeLimits = {
   /** The maximum number of nodes in the decision tree of one function. A full tree is cleared, and results that repeat soon return. */
   treeNodes: 2 ** 20,
-  /** The maximum size of the kernel's memo table for a state-machine model. A protocol's table grows only with its interned values. */
+  /** The maximum size of a state-machine model's memo table in the kernel, and of its terms of orbit fingerprints. A protocol's table grows only with its interned values. */
   tableBytes: 2 ** 26,
   /** The number of entries that are always stored, even for a function whose inputs hardly ever repeat. */
   minEntries: 2 ** 14,
@@ -32,6 +32,10 @@ export const sizeLimits = {
   shardBytes: 2 ** 30,
   /** The numbers of states at which a search considers splitting collections. Only counts decide, so that every run decides alike. */
   reviews: [2_000, 16_000, 128_000],
+  /** Testing a symmetry makes the states before a restart many times as costly, so a search with one also has these reviews. */
+  earlyReviews: [100, 400],
+  /** The number of orbit fingerprints that are remembered, a power of two. */
+  recentOrbits: 2 ** 20,
   /** The minimum and maximum number of slots for one split collection. */
   minCapacity: 8,
   maxCapacity: 512,

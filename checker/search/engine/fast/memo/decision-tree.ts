@@ -152,7 +152,10 @@ export function addEntry(
     id = idOf(read);
     knownReads.push(read);
   }
-  const others = reads.filter((read) => !knownReads.includes(read));
+  // `includes` is guarded during a search, which makes it slow, and a pure function repeats the known reads in their order.
+  const others = knownReads.every((read, at) => reads[at] === read)
+    ? reads.slice(knownReads.length)
+    : reads.filter((read) => !knownReads.includes(read));
   noteReads(tree, others);
   for (const read of others) {
     node = addChild(tree, node, id, read);

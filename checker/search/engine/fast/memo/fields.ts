@@ -21,8 +21,8 @@ export class FieldIds {
 
   /** Returns undefined if there are too many fields. */
   numberOf(name: string): number | undefined {
-    const index = this.#names.indexOf(name);
-    if (index >= 0) return index + 1;
+    // `indexOf` is guarded during a search, which makes it slow.
+    for (let at = 0; at < this.#names.length; at++) if (this.#names[at] === name) return at + 1;
     if (this.#names.length === MAX_FIELDS) return undefined;
     this.#values.push(new Interner());
     this.#tables.push(growingInts(1 << 5));
@@ -82,34 +82,47 @@ export function trackFields(value: unknown, note: (field?: string) => void): unk
     note();
     return value;
   }
-  return new Proxy(value, {
-    get(target, name) {
-      if (typeof name === 'string' && hasField(target, name)) {
-        note(name);
-        return Reflect.get(target, name);
-      }
-      note();
-      if (name === REAL) return target;
-      const member: unknown = Reflect.get(target, name);
-      // Binding a class would hide its static members.
-      const isMethod = typeof member === 'function' && name !== 'constructor';
-      return isMethod ? member.bind(target) : member;
-    },
-    getPrototypeOf(target) {
-      note();
-      return Reflect.getPrototypeOf(target);
-    },
-    has(target, name) {
-      note();
-      return Reflect.has(target, name);
-    },
-    ownKeys(target) {
-      note();
-      return Reflect.ownKeys(target);
-    },
-    getOwnPropertyDescriptor(target, name) {
-      note();
-      return Reflect.getOwnPropertyDescriptor(target, name);
-    },
-  });
+  return new Proxy(value, new FieldTracker(note));
+}
+
+/** A class, because creating the traps for each call would cost more than most calls. */
+class FieldTracker implements ProxyHandler<object> {
+  readonly #note: (field?: string) => void;
+
+  constructor(note: (field?: string) => void) {
+    this.#note = note;
+  }
+
+  get(target: object, name: string | symbol): unknown {
+    if (typeof name === 'string' && hasField(target, name)) {
+      this.#note(name);
+      return Reflect.get(target, name);
+    }
+    this.#note();
+    if (name === REAL) return target;
+    const member: unknown = Reflect.get(target, name);
+    // Binding a class would hide its static members.
+    const isMethod = typeof member === 'function' && name !== 'constructor';
+    return isMethod ? member.bind(target) : member;
+  }
+
+  getPrototypeOf(target: object): object | null {
+    this.#note();
+    return Reflect.getPrototypeOf(target);
+  }
+
+  has(target: object, name: string | symbol): boolean {
+    this.#note();
+    return Reflect.has(target, name);
+  }
+
+  ownKeys(target: object): (string | symbol)[] {
+    this.#note();
+    return Reflect.ownKeys(target);
+  }
+
+  getOwnPropertyDescriptor(target: object, name: string | symbol): PropertyDescriptor | undefined {
+    this.#note();
+    return Reflect.getOwnPropertyDescriptor(target, name);
+  }
 }

@@ -100,8 +100,9 @@ export class ProtocolComponents implements Components {
 
   history(reader: Reader): unknown {
     const first = this.#processes + 1;
-    const make = () => this.#history.value(new Renumbered(reader, first));
-    return reader.objectOf('the history', first, this.#history.count, make);
+    return reader.objectOf('the history', first, this.#history.count, () =>
+      this.#history.value(new Renumbered(reader, first)),
+    );
   }
 
   faultsSoFar(reader: Reader): World<unknown>['faults'] {

@@ -43,6 +43,8 @@ export class ProtocolSteps implements Steps {
   readonly #eventTables = new Map<number, number>();
   /** The history slots that events read or write. */
   readonly #eventSlots = new Set<number>();
+  /** For each process, the local state and inbox that were read last, and their id. Consecutive rows share most of them. */
+  readonly #latest: Int32Array;
   #isStale = false;
   /** The number of conditions that the kernel's evaluated arrays cover. */
   #conditions = -1;
@@ -54,6 +56,7 @@ export class ProtocolSteps implements Steps {
     const { kernel } = memory;
     const processes = parts.values.processes.length;
     this.#processes = processes;
+    this.#latest = new Int32Array(3 * processes).fill(-1);
     this.#width = processes + 1 + parts.history.count;
     for (let process = 0; process < processes; process++)
       this.#newMemoTable([1 + process, 1 + processes + process], (table, row) =>
@@ -81,11 +84,19 @@ export class ProtocolSteps implements Steps {
   read(row: number, state = new Int32Array(this.#width)): Int32Array {
     const { slots } = this.#memory;
     const { processStates } = this.#parts;
+    const latest = this.#latest;
     const count = this.#processes;
     const first = this.#memory.firstSlot(row);
     for (let process = 0; process < count; process++) {
-      const local = first + 1 + process;
-      state[process] = processStates[process]!.idOf(slots[local]!, slots[local + count]!);
+      const local = slots[first + 1 + process]!;
+      const inbox = slots[first + 1 + process + count]!;
+      const at = 3 * process;
+      if (latest[at] !== local || latest[at + 1] !== inbox) {
+        latest[at + 2] = processStates[process]!.idOf(local, inbox);
+        latest[at] = local;
+        latest[at + 1] = inbox;
+      }
+      state[process] = latest[at + 2]!;
     }
     state[count] = slots[first]!;
     for (let slot = count + 1; slot < state.length; slot++)

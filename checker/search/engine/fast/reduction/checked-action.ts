@@ -1,4 +1,5 @@
-import { pairsOf } from '../slots/writes.ts';
+import type { Note } from '../memo/memo.ts';
+import { pairsOf, type Writes } from '../slots/writes.ts';
 import type { MemoisedAction } from '../system/memoised-action.ts';
 import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
 
@@ -20,19 +21,29 @@ export const checkedAction = (
     counted,
     isNonEmpty: (state) => partsAfter(0).some((part) => part.ask(state).length > 0),
     result: (image, transform, note) => {
-      const alternatives = partsAfter(transform).flatMap((part) => part.askWithReads(image, note));
-      const texts = alternatives.map((writes) =>
-        pairsOf(writes)
-          .filter(([slot, id]) => {
-            // Whether a write changes anything depends on the slot's current value.
-            note(slot, 0);
-            return image[slot] !== id;
-          })
-          .map(([slot, id]) => mapBack(transform, slot, id))
-          .sort(([a], [b]) => a - b)
-          .map((written) => written.join('='))
-          .join(' '),
-      );
+      const texts: string[] = [];
+      // A `forEach` over a split Set has hundreds of parts, so this avoids `flatMap`, which is slow.
+      for (const part of partsAfter(transform))
+        for (const writes of part.askWithReads(image, note))
+          texts.push(
+            textOf(
+              changesOf(writes, image, note).map(([slot, id]) => mapBack(transform, slot, id)),
+            ),
+          );
       return texts.sort().join(' or ');
     },
   });
+
+/** The writes that change a state. Whether one does depends on the slot's current value. */
+const changesOf = (writes: Writes, state: Int32Array, note: Note) =>
+  pairsOf(writes).filter(([slot, id]) => {
+    note(slot, 0);
+    return state[slot] !== id;
+  });
+
+function textOf(changes: (readonly [slot: number, value: number | string])[]): string {
+  let text = '';
+  for (const [slot, value] of changes.sort(([a], [b]) => a - b))
+    text += `${text && ' '}${slot}=${value}`;
+  return text;
+}

@@ -23,6 +23,8 @@ export class CheckedHandlers implements Handlers {
   readonly #values: ProtocolValues;
   readonly #keepsInitial: boolean;
   readonly #checked: CheckedFunction<Call, Results>;
+  readonly #receive: Call['run'] = (process, local, envelope) =>
+    this.#handlers.receive(process, local, envelope);
 
   constructor(handlers: Handlers, values: ProtocolValues, transforms: ProtocolTransformations) {
     this.#handlers = handlers;
@@ -34,7 +36,8 @@ export class CheckedHandlers implements Handlers {
       {
         evaluate: ({ run, process, local, envelope }) => run(process, local, envelope),
         transformInput: (call, transform) => ({
-          ...call,
+          what: call.what,
+          run: call.run,
           process: images.process(call.process, transform),
           local: call.local < 0 ? NONE : images.local(call.local, transform),
           envelope: call.envelope < 0 ? NONE : images.envelope(call.envelope, transform),
@@ -45,14 +48,18 @@ export class CheckedHandlers implements Handlers {
             local: images.local(result.local, transform),
             batches: images.batches(result.batches, transform),
           })),
-        keyOf,
+        areEqual,
         placeOf: ({ what, process }) =>
           `${values.name}: ${what} of role ${values.process(process).roleName}`,
         inputText: (call) => this.#inputText(call),
         resultText: (results = []) =>
           results.map((one) => this.#resultText(one)).join(' or ') || 'nothing',
       },
-      ({ what, process, local, envelope }) => `${what} ${process} ${local} ${envelope}`,
+      ({ what, process, local, envelope }) => [
+        what,
+        (local - NONE) * values.processes.length + process,
+        envelope - NONE,
+      ],
     );
   }
 
@@ -62,8 +69,12 @@ export class CheckedHandlers implements Handlers {
   }
 
   act(process: number, local: number, action: string): readonly HandlerResult[] {
-    const act = (one: number, state: number) => this.#handlers.act(one, state, action);
-    return this.#results(`action "${action}"`, act, process, local);
+    return this.#results(
+      `action "${action}"`,
+      (one, state) => this.#handlers.act(one, state, action),
+      process,
+      local,
+    );
   }
 
   serve(process: number, local: number, timer: string): readonly HandlerResult[] {
@@ -73,8 +84,7 @@ export class CheckedHandlers implements Handlers {
 
   receive(process: number, local: number, envelope: number): Results {
     const what = `handler "${this.#values.message(envelope).kind}"`;
-    const run: Call['run'] = (...call) => this.#handlers.receive(...call);
-    return this.#checked.evaluate({ what, process, local, envelope, run });
+    return this.#checked.evaluate({ what, run: this.#receive, process, local, envelope });
   }
 
   crash(process: number, local: number): readonly HandlerResult[] {
@@ -113,7 +123,7 @@ export class CheckedHandlers implements Handlers {
     process: number,
     local: number,
   ): readonly HandlerResult[] {
-    return this.#checked.evaluate({ what, process, local, envelope: NONE, run }) ?? [];
+    return this.#checked.evaluate({ what, run, process, local, envelope: NONE }) ?? [];
   }
 
   #inputText({ process, local, envelope }: Call): string {
@@ -135,6 +145,20 @@ export class CheckedHandlers implements Handlers {
     return [canonicalKey(this.#values.local(local)), ...left].join(', ');
   }
 }
+
+/** Results mostly come in the same order, and then need no keys. */
+const areEqual = (one: Results, other: Results): boolean =>
+  (one?.length === other?.length && one?.every((result, at) => isSame(result, other![at]!))) ||
+  keyOf(one) === keyOf(other);
+
+const isSame = (one: HandlerResult, other: HandlerResult): boolean =>
+  one.local === other.local &&
+  one.failure === other.failure &&
+  one.batches.length === other.batches.length &&
+  one.batches.every(
+    ({ to, envelopes }, at) =>
+      to === other.batches[at]!.to && envelopes === other.batches[at]!.envelopes,
+  );
 
 /** A key that does not depend on the order of the results. */
 const keyOf = (results: Results): string =>

@@ -1,4 +1,5 @@
 import { areGuardsOn, onImage } from '../memo/call-context.ts';
+import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Transformations } from './transformations.ts';
 
 /** A model function that must be equivariant: transforming its input must transform its result in the same way. */
@@ -6,8 +7,7 @@ export interface Equivariant<Input, Result> {
   evaluate(input: Input): Result;
   transformInput(input: Input, transform: number): Input;
   transformResult(result: Result, transform: number): Result;
-  /** Returns equal keys exactly for equal results. */
-  keyOf(result: Result): string;
+  areEqual(one: Result, other: Result): boolean;
   /** Names the function, or the part of it whose results differ, such as `raft: handler "vote" of role server`. */
   placeOf(input: Input, result: Result, other: Result): string;
   inputText(input: Input): string;
@@ -28,17 +28,14 @@ export function checkEquivariance<Input, Result>(
 ): Result {
   const result = tested.evaluate(input);
   if (!areGuardsOn()) return result;
-  const differsBy = (transform: number): boolean => {
-    const image = tested.transformInput(input, transform);
-    const other = onImage(() => tested.evaluate(image));
-    keep?.(image, other);
-    return tested.keyOf(tested.transformResult(result, transform)) !== tested.keyOf(other);
-  };
-  const transform = samples.find(differsBy);
+  const call = { tested, input, result, keep };
+  const transform = samples.find((one) => differs(call, one));
   if (transform === undefined) return result;
   const image = tested.transformInput(input, transform);
   const other = onImage(() => tested.evaluate(image));
-  const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, differsBy);
+  const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (one) =>
+    differs(call, one),
+  );
   throw new ErrorClass(
     `${tested.placeOf(input, result, other)} ${fault}.\n` +
       `  input: ${tested.inputText(input)}\n  result: ${tested.resultText(result, input)}\n` +
@@ -46,17 +43,40 @@ export function checkEquivariance<Input, Result>(
   );
 }
 
+interface TestedCall<Input, Result> {
+  readonly tested: Equivariant<Input, Result>;
+  readonly input: Input;
+  readonly result: Result;
+  readonly keep: ((input: Input, result: Result) => void) | undefined;
+}
+
+/** Whether the result for a transformed input differs from the transformed result. */
+function differs<Input, Result>(
+  { tested, input, result, keep }: TestedCall<Input, Result>,
+  transform: number,
+): boolean {
+  const image = tested.transformInput(input, transform);
+  const other = onImage(() => tested.evaluate(image));
+  keep?.(image, other);
+  return !tested.areEqual(tested.transformResult(result, transform), other);
+}
+
+/** Identifies an input by a name and two non-negative integers. */
+type InputKey = readonly [name: string, first: number, second: number];
+
 /** Memoises a function, and tests its equivariance on each new input. */
 export class CheckedFunction<Input, Result> {
   readonly #transforms: Transformations;
   readonly #tested: Equivariant<Input, Result>;
-  readonly #inputKey: (input: Input) => string;
-  readonly #known = new Map<string, { readonly result: Result }>();
+  readonly #inputKey: (input: Input) => InputKey;
+  /** For each name, the indices in `#results`. */
+  readonly #indices = new Map<string, PairTable>();
+  readonly #results: Result[] = [];
 
   constructor(
     transforms: Transformations,
     tested: Equivariant<Input, Result>,
-    inputKey: (input: Input) => string,
+    inputKey: (input: Input) => InputKey,
   ) {
     this.#transforms = transforms;
     this.#tested = tested;
@@ -64,18 +84,28 @@ export class CheckedFunction<Input, Result> {
   }
 
   evaluate(input: Input): Result {
-    const key = this.#inputKey(input);
-    const known = this.#known.get(key);
-    if (known !== undefined) return known.result;
-    const keep = (image: Input, result: Result) =>
-      void this.#known.set(this.#inputKey(image), { result });
-    const result = checkEquivariance(
-      this.#transforms,
-      this.#tested,
-      input,
-      this.#transforms.isExhaustive ? keep : undefined,
-    );
-    this.#known.set(key, { result });
+    const [name, first, second] = this.#inputKey(input);
+    const known = findPair(this.#indicesOf(name), first, second);
+    if (known >= 0) return this.#results[known]!;
+    const keep = this.#transforms.isExhaustive ? this.#keep : undefined;
+    const result = checkEquivariance(this.#transforms, this.#tested, input, keep);
+    this.#keep(input, result);
     return result;
+  }
+
+  readonly #keep = (input: Input, result: Result): void => {
+    const [name, first, second] = this.#inputKey(input);
+    const indices = this.#indicesOf(name);
+    const known = findPair(indices, first, second);
+    if (known >= 0) this.#results[known] = result;
+    else setPair(indices, first, second, this.#results.push(result) - 1);
+  };
+
+  #indicesOf(name: string): PairTable {
+    const known = this.#indices.get(name);
+    if (known !== undefined) return known;
+    const indices = pairTable();
+    this.#indices.set(name, indices);
+    return indices;
   }
 }

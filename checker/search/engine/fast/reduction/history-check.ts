@@ -33,7 +33,7 @@ export class HistoryCheck {
         event: transforms.images.events.image(event, transform),
       }),
       transformResult: imageOf,
-      keyOf: (state) => state.subarray(firstSlot).join(),
+      areEqual: (one, other) => one.every((id, slot) => slot < firstSlot || id === other[slot]),
       placeOf: () => `${values.name}: history record`,
       inputText: ({ state, event }) =>
         `${historyText(state)} and ${canonicalKey(values.events.valueOf(event))}`,

@@ -46,6 +46,7 @@ export abstract class ProtocolImages<Values extends Images = Images> {
 
   /** The image of the messages sent in one step, sorted by receiver. */
   batches(batches: readonly MessageBatch[], transform: number): readonly MessageBatch[] {
+    if (batches.length === 0) return batches;
     const { batches: tuples } = this.values;
     return batches
       .map(({ to, envelopes }) => {

@@ -68,8 +68,9 @@ export class Representatives {
     if (after !== undefined) this.#successors.push({ after, representative: state.slice() });
   }
 
-  /** The unreduced successors of the current state that have this representative. */
+  /** The unreduced successors of the current state that have this representative. If none was reduced, a successor stands for itself. */
   representedBy(state: Int32Array): readonly Int32Array[] {
+    if (this.#successors.length === 0) return [state];
     return this.#successors
       .filter(({ representative }) => representative.every((id, slot) => state[slot] === id))
       .map(({ after }) => after);

@@ -95,7 +95,7 @@ export class SymmetryCheck {
         ),
       transformInput: (_, transform) => transform,
       transformResult: (text) => text,
-      keyOf: (text) => text,
+      areEqual: (one, other) => one === other,
       placeOf: () => place,
       inputText: (transform) => states.describe(imageBy(transform)),
       resultText: (text, transform) => (transform === 0 ? text : `${text}${transforms.translated}`),

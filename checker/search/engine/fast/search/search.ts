@@ -183,7 +183,7 @@ export class Search implements Stoppable {
   /** Empties the visited set. A state that is found again gets another number, and counts again. */
   forgetVisited(): void {
     this.#visited.clear();
-    this.#memory.forgetRecent();
+    this.expander.forgetRecent();
   }
 
   /** Computes the fingerprint of a state, and leaves its row at `expander.rows`. */

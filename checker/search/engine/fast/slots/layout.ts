@@ -11,8 +11,8 @@ import { familyKeys, type Layout, LayoutChange, type Slots } from './slots.ts';
 
 /** A collection is split only if it has a distinct value for every this many states. */
 const STATES_PER_VALUE = 64;
-/** Split collections give no signatures, so finding a representative may try the whole symmetry group. */
-const MAX_GROUP = 120;
+/** Split collections give no signatures, so identifying an orbit takes time in proportion to the symmetry group. */
+const MAX_GROUP = 720;
 
 /** A shift of rising numbers would need slots for unboundedly many keys. */
 const canSplit = (configuration: Configuration, options: SearchOptions): boolean =>
@@ -40,24 +40,27 @@ export function initialLayout(configuration: Configuration, options: SearchOptio
 export function splitReviewer(
   configuration: Configuration,
   options: SearchOptions,
-  { calls, slotLayout }: CompiledModel,
+  { calls, slotLayout, symmetry }: CompiledModel,
   restored = 0,
 ): (states: number) => void {
   const isAutomatic = options.engine === 'auto' && canSplit(configuration, options);
-  const pending = isAutomatic ? sizeLimits.reviews.filter((states) => states > restored) : [];
+  const early = symmetry ? sizeLimits.earlyReviews : [];
+  const all = [...early, ...sizeLimits.reviews].sort((a, b) => a - b);
+  const pending = isAutomatic ? all.filter((states) => states > restored) : [];
   return (states) => {
     if (states < (pending[0] ?? Infinity)) return;
-    pending.shift();
-    const split = slotLayout && calls.runs >= states / 2 ? worthSplitting(slotLayout, states) : [];
+    // Among a few states, only a collection with more values than there are states stands out.
+    const values = early.includes(pending.shift()!) ? states : states / STATES_PER_VALUE;
+    const split = slotLayout && calls.runs >= states / 2 ? worthSplitting(slotLayout, values) : [];
     if (split.length > 0) throw new LayoutChange('', Object.fromEntries(split));
   };
 }
 
 /** The collections with many values and few keys, each with a capacity that leaves room for more keys. */
-const worthSplitting = ({ fields, layout }: Slots, states: number) =>
+const worthSplitting = ({ fields, layout }: Slots, minValues: number) =>
   fields.flatMap(({ name, keys, split, values: { all } }): [string, number][] => {
     if (keys || split || layout.whole.includes(name)) return [];
-    if (all.length < states / STATES_PER_VALUE || !all.every(kindOf)) return [];
+    if (all.length < minValues || !all.every(kindOf)) return [];
     const { size } = ImmutableSet(all.flatMap((one) => entriesOf(one).map(([key]) => key)));
     if (size > sizeLimits.maxCapacity / 2 || size > all.length / 2) return [];
     return [[name, size <= sizeLimits.minCapacity ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];

@@ -6,6 +6,7 @@ import { canSpeculate, currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Interner } from '../memo/interner.ts';
 import { ABSENT, ARRAY, type Entry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
+import { LazyArray, type Method } from './lazy-array.ts';
 
 /** The property through which a proxy exposes its `TrackedCollection`. */
 const HANDLER = Symbol('handler');
@@ -28,7 +29,6 @@ interface Seen {
   readonly clones: unknown[];
 }
 
-type Method = (...given: readonly unknown[]) => unknown;
 /** A key whose item differs from that in the state, with its index or -1. */
 type Change = readonly [key: unknown, item: unknown, index: number];
 
@@ -154,25 +154,11 @@ export class TrackedCollection implements ProxyHandler<object> {
   /** The members as an array that is filled only when something other than a speculative method needs it. */
   #lazyArray(): unknown[] {
     if (!canSpeculate()) return this.#members();
-    const array: unknown[] = [];
-    let isFilled = false;
-    const filled = (): unknown[] => {
-      if (!isFilled) array.push(...this.#members());
-      isFilled = true;
-      return array;
-    };
-    const traps = Object.getOwnPropertyNames(Reflect).map((trap) => [
-      trap,
-      (_: unknown, ...given: readonly unknown[]) => Reflect.get(Reflect, trap)(filled(), ...given),
-    ]);
-    const get = (_: unknown, name: string | symbol) => {
-      if (name === REAL) return [...filled()];
-      const onAll = (given: readonly unknown[]) => Reflect.get(filled(), name).apply(array, given);
-      const isMethod = !isFilled && typeof name === 'string' && name in array;
-      const method = isMethod ? this.#speculative(name, (some) => some, onAll) : undefined;
-      return method ?? Reflect.get(filled(), name);
-    };
-    return new Proxy(array, { ...Object.fromEntries(traps), get });
+    const handler = new LazyArray(
+      () => this.#members(),
+      (name, onAll) => this.#speculative(name, (some) => some, onAll),
+    );
+    return new Proxy(handler.array, handler);
   }
 
   /**
@@ -202,11 +188,11 @@ export class TrackedCollection implements ProxyHandler<object> {
   #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
     const found: Entry[] = [];
     for (const [key, index] of this.#candidates()) {
-      const isPresent = () => this.#itemAt(key, index) !== ABSENT;
       const isRead = index in this.#seen.items;
-      if (isRead && !isPresent()) continue;
-      const result = isRead ? callback(key) : speculate(callback, key, isPresent);
-      if (result !== ABSENT && isRelevant(result) && isPresent()) found.push([key, result]);
+      if (isRead && !this.#has(key, index)) continue;
+      const result = isRead ? callback(key) : speculate(callback, key, () => this.#has(key, index));
+      if (result !== ABSENT && isRelevant(result) && this.#has(key, index))
+        found.push([key, result]);
       if (isOneEnough && found.length > 0) break;
     }
     return found;
@@ -219,18 +205,18 @@ export class TrackedCollection implements ProxyHandler<object> {
   #candidates(): readonly (readonly [key: unknown, index: number])[] {
     const { kind, keys } = this.split;
     if (kind === LIST || kind === ARRAY) return keys.map((key, index) => [key, index]);
-    const all = [...keys.keys()];
+    const copier = currentCopier();
+    const indices: number[] = [];
     // A purity test visits only real members, in another order, and so also tests that speculation makes no difference.
-    const indices =
-      currentCopier()?.reordered(all.filter((at) => this.#stored(at) !== ABSENT)) ?? all;
-    return [
-      ...indices
-        .filter((index) => this.changes.every((change) => change[2] !== index))
-        .map((index) => [this.keyAt(index), index] as const),
-      ...this.changes.flatMap(([key, item, index]) =>
-        item === ABSENT ? [] : [[key, index] as const],
-      ),
-    ];
+    for (let index = 0; index < keys.length; index++)
+      if (copier === undefined || this.#stored(index) !== ABSENT) indices.push(index);
+    const candidates: (readonly [key: unknown, index: number])[] = [];
+    for (const index of copier?.reordered(indices) ?? indices)
+      if (this.changes.every((change) => change[2] !== index))
+        candidates.push([this.keyAt(index), index]);
+    for (const [key, item, index] of this.changes)
+      if (item !== ABSENT) candidates.push([key, index]);
+    return candidates;
   }
 
   /** The key of a slot, as this call sees it. */
@@ -240,6 +226,10 @@ export class TrackedCollection implements ProxyHandler<object> {
     if (copier === undefined) return key;
     this.#seen.clones[index] ??= copier.copyOf(key);
     return this.#seen.clones[index];
+  }
+
+  #has(key: unknown, index: number): boolean {
+    return this.#itemAt(key, index) !== ABSENT;
   }
 
   #itemOf(key: unknown): unknown {

@@ -41,8 +41,9 @@ class TrackedState extends TrackedObject {
     if (split)
       return this.once(name, () => {
         reader.noteSplit();
-        const make = () => trackedCollection({ slot, split, values }, reader);
-        return reader.objectOf(name, slot, split.capacity, make);
+        return reader.objectOf(name, slot, split.capacity, () =>
+          trackedCollection({ slot, split, values }, reader),
+        );
       });
     const copier = currentCopier();
     if (keys === undefined) {
@@ -50,8 +51,9 @@ class TrackedState extends TrackedObject {
       return copier ? this.once(name, () => values.inputOf(id)) : values.valueOf(id);
     }
     return this.once(name, () => {
-      const make = () => TrackedFamily.mapOf({ field, keys, reader, copies: [] });
-      const map = reader.objectOf(name, slot, keys.length, make);
+      const map = reader.objectOf(name, slot, keys.length, () =>
+        TrackedFamily.mapOf({ field, keys, reader, copies: [] }),
+      );
       // Clones outlive the call, but the reader does not.
       return copier && this.#isForProperties
         ? copier.oneOf(map, () => Reflect.get(map, REAL))

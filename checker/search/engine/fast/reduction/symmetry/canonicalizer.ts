@@ -18,6 +18,8 @@ export class Canonicalizer {
   readonly #compared: readonly Int32Array[];
   /** The members, sorted by signature. */
   readonly #order: Int32Array;
+  /** The signature of each member in its first slot, which mostly decides the order. */
+  readonly #signatures: Int32Array;
   readonly #image: Int32Array;
   /** For each permutation and slot, the slot that its value moves to. The first `#placed` permutations are filled in. */
   #targets: Int32Array = new Int32Array(1 << 8);
@@ -36,6 +38,7 @@ export class Canonicalizer {
     this.layout = layout;
     this.permutations = permutations;
     this.#order = new Int32Array(permutations.members.count);
+    this.#signatures = new Int32Array(permutations.members.count);
     this.#image = new Int32Array(width);
     this.#owner = new Int32Array(width).fill(-1);
     this.#row = new Int32Array(width);
@@ -55,18 +58,22 @@ export class Canonicalizer {
   /** Replaces a state with its representative, in place. */
   canonicalize(state: Int32Array): void {
     const order = this.#order;
+    const signatures = this.#signatures;
     let tied = false;
     for (const { start, end } of this.permutations.members.ranges) {
       for (let member = start; member < end; member++) {
+        const signature = this.#firstSignature(state, member);
         let place = member;
         let difference = 1;
         while (place > start) {
-          difference = this.compare(state, order[place - 1]!, member);
+          const other = order[place - 1]!;
+          difference = signatures[other]! - signature || this.compare(state, other, member);
           if (difference <= 0) break;
           order[place] = order[place - 1]!;
           place--;
         }
         order[place] = member;
+        signatures[member] = signature;
         tied ||= difference === 0;
       }
     }
@@ -79,6 +86,12 @@ export class Canonicalizer {
     if (permutation === 0) return;
     this.imageOf(state, permutation, this.#image);
     for (let slot = 0; slot < this.#image.length; slot++) state[slot] = this.#image[slot]!;
+  }
+
+  #firstSignature(state: Int32Array, member: number): number {
+    const slots = this.#compared[member]!;
+    if (slots.length === 0) return 0;
+    return this.layout.values[slots[0]!]!.signature(state[slots[0]!]!, member);
   }
 
   /** Writes the permuted state into `into`. */

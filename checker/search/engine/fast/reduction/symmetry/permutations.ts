@@ -22,6 +22,7 @@ export class Permutations {
   #to: Int32Array = new Int32Array(1 << 8);
   /** For each pair of members, the id of their transposition, or 0 if it has not been interned yet. */
   readonly #exchanges: Int32Array;
+  readonly #inverses: number[] = [];
 
   constructor(members: Members) {
     this.members = members;
@@ -72,7 +73,8 @@ export class Permutations {
 
   inverseOf(permutation: number): number {
     const start = permutation * this.#count;
-    return this.numberOf(this.#to.slice(start, start + this.#count));
+    this.#inverses[permutation] ??= this.numberOf(this.#to.slice(start, start + this.#count));
+    return this.#inverses[permutation];
   }
 
   /** The adjacent transpositions within each class, which generate the group. */

@@ -4,6 +4,7 @@ import type { Interner } from '../../memo/interner.ts';
 import type { Permutations } from './permutations.ts';
 import { PermutedValues } from './permuted-values.ts';
 import { permutedKey, rename } from './rename.ts';
+import { SharedImages } from './shared-images.ts';
 
 /** Memoises the permuted images and the signatures of an interner's values. */
 export function permutedInterner(interner: Interner, permutations: Permutations): PermutedValues {
@@ -19,17 +20,15 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
       return member === undefined ? undefined : nameOf(member);
     });
   };
-  return new PermutedValues(permutations, {
-    hasMembers: (id) => {
-      let hasMembers = false;
-      textBy(id, () => {
-        hasMembers = true;
-        return '';
-      });
-      return hasMembers;
-    },
-    permuted: (id, permutation) =>
+  const images = new SharedImages(
+    permutations,
+    (id) => interner.valueOf(id),
+    (id, permutation) =>
       interner.idOf(rename(interner.valueOf(id), (one) => permutations.newName(permutation, one))),
+  );
+  return new PermutedValues(permutations, {
+    hasMembers: (id) => images.hasMembers(id),
+    permuted: (id, permutation) => images.image(id, permutation),
     signature: (id, member) => {
       const text = textBy(id, (other) => (other === member ? '=' : `~${members.classOf(other)}`));
       const signature = signatures.get(text) ?? signatures.size;

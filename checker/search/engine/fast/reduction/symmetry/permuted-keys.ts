@@ -2,6 +2,7 @@ import type { Slots } from '../../slots/slots.ts';
 import type { Permutations } from './permutations.ts';
 import type { SplitSlots } from './permuted-values.ts';
 import { rename } from './rename.ts';
+import { SharedImages } from './shared-images.ts';
 
 /** A permutation moves a key's item to the slot of the permuted key, so this makes every new key claim slots for its whole orbit. */
 export function permutedKeys(
@@ -13,7 +14,13 @@ export function permutedKeys(
   const owners = fields.flatMap(({ slot, split }) => {
     if (split === undefined) return [];
     split.orbitOf = (key) => permutations.samples.map((one) => imageOf(key, one));
-    return Array.from({ length: split.capacity }, (_, at) => [slot + at, { slot, split }] as const);
+    const images = new SharedImages(
+      permutations,
+      (index) => split.keys[index],
+      (index, permutation) => split.indexOf(imageOf(split.keys[index], permutation)),
+    );
+    const owner = { slot, split, images };
+    return Array.from({ length: split.capacity }, (_, at) => [slot + at, owner] as const);
   });
   const bySlot = new Map(owners);
   if (bySlot.size === 0) return undefined;
@@ -21,9 +28,9 @@ export function permutedKeys(
     keyCounter,
     has: (slot) => bySlot.has(slot),
     targetOf(slot, permutation) {
-      const { slot: first, split } = bySlot.get(slot)!;
+      const { slot: first, split, images } = bySlot.get(slot)!;
       if (slot - first >= split.keys.length) return slot;
-      return first + split.indexOf(imageOf(split.keys[slot - first], permutation));
+      return first + images.image(slot - first, permutation);
     },
   };
 }

@@ -41,11 +41,12 @@ export class PermutedValues {
   }
 
   image(id: number, permutation: number): number {
-    if (permutation === 0 || this.#names.data[id] === 1) return id;
-    const known =
-      this.#dense > 0
-        ? (this.#images.data[id * this.#dense + permutation] ?? 0) - 1
-        : findPair(this.#sparse, id, permutation);
+    if (permutation === 0) return id;
+    // This comes first because a second table would cost a second cache miss.
+    const dense = this.#dense > 0 ? (this.#images.data[id * this.#dense + permutation] ?? 0) : 0;
+    if (dense > 0) return dense - 1;
+    if (this.#names.data[id] === 1) return id;
+    const known = findPair(this.#sparse, id, permutation);
     return known >= 0 ? known : this.#addImage(id, permutation);
   }
 

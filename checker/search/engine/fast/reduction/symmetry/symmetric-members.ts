@@ -1,3 +1,4 @@
+import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 
 /** Numbers the members of all symmetry classes from 0. A class is a set of interchangeable ids. */
@@ -28,6 +29,11 @@ export class Members {
   /** Returns undefined for an id outside the symmetry classes. */
   numberOf(name: string): number | undefined {
     return this.#numbers.get(name);
+  }
+
+  /** The members that occur in the value with this canonical key. */
+  inKey(key: string): readonly number[] {
+    return [...this.ids.keys()].filter((member) => key.includes(canonicalKey(this.idOf(member))));
   }
 
   classOf(member: number): number {

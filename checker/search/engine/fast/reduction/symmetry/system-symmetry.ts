@@ -48,7 +48,7 @@ export function testInitial(
       [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' '),
     transformInput: (_: number, permutation: number) => permutation,
     transformResult: (states: string) => states,
-    keyOf: (states: string) => states,
+    areEqual: (one: string, other: string) => one === other,
     placeOf: () => `${name}: initial`,
     inputText: (permutation: number) =>
       permutation === 0 ? 'the initial states' : 'the initial states, renamed',

@@ -1,0 +1,86 @@
+import type { Json } from '../../../../../language/values/canonical.ts';
+import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
+import { isList } from '../../../../../language/values/shape.ts';
+import type { Permutations } from './permutations.ts';
+
+/** A 128-bit hash consists of four 32-bit lanes, each with its own seed. */
+export const LANES = 4;
+
+/** The finaliser of MurmurHash3. */
+function mix(bits: number): number {
+  let hash = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
+  return hash ^ (hash >>> 16);
+}
+
+/** Hashes all images of a value by its structure, without building or interning them. */
+export class ImageHashes {
+  /** The number of permutations, whose ids are consecutive. */
+  readonly group: number;
+  readonly #permutations: Permutations;
+  readonly #ofText = new Map<string, Int32Array>();
+
+  constructor(permutations: Permutations) {
+    this.#permutations = permutations;
+    this.group = permutations.internAll().length;
+  }
+
+  /** The hashes of the images of a sequence of values, indexed by lane and then by permutation. */
+  of(...values: readonly unknown[]): Int32Array {
+    return this.#ofForm(values.map((value): Json => JSON.parse(canonicalKey(value))));
+  }
+
+  /** The number of integers that are cached. */
+  get size(): number {
+    return this.#ofText.size * LANES * this.group;
+  }
+
+  clear(): void {
+    this.#ofText.clear();
+  }
+
+  #ofForm(form: Json, isUnordered = false): Int32Array {
+    if (typeof form !== 'object' || form === null) return this.#text(JSON.stringify(form));
+    if (isList(form)) {
+      const items = form.map((item) => this.#ofForm(item));
+      return this.#combined('[', items, isUnordered);
+    }
+    const id = form['#id'];
+    if (typeof id === 'string')
+      return this.#text(`<${id}`, this.#permutations.members.numberOf(id));
+    const names = Object.keys(form);
+    const fields = names.map((name) =>
+      this.#ofForm(form[name]!, name === '#map' || name === '#set'),
+    );
+    return this.#combined(`{${JSON.stringify(names)}`, fields, false);
+  }
+
+  #combined(tag: string, parts: readonly Int32Array[], isUnordered: boolean): Int32Array {
+    const all = this.#text(tag).slice();
+    for (const part of parts) {
+      if (isUnordered) for (let at = 0; at < all.length; at++) all[at] = all[at]! + mix(part[at]!);
+      else for (let at = 0; at < all.length; at++) all[at] = mix(all[at]!) + part[at]!;
+    }
+    for (let at = 0; at < all.length; at++) all[at] = mix(all[at]!);
+    return all;
+  }
+
+  /** @param member the member that the text names, if any */
+  #text(text: string, member?: number): Int32Array {
+    const known = this.#ofText.get(text);
+    if (known !== undefined) return known;
+    const { group } = this;
+    const all = new Int32Array(LANES * group);
+    for (let lane = 0; lane < LANES; lane++) {
+      let hash = mix(0x9e3779b9 + lane);
+      if (member === undefined) {
+        for (let at = 0; at < text.length; at++) hash = mix(hash + text.charCodeAt(at));
+        all.fill(hash, lane * group, (lane + 1) * group);
+      } else
+        for (let one = 0; one < group; one++)
+          all[lane * group + one] = mix(mix(~hash) + this.#permutations.to(one, member));
+    }
+    this.#ofText.set(text, all);
+    return all;
+  }
+}

@@ -1,0 +1,144 @@
+import { sizeLimits } from '../../size-limits.ts';
+import { type Field, type Slots, widthOf } from '../../slots/slots.ts';
+import * as imageHashes from './image-hashes.ts';
+import type { Permutations } from './permutations.ts';
+
+// Local constants are faster in a hot loop than imported bindings, which are resolved on every use.
+const { ImageHashes, LANES } = imageHashes;
+
+/**
+ * Recognises successors whose orbit was seen recently, so that they need no representative.
+ *
+ * The **orbit fingerprint** of a state is the least of the 128-bit fingerprints of its images. Each of these is a sum of one term per slot,
+ * so a successor's sums follow from those of its parent and the few slots that differ. Two orbits get the same fingerprint only if two of
+ * their images do, which for 720 permutations has a chance below 720² / 2¹²⁸ < 2⁻¹⁰⁹.
+ *
+ * This interns nothing, so a search on disk need not log it.
+ */
+export class RecentOrbits {
+  readonly #hashes: imageHashes.ImageHashes;
+  readonly #fields: readonly Field[];
+  /** For each slot and id, its terms, indexed by lane and then by permutation. */
+  readonly #terms: (Int32Array | undefined)[][];
+  #termInts = 0;
+  /** The terms of an absent key. */
+  readonly #zeros: Int32Array;
+  /** The state from which differences are taken, and the fingerprints of its images. */
+  readonly #parent: Int32Array;
+  readonly #sums: Int32Array;
+  /** The terms by which the latest state differs from the parent. Only the first `#changes` of each list count. */
+  readonly #added: Int32Array[] = [];
+  readonly #removed: Int32Array[] = [];
+  #changes = 0;
+  readonly #firstLane: Int32Array;
+  readonly #candidate = new Int32Array(LANES);
+  readonly #least = new Int32Array(LANES);
+  /** A hash table without probing: a new fingerprint evicts the one in its place. */
+  #recent = new Int32Array(LANES * sizeLimits.recentOrbits);
+
+  constructor({ fields, count }: Slots, permutations: Permutations) {
+    this.#hashes = new ImageHashes(permutations);
+    const { group } = this.#hashes;
+    this.#fields = fields.flatMap((field) => Array<Field>(widthOf(field)).fill(field));
+    this.#terms = this.#fields.map(() => []);
+    this.#zeros = new Int32Array(LANES * group);
+    this.#parent = new Int32Array(count).fill(-1);
+    // With sums that start at 0, a state of empty collections would match an unused entry of `#recent`.
+    this.#sums = new Int32Array(LANES * group).fill(1);
+    this.#firstLane = new Int32Array(group);
+  }
+
+  /** Sets the state whose successors `add` receives. */
+  moveTo(parent: Int32Array): void {
+    if (
+      Int32Array.BYTES_PER_ELEMENT * (this.#termInts + this.#hashes.size) >
+      sizeLimits.tableBytes
+    ) {
+      for (const terms of this.#terms) terms.length = 0;
+      this.#termInts = 0;
+      this.#hashes.clear();
+    }
+    this.#compare(parent);
+    this.#addChanges(this.#sums);
+    this.#parent.set(parent);
+  }
+
+  /** Remembers the orbit of a state. Returns false if it is already known. */
+  add(state: Int32Array): boolean {
+    const least = this.#fingerprintOf(state);
+    const recent = this.#recent;
+    // The first lane is a minimum, and so not uniform.
+    const at = LANES * (least[1]! & (recent.length / LANES - 1));
+    let isNew = false;
+    for (let lane = 0; lane < LANES; lane++) {
+      isNew ||= recent[at + lane] !== least[lane];
+      recent[at + lane] = least[lane]!;
+    }
+    return isNew;
+  }
+
+  forget(): void {
+    this.#recent = new Int32Array(this.#recent.length);
+  }
+
+  /** Computes the first lane for every image, and the others only where the first is least. */
+  #fingerprintOf(state: Int32Array): Int32Array {
+    const first = this.#firstLane;
+    const { length: group } = first;
+    this.#compare(state);
+    for (let one = 0; one < group; one++) first[one] = this.#sums[one]!;
+    this.#addChanges(first);
+    let minimum = first[0]!;
+    for (let one = 1; one < group; one++) if (first[one]! < minimum) minimum = first[one]!;
+    const candidate = this.#candidate;
+    const least = this.#least.fill(2 ** 31 - 1);
+    for (let one = 0; one < group; one++) {
+      if (first[one] !== minimum) continue;
+      let order = 0;
+      for (let lane = 0; lane < LANES; lane++) {
+        candidate[lane] = this.#sumAt(lane * group + one);
+        order ||= candidate[lane]! - least[lane]!;
+      }
+      if (order < 0) for (let lane = 0; lane < LANES; lane++) least[lane] = candidate[lane]!;
+    }
+    return least;
+  }
+
+  #sumAt(at: number): number {
+    let sum = this.#sums[at]!;
+    for (let change = 0; change < this.#changes; change++)
+      sum = (sum + this.#added[change]![at]! - this.#removed[change]![at]!) | 0;
+    return sum;
+  }
+
+  #addChanges(sums: Int32Array): void {
+    for (let change = 0; change < this.#changes; change++) {
+      const added = this.#added[change]!;
+      const removed = this.#removed[change]!;
+      for (let at = 0; at < sums.length; at++)
+        sums[at] = (sums[at]! + added[at]! - removed[at]!) | 0;
+    }
+  }
+
+  #compare(state: Int32Array): void {
+    const parent = this.#parent;
+    this.#changes = 0;
+    for (let slot = 0; slot < parent.length; slot++) {
+      if (state[slot] === parent[slot]) continue;
+      this.#added[this.#changes] = this.#termsOf(slot, state[slot]!);
+      this.#removed[this.#changes++] = this.#termsOf(slot, parent[slot]!);
+    }
+  }
+
+  /** A term hashes the field, the key and the item, so it follows a value to the slot of the permuted key. */
+  #termsOf(slot: number, id: number): Int32Array {
+    const { slot: first, keys, split, values } = this.#fields[slot]!;
+    if (id < 0 || (id === 0 && split !== undefined)) return this.#zeros;
+    const known = this.#terms[slot]![id];
+    if (known !== undefined) return known;
+    const terms = this.#hashes.of(first, (split?.keys ?? keys)?.[slot - first], values.valueOf(id));
+    this.#terms[slot]![id] = terms;
+    this.#termInts += terms.length;
+    return terms;
+  }
+}

@@ -1,0 +1,45 @@
+import { REAL } from '../../../../language/values/state-value.ts';
+
+export type Method = (...given: readonly unknown[]) => unknown;
+
+/** Returns a method that needs only some items, if there is one of this name. It may fall back to `onAll`. */
+type Shortcut = (name: string, onAll: (given: readonly unknown[]) => unknown) => Method | undefined;
+
+/** The proxy handler of an array that is filled only when something other than a shortcut needs it. */
+export class LazyArray implements ProxyHandler<unknown[]> {
+  readonly array: unknown[] = [];
+  #isFilled = false;
+  readonly #items: () => readonly unknown[];
+  readonly #shortcut: Shortcut;
+
+  static {
+    for (const trap of Object.getOwnPropertyNames(Reflect).filter((name) => name !== 'get'))
+      Reflect.set(
+        LazyArray.prototype,
+        trap,
+        function (this: LazyArray, _: unknown, ...given: readonly unknown[]) {
+          return Reflect.get(Reflect, trap)(this.#filled(), ...given);
+        },
+      );
+  }
+
+  constructor(items: () => readonly unknown[], shortcut: Shortcut) {
+    this.#items = items;
+    this.#shortcut = shortcut;
+  }
+
+  get(array: unknown[], name: string | symbol): unknown {
+    if (name === REAL) return [...this.#filled()];
+    const method =
+      !this.#isFilled && typeof name === 'string' && name in array
+        ? this.#shortcut(name, (given) => Reflect.get(this.#filled(), name).apply(array, given))
+        : undefined;
+    return method ?? Reflect.get(this.#filled(), name);
+  }
+
+  #filled(): unknown[] {
+    if (!this.#isFilled) this.array.push(...this.#items());
+    this.#isFilled = true;
+    return this.array;
+  }
+}
