@@ -31,10 +31,13 @@ export class Canonicalizer {
   /** For each slot, the member that owns it (or -1), and its position among that member's slots. */
   readonly #owner: Int32Array;
   readonly #row: Int32Array;
+  /** Undefined if no collection is split. */
+  readonly #isSplit: readonly boolean[] | undefined;
   readonly #ties: Ties;
 
   constructor(layout: PermutedSlots, permutations: Permutations) {
-    const { width, columns } = layout;
+    const { width, columns, split } = layout;
+    this.#isSplit = split && Array.from({ length: width }, (_, slot) => split.has(slot));
     this.layout = layout;
     this.permutations = permutations;
     this.#order = new Int32Array(permutations.members.count);
@@ -49,7 +52,7 @@ export class Canonicalizer {
       });
     });
     const common = [...this.#owner.keys()].filter(
-      (slot) => this.#owner[slot]! < 0 && !layout.split?.has(slot),
+      (slot) => this.#owner[slot]! < 0 && !split?.has(slot),
     );
     this.#compared = columns.map((own) => Int32Array.from([...own, ...common]));
     this.#ties = new Ties(this);
@@ -98,8 +101,12 @@ export class Canonicalizer {
   imageOf(state: Int32Array, permutation: number, into: Int32Array): void {
     const { values, width } = this.layout;
     const base = this.#targetsOf(permutation);
+    const isSplit = this.#isSplit;
+    // Most slots of a split collection are empty.
+    if (isSplit !== undefined) into.fill(0, 0, width);
     for (let slot = 0; slot < width; slot++)
-      into[this.#targets[base + slot]!] = values[slot]!.image(state[slot]!, permutation);
+      if (state[slot] !== 0 || isSplit?.[slot] !== true)
+        into[this.#targets[base + slot]!] = values[slot]!.image(state[slot]!, permutation);
   }
 
   /** Whether a permutation fixes a state. */

@@ -23,8 +23,9 @@ export class RecentOrbits {
   #termInts = 0;
   /** The terms of an absent key. */
   readonly #zeros: Int32Array;
-  /** The state from which differences are taken, and the fingerprints of its images. */
+  /** The state from which differences are taken, its terms, and the first lane of the fingerprint of each of its images. */
   readonly #parent: Int32Array;
+  readonly #parentTerms: Int32Array[] = [];
   readonly #sums: Int32Array;
   /** The terms by which the latest state differs from the parent. Only the first `#changes` of each list count. */
   readonly #added: Int32Array[] = [];
@@ -43,8 +44,7 @@ export class RecentOrbits {
     this.#terms = this.#fields.map(() => []);
     this.#zeros = new Int32Array(LANES * group);
     this.#parent = new Int32Array(count).fill(-1);
-    // With sums that start at 0, a state of empty collections would match an unused entry of `#recent`.
-    this.#sums = new Int32Array(LANES * group).fill(1);
+    this.#sums = new Int32Array(group);
     this.#firstLane = new Int32Array(group);
   }
 
@@ -61,6 +61,11 @@ export class RecentOrbits {
     this.#compare(parent);
     this.#addChanges(this.#sums);
     this.#parent.set(parent);
+    this.#parentTerms.length = 0;
+    for (let slot = 0; slot < parent.length; slot++) {
+      const terms = this.#termsOf(slot, parent[slot]!);
+      if (terms !== this.#zeros) this.#parentTerms.push(terms);
+    }
   }
 
   /** Remembers the orbit of a state. Returns false if it is already known. */
@@ -86,7 +91,7 @@ export class RecentOrbits {
     const first = this.#firstLane;
     const { length: group } = first;
     this.#compare(state);
-    for (let one = 0; one < group; one++) first[one] = this.#sums[one]!;
+    first.set(this.#sums);
     this.#addChanges(first);
     let minimum = first[0]!;
     for (let one = 1; one < group; one++) if (first[one]! < minimum) minimum = first[one]!;
@@ -96,7 +101,7 @@ export class RecentOrbits {
       if (first[one] !== minimum) continue;
       let order = 0;
       for (let lane = 0; lane < LANES; lane++) {
-        candidate[lane] = this.#sumAt(lane * group + one);
+        candidate[lane] = lane === 0 ? minimum : this.#sumAt(lane * group + one);
         order ||= candidate[lane]! - least[lane]!;
       }
       if (order < 0) for (let lane = 0; lane < LANES; lane++) least[lane] = candidate[lane]!;
@@ -105,7 +110,9 @@ export class RecentOrbits {
   }
 
   #sumAt(at: number): number {
-    let sum = this.#sums[at]!;
+    // With sums that start at 0, a state of empty collections would match an unused entry of `#recent`.
+    let sum = 1;
+    for (const terms of this.#parentTerms) sum = (sum + terms[at]!) | 0;
     for (let change = 0; change < this.#changes; change++)
       sum = (sum + this.#added[change]![at]! - this.#removed[change]![at]!) | 0;
     return sum;
