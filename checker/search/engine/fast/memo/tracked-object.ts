@@ -5,7 +5,7 @@ import { REAL } from '../../../../language/values/state-value.ts';
  * of a model function, because creating getters or closures would cost more than the call.
  */
 export abstract class TrackedObject implements ProxyHandler<object> {
-  readonly #values = new Map<string, unknown>();
+  #values: Map<string, unknown> | undefined;
 
   protected abstract get names(): readonly string[];
   protected abstract hasField(name: string): boolean;
@@ -14,6 +14,7 @@ export abstract class TrackedObject implements ProxyHandler<object> {
 
   /** Caches a computed field, so that reading it twice gives the same object. */
   protected once(name: string, make: () => unknown): unknown {
+    this.#values ??= new Map();
     const known = this.#values.get(name);
     if (known !== undefined) return known;
     const value = make();

@@ -32,7 +32,6 @@ export class RecentOrbits {
   readonly #removed: Int32Array[] = [];
   #changes = 0;
   readonly #firstLane: Int32Array;
-  readonly #candidate = new Int32Array(LANES);
   readonly #least = new Int32Array(LANES);
   /** A hash table without probing: a new fingerprint evicts the one in its place. */
   #recent = new Int32Array(LANES * sizeLimits.recentOrbits);
@@ -95,18 +94,21 @@ export class RecentOrbits {
     this.#addChanges(first);
     let minimum = first[0]!;
     for (let one = 1; one < group; one++) if (first[one]! < minimum) minimum = first[one]!;
-    const candidate = this.#candidate;
-    const least = this.#least.fill(2 ** 31 - 1);
-    for (let one = 0; one < group; one++) {
-      if (first[one] !== minimum) continue;
-      let order = 0;
-      for (let lane = 0; lane < LANES; lane++) {
-        candidate[lane] = lane === 0 ? minimum : this.#sumAt(lane * group + one);
-        order ||= candidate[lane]! - least[lane]!;
-      }
-      if (order < 0) for (let lane = 0; lane < LANES; lane++) least[lane] = candidate[lane]!;
+    this.#least.fill(2 ** 31 - 1);
+    this.#least[0] = minimum;
+    for (let one = 0; one < group; one++) if (first[one] === minimum) this.#breakTie(one);
+    return this.#least;
+  }
+
+  /** Keeps the other lanes of an image if they are the least so far. */
+  #breakTie(permutation: number): void {
+    const least = this.#least;
+    let order = 0;
+    for (let lane = 1; lane < LANES && order <= 0; lane++) {
+      const sum = this.#sumAt(lane * this.#sums.length + permutation);
+      order ||= sum - least[lane]!;
+      if (order < 0) least[lane] = sum;
     }
-    return least;
   }
 
   #sumAt(at: number): number {
