@@ -63,6 +63,8 @@ function clientsOf({ database, redisUrl, newPool, seed }: Setup) {
 const valueOf = async (client: pg.Pool | pg.Client, expression: string): Promise<unknown> =>
   (await client.query(`SELECT ${expression} AS value`)).rows[0].value;
 
+const NOTIFYING_INSERT = "INSERT INTO events DEFAULT VALUES RETURNING pg_notify('news', '')";
+
 export function locksAndChannels(setup: Setup): void {
   const { db, rows } = setup;
   const { client, define, sql } = clientsOf(setup);
@@ -80,8 +82,7 @@ export function locksAndChannels(setup: Setup): void {
     expect(await verdictOf({ world, runs, set: { crash: 1, interruptions: 0 } })).toBe('holds');
   });
 
-  const work = () =>
-    rows("INSERT INTO events DEFAULT VALUES RETURNING pg_notify('news', '')").then(ignore);
+  const work = () => rows(NOTIFYING_INSERT).then(ignore);
   test.each(['LISTEN news', "DO 'BEGIN LISTEN news; END'"])(
     'a notification between a check and %s is lost',
     async (listen) => {
@@ -99,7 +100,7 @@ export function locksAndChannels(setup: Setup): void {
   );
 
   test.each([
-    ['holds, subscription-outlives-execution', false],
+    [`${END}, subscription-outlives-execution`, false],
     [END, true],
   ])('postgres.js remembers its channels: %s', async (verdict, unlistens) => {
     const listener = sql();
@@ -115,6 +116,56 @@ export function locksAndChannels(setup: Setup): void {
     }
     const end = (view: View) => view.ann.result === true;
     expect(await verdictOf({ world, runs: { ann, work }, end })).toBe(verdict);
+  });
+}
+
+export function overtakingMessages(setup: Setup): void {
+  const { db, cache, io, rows } = setup;
+  const { client, redis } = clientsOf(setup);
+  const world = { db };
+  const work = () => rows(NOTIFYING_INSERT).then(ignore);
+
+  test.each([
+    ['its own', true],
+    ['another', false],
+  ])('a notification overtakes the response to a check on %s connection', async (_, isOwn) => {
+    const listener = await client();
+    const checker = isOwn ? listener : await client();
+    async function wait() {
+      await listener.query('LISTEN news');
+      if ((await checker.query('SELECT FROM events')).rowCount !== 0) return;
+      await new Promise((resolve) => listener.once('notification', resolve));
+    }
+    const set = { interruptions: 1 };
+    expect(await verdictOf({ world, runs: { work, wait }, set })).toBe(NO_HANG);
+  });
+
+  test("a notification overtakes another task's response, and leaves a stale cache", async () => {
+    let cached: number | undefined;
+    const listener = await client('LISTEN news');
+    listener.on('notification', () => {
+      cached = undefined;
+    });
+    async function read() {
+      cached = (await rows('SELECT FROM events')).length;
+    }
+    const end = () => cached !== 0;
+    expect(await verdictOf({ world, runs: { work, read }, end })).toBe(END);
+  });
+
+  test.each([
+    ['after its check', NO_HANG],
+    ['before its check', 'holds'],
+  ])('a subscriber attaches its handler %s: %s', async (when, verdict) => {
+    const subscriber = await redis({ protocol: 2 });
+    const message = () => new Promise((resolve) => subscriber.once('message', resolve));
+    async function wait() {
+      await subscriber.removeAllListeners('message').subscribe('news');
+      const early = when === 'before its check' ? message() : undefined;
+      if (!(await io[0].get('done'))) await (early ?? message());
+    }
+    const publish = () => io[1].multi().set('done', 1).publish('news', 'done').exec().then(ignore);
+    expect(await verdictOf({ world: { cache }, runs: { wait, publish } })).toBe(verdict);
   });
 }
 

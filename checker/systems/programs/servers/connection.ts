@@ -41,7 +41,8 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   implements Connection<Task>
 {
   readonly queue: Queued<Task, Wire>[] = [];
-  readonly messages: WireResponse[] = [];
+  /** Each with the response that the server had sent before it, if the client had not received that. */
+  readonly messages: (WireResponse & { readonly after: WireResponse | undefined })[] = [];
   readonly channel: Channel<Wire>;
   flight: Flight<Task, Wire> | undefined;
   user: Task | undefined;
@@ -54,7 +55,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     this.#codec = codec;
     this.channel = new Channel(socket, codec, {
       onResponse: (response) => this.#receive(this.translate(response)),
-      onMessage: (message) => this.messages.push(message),
+      onMessage: (message) => this.messages.push({ ...message, after: this.flight?.response }),
       onOther: (bytes) => this.#receiveOther(bytes),
       onRead: () => this.#continue(),
       onEnd: () => this.#deliverIfAnswered(),
@@ -173,7 +174,9 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
 
   deliverMessage(task: Task): void {
     const message = this.messages.shift();
-    if (message) this.tap.scheduler.runAs(task, () => this.channel.toClient(message.bytes));
+    // On one connection, the two keep their order, but the client may read them at once.
+    if (message?.after && message.after === this.flight?.response) this.deliver();
+    if (message) this.tell(message, task);
   }
 
   async drop(task: Task): Promise<void> {

@@ -12,6 +12,8 @@ export interface Choice {
   readonly cost: number;
   /** The situations that the server's own choices have led to after it. */
   sequels?: Set<string>;
+  /** The key of the dormant detour that delays its response, until that is woken. */
+  dormant?: string | undefined;
 }
 
 export function pathTo(last: Choice | undefined): readonly Choice[] {
@@ -24,7 +26,9 @@ export function pathTo(last: Choice | undefined): readonly Choice[] {
 export const situationOf = ({ observed }: Execution, moves: readonly NamedMove[]): string =>
   [
     `the last step gave ${observed.join(', ') || 'no response'}`,
-    ...moves.map(({ key, shape }) => `${key} is at ${shape || 'this point'}`),
+    ...moves.flatMap(({ key, shape, delays }) =>
+      delays ? [] : `${key} is at ${shape || 'this point'}`,
+    ),
   ].join('\n');
 
 /** The schedules that are still to be tried, as in iterative context bounding: all with fewer preemptions and faults come first. */
@@ -68,15 +72,28 @@ export class Schedules {
     const free = freeMoves(candidates, execution);
     let first: Choice | undefined;
     for (const move of candidates) {
+      if (move.delays) continue;
       const isPreemption = isEnabling(move) && !free.includes(move);
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
       const cost = (previous?.cost ?? 0) + Number(!free.includes(move));
-      const choice = { previous, key: move.key, situation, preemptions, cost };
+      const dormant = moves.find(({ delays }) => delays === move)?.key;
+      const choice = { previous, key: move.key, situation, preemptions, cost, dormant };
       if (preemptions > this.#bound) this.pruned++;
       else if (move === free[0]) first = choice;
       else this.#queue(choice);
     }
     return first;
+  }
+
+  /** Queues the dormant detour of a choice, which counts as so many preemptions. */
+  wake(choice: Choice, weight: number): void {
+    const { previous, situation, dormant: key } = choice;
+    if (key === undefined) return;
+    choice.dormant = undefined;
+    const preemptions = (previous?.preemptions ?? 0) + weight;
+    const cost = (previous?.cost ?? 0) + weight;
+    if (preemptions > this.#bound) this.pruned++;
+    else this.#queue({ previous, key, situation, preemptions, cost });
   }
 
   #queue(choice: Choice): void {
