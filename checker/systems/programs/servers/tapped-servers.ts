@@ -55,6 +55,10 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     return all.some(isClosing) || this.#network.ownServers.isBusy;
   }
 
+  get #hasClosing(): boolean {
+    return [...this.#network.connections.values()].some(({ channel }) => !channel.isOpen);
+  }
+
   get refusal(): ModelError | undefined {
     return this.#network.refusal ?? this.#tap.confinement.refusal ?? this.#cutoff;
   }
@@ -123,9 +127,11 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     let hasDelivered = false;
     for (let hasSent = true; hasSent; ) {
       this.#throwIfStopped();
-      await this.#awaitResponses();
+      // Every promise costs several calls of async hooks, and this runs many times in each step.
+      if (this.#tap.hasChanged || this.#hasClosing) await this.#awaitResponses();
       hasSent = false;
       for (const connection of this.connections) {
+        if (!connection.flight && connection.queue.length === 0) continue;
         const action = await connection.pass().catch((error) => this.#noteRefusal(error));
         hasSent ||= action !== undefined;
         hasDelivered ||= action === 'delivered';
@@ -237,14 +243,14 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
 
   /** Waits until every request in a server is answered or blocked, and then for the notifications that they have caused. */
   async #awaitResponses(): Promise<void> {
-    await this.#removeClosed();
+    if (this.#hasClosing) await this.#removeClosed();
     if (!this.#tap.hasChanged) return;
     const end = performance.now() + 1000 * RESPONSE_SECONDS;
     for (let open = this.#unanswered(); open.length > 0; open = this.#unanswered()) {
       if (performance.now() > end) throw timeoutError(open);
       this.#throwIfStopped();
       if (await this.#areAllBlocked(open)) break;
-      await this.#removeClosed();
+      if (this.#hasClosing) await this.#removeClosed();
     }
     for (const database of this.#databases) await database.findDeadlines();
     for (const connection of this.connections)

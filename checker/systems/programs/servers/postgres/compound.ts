@@ -40,12 +40,13 @@ export function compoundRequest(
   uses: Uses,
   canDeferCommit: () => boolean,
 ): Finding | undefined {
+  const callsFunction = uses.callsCompoundFunction(sql);
+  if (!callsFunction && !/;|^(call|do) /.test(shape)) return undefined;
   const tags = messagesIn(response.bytes).flatMap(({ type, body }) =>
     type === 'C' ? body.toString('utf8', 0, body.length - 1) : type === 'E' ? 'ERROR' : [],
   );
   const steps = tags.filter((tag) => !INERT.test(tag));
-  const isRoutine =
-    steps.includes('CALL') || steps.includes('DO') || uses.callsCompoundFunction(sql);
+  const isRoutine = callsFunction || steps.includes('CALL') || steps.includes('DO');
   const commitsWrite = /(INSERT|UPDATE|DELETE|MERGE).*COMMIT/.test(tags.join());
   if (!isRoutine && steps.length < 2 && (!commitsWrite || canDeferCommit())) return undefined;
   return {

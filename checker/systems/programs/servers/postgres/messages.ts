@@ -10,27 +10,31 @@ export interface Message {
 
 const PROTOCOL_MAJOR = 3;
 const HEADER = 5;
+const EMPTY = Buffer.alloc(0);
 
 /** Splits a stream into messages. */
 export class MessageReader {
-  #rest: Buffer = Buffer.alloc(0);
+  #rest: Buffer = EMPTY;
 
   read(bytes: Buffer): readonly Message[] {
-    let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
+    const all = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
     const messages: Message[] = [];
-    while (rest.length >= HEADER && rest.length > rest.readUInt32BE(1)) {
-      const end = Math.max(HEADER, rest.readUInt32BE(1) + 1);
-      const type = rest.toString('latin1', 0, 1);
-      messages.push({ type, body: rest.subarray(HEADER, end), bytes: rest.subarray(0, end) });
-      rest = rest.subarray(end);
+    let start = 0;
+    while (start + HEADER <= all.length) {
+      const end = start + Math.max(HEADER, all.readUInt32BE(start + 1) + 1);
+      if (end > all.length) break;
+      const type = String.fromCharCode(all[start] ?? 0);
+      const body = all.subarray(start + HEADER, end);
+      messages.push({ type, body, bytes: all.subarray(start, end) });
+      start = end;
     }
-    this.#rest = rest;
+    this.#rest = start === all.length ? EMPTY : all.subarray(start);
     return messages;
   }
 
   takeRest(): Buffer {
     const rest = this.#rest;
-    this.#rest = Buffer.alloc(0);
+    this.#rest = EMPTY;
     return rest;
   }
 }
