@@ -24,6 +24,8 @@ export interface Tap<Task extends Actor> {
   isHolding: boolean;
   /** Whether a request has been sent, or a connection has closed, since Holds last asked who waits for whom. */
   hasChanged: boolean;
+  /** Whether a client has written a request that is no step since `advance` last looked for such requests. */
+  hasUnseenRequest: boolean;
 }
 
 /** The request that is in the server, or whose response the client has not received. */
@@ -153,6 +155,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     const subject = task?.name ?? this.tap.confinement.subject;
     for (const request of this.#codec.readRequests(bytes))
       this.queue.push({ ...request, task, subject });
+    this.tap.hasUnseenRequest ||= this.next === undefined;
     this.#continue();
   }
 

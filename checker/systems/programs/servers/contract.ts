@@ -106,7 +106,7 @@ export interface Connection<Task extends Actor = Actor> {
 export interface Servers<Task extends Actor = Actor> {
   /** The open and the abandoned connections of the code to these servers, oldest first. */
   readonly connections: readonly Connection<Task>[];
-  /** Whether a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
+  /** Whether `advance` has missed a request, a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
   readonly isBusy: boolean;
   /** The first thing that the code was not allowed to do in this execution, such as using TLS or a server outside the world. */
   readonly refusal: ModelError | undefined;

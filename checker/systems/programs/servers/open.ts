@@ -72,6 +72,7 @@ export async function open<Task extends Actor>(
     findings: new Map(),
     isHolding: false,
     hasChanged: false,
+    hasUnseenRequest: false,
   };
   const databases = databasesOf(world, tap);
   const finish = await awaitEarlierChecks();

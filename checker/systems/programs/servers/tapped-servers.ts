@@ -52,7 +52,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
   get isBusy(): boolean {
     const isClosing = ({ isAlive }: TappedConnection<Task>) => !isAlive;
     const all = [...this.#network.connections.values()];
-    return all.some(isClosing) || this.#network.ownServers.isBusy;
+    return this.#tap.hasUnseenRequest || all.some(isClosing) || this.#network.ownServers.isBusy;
   }
 
   get #hasClosing(): boolean {
@@ -129,7 +129,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
       this.#throwIfStopped();
       // Every promise costs several calls of async hooks, and this runs many times in each step.
       if (this.#tap.hasChanged || this.#hasClosing) await this.#awaitResponses();
-      hasSent = false;
+      hasSent = this.#tap.hasUnseenRequest = false;
       for (const connection of this.connections) {
         if (!connection.flight && connection.queue.length === 0) continue;
         const action = await connection.pass().catch((error) => this.#noteRefusal(error));

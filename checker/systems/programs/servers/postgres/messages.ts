@@ -10,31 +10,27 @@ export interface Message {
 
 const PROTOCOL_MAJOR = 3;
 const HEADER = 5;
-const EMPTY = Buffer.alloc(0);
 
 /** Splits a stream into messages. */
 export class MessageReader {
-  #rest: Buffer = EMPTY;
+  #rest: Buffer = Buffer.alloc(0);
 
   read(bytes: Buffer): readonly Message[] {
-    const all = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
+    let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
     const messages: Message[] = [];
-    let start = 0;
-    while (start + HEADER <= all.length) {
-      const end = start + Math.max(HEADER, all.readUInt32BE(start + 1) + 1);
-      if (end > all.length) break;
-      const type = String.fromCharCode(all[start] ?? 0);
-      const body = all.subarray(start + HEADER, end);
-      messages.push({ type, body, bytes: all.subarray(start, end) });
-      start = end;
+    while (rest.length >= HEADER && rest.length > rest.readUInt32BE(1)) {
+      const end = Math.max(HEADER, rest.readUInt32BE(1) + 1);
+      const type = rest.toString('latin1', 0, 1);
+      messages.push({ type, body: rest.subarray(HEADER, end), bytes: rest.subarray(0, end) });
+      rest = rest.subarray(end);
     }
-    this.#rest = start === all.length ? EMPTY : all.subarray(start);
+    this.#rest = rest;
     return messages;
   }
 
   takeRest(): Buffer {
     const rest = this.#rest;
-    this.#rest = EMPTY;
+    this.#rest = Buffer.alloc(0);
     return rest;
   }
 }
