@@ -19,6 +19,11 @@ export const ASYNC_CODES = {
     needs: 'one scope',
     title: 'A client keeps a subscription from one execution to the next',
   },
+  'inherited-setting': {
+    severity: 'warning',
+    needs: 'one scope',
+    title: "A task gets a connection with another task's setting",
+  },
   'abandoned-request': {
     severity: 'warning',
     needs: 'one scope',

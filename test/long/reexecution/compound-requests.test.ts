@@ -9,6 +9,8 @@ const SCHEMA = `CREATE TABLE seats (); CREATE TABLE total AS SELECT 0 AS n;
   CREATE PROCEDURE take() LANGUAGE sql AS '${TAKE}';
   CREATE FUNCTION raise_once() RETURNS void LANGUAGE plpgsql AS 'BEGIN ${RAISE}; END';
   CREATE FUNCTION raise_twice() RETURNS void LANGUAGE plpgsql AS 'BEGIN ${RAISE}; ${RAISE}; END';
+  CREATE TABLE audit (); CREATE FUNCTION pass() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+  CREATE CONSTRAINT TRIGGER late AFTER INSERT ON audit INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION pass();
   CREATE PROCEDURE raise_now() LANGUAGE plpgsql AS 'BEGIN ${RAISE}; COMMIT; END';
   CREATE PROCEDURE raise_later() LANGUAGE plpgsql AS 'BEGIN CALL raise_now(); END'`;
 
@@ -56,6 +58,7 @@ describe.skipIf(missingPostgres ?? missingRedis)('requests with several statemen
     [`BEGIN; ${RAISE}; COMMIT; BEGIN; COMMIT`, 'BEGIN,UPDATE,COMMIT,BEGIN,COMMIT'],
     ['CALL raise_later()', 'CALL'],
     ['SELECT raise_twice()', 'SELECT'],
+    ['INSERT INTO audit DEFAULT VALUES', 'INSERT'],
     [`DO $$ BEGIN ${RAISE}; COMMIT; END $$`, 'DO'],
   ])('%s is warned of', async (request, response) => {
     expect(await verdictOf(request)).toEqual({

@@ -232,6 +232,32 @@ export function settings(setup: Setup): void {
   });
 }
 
+export function pooledSettings({ db, transaction }: Setup): void {
+  const world = { db };
+
+  test.each([
+    ['SET', 'holds, inherited-setting'],
+    ['SET LOCAL', 'holds'],
+  ])('%s in a transaction on a pool: %s', async (set, verdict) => {
+    const runs = each('ann bob', (name) =>
+      transaction((query) => query(`${set} app.tenant = '${name}'`)).then(ignore),
+    );
+    expect(await verdictOf({ world, runs, set: { interruptions: 0 } })).toBe(verdict);
+  });
+
+  test('a setting passes however many promises precede it, as in an ORM', async () => {
+    const ann = () =>
+      transaction(async (query) => {
+        for (let promises = 0; promises < 30; promises++) {
+          await query('SELECT 1');
+          for (let count = 0; count < promises; count++) await undefined;
+          await query('SAVEPOINT one');
+        }
+      });
+    expect(await verdictOf({ world, runs: { ann } })).toBe('holds');
+  });
+}
+
 export function redisSessions(setup: Setup): void {
   const { cache, io } = setup;
   const { redis } = clientsOf(setup);

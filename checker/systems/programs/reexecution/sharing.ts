@@ -27,9 +27,4 @@ export class Sharing {
     this.#explored = [...this.#seen];
     return prompt.some((server) => this.allowsLate(server));
   }
-
-  /** Lets any response be late, as a saved schedule may ask. */
-  allowAll(): void {
-    this.#explored = [MIXED];
-  }
 }

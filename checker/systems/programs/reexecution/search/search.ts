@@ -100,7 +100,6 @@ export class ScheduleSearch {
 
   /** Runs only one schedule, with the code's own output. If it shows nothing at first, cold connections may have changed its steps. */
   async replay(schedule: readonly string[]): Promise<void> {
-    if (this.#hasServers) this.runner.sharing.allowAll();
     await this.#collectSerialOutcomes(secondsFromNow());
     if (this.stopped !== undefined) return;
     for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {

@@ -6,7 +6,7 @@ import type { WireResponse } from '../wire.ts';
 import type { PostgresRequest } from './codec.ts';
 import { messagesIn } from './messages.ts';
 import { sqlOf } from './sql.ts';
-import type { Uses } from './uses.ts';
+import { DEFERRABLE, type Uses } from './uses.ts';
 
 /**
  * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.
@@ -40,6 +40,14 @@ export function compoundRequest(
   uses: Uses,
   canDeferCommit: () => boolean,
 ): Finding | undefined {
+  if (sql.writes && uses.sourceOf(sql).includes(DEFERRABLE))
+    return {
+      code: 'compound-request',
+      subject: clipped(shape, 60),
+      seen: `"${clipped(text, 110)}" may fire a deferred trigger, which was explored as one step with the commit.`,
+      why: 'On a real server, other sessions can commit between the trigger and the commit.',
+      remedy: 'Make the trigger NOT DEFERRABLE. If it takes a lock, accept this warning.',
+    };
   const callsFunction = uses.callsCompoundFunction(sql);
   if (!callsFunction && !/;|^(call|do) /.test(shape)) return undefined;
   const tags = messagesIn(response.bytes).flatMap(({ type, body }) =>

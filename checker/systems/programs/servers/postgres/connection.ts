@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { ModelError } from '../../../../language/errors.ts';
 import { type Tap, TappedConnection } from '../connection.ts';
 import type { Actor } from '../contract.ts';
+import { inheritedSetting } from '../sessions/findings.ts';
 import type { Endpoint } from '../url.ts';
 import type { WireResponse } from '../wire.ts';
 import { PostgresCodec, type PostgresRequest } from './codec.ts';
@@ -211,6 +212,8 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   }
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
+    const inherited = this.queue[0]?.task !== this.user && this.#session.lastingSet;
+    if (inherited) this.warn(inheritedSetting(this.server, inherited));
     const source = this.#backends.uses.sourceOf(request.sql);
     if (this.#mayChangeSession(request.sql))
       await this.#session.noteSettingsIn(`${request.text} ${source}`, this.#isIdle);

@@ -72,6 +72,17 @@ export class PostgresSession {
     return this.channels.filter((channel) => !this.#initial.has(UNLISTEN + channel));
   }
 
+  /** A statement of this execution whose setting is still in effect. */
+  get lastingSet(): string | undefined {
+    const isLasting = ({ key, value }: Change) =>
+      key.includes('set_config') &&
+      value === this.#state.get(key) &&
+      value !== this.#initial.get(key);
+    return this.#history
+      .flatMap((one) => (isLasting(one) ? one.causes : []))
+      .find(this.#changes.isRepeated);
+  }
+
   /** Whether a statement may have changed the session since the last `update`. */
   get isStale(): boolean {
     return this.#causes.length > 0;

@@ -11,6 +11,9 @@ interface Definition {
   readonly isOnWrite: boolean;
 }
 
+/** Stands among the definitions of a table with a trigger that may run at the commit. */
+export const DEFERRABLE = '<deferrable>';
+
 /** Built-in objects have lower ids. */
 const DEFINITIONS = `SELECT lower(name) AS name, lower(source) AS source, "isOnWrite" FROM (
     SELECT proname::text, pg_get_functiondef(oid), false, oid FROM pg_proc WHERE prokind <> 'a' AND oid >= 16384
@@ -19,6 +22,7 @@ const DEFINITIONS = `SELECT lower(name) AS name, lower(source) AS source, "isOnW
       UNION ALL SELECT polrelid, pg_get_expr(polqual, polrelid), false FROM pg_policy
       UNION ALL SELECT adrelid, pg_get_expr(adbin, adrelid), true FROM pg_attrdef
       UNION ALL SELECT tgrelid, tgfoid::regproc::text, true FROM pg_trigger WHERE NOT tgisinternal
+      UNION ALL SELECT tgrelid, '${DEFERRABLE}', false FROM pg_trigger WHERE NOT tgisinternal AND tgdeferrable
     ) parts (oid, source, on_write) USING (oid)) objects (name, source, "isOnWrite") WHERE source IS NOT NULL`;
 
 const CLOCK =

@@ -9,6 +9,8 @@ export class SessionChanges {
   /** By the request that has caused the change. */
   readonly #isRepeated = new Map<string, boolean>();
 
+  isRepeated = (text: string): boolean => this.#isRepeated.get(text) === true;
+
   noteRequest(text: string): void {
     if (this.#isRepeated.has(text)) this.#isRepeated.set(text, true);
   }

@@ -10,6 +10,15 @@ export const lastingSubscription = (server: string, channel: string): Finding =>
   remedy: 'Unsubscribe at the end of the task, or subscribe before the check.',
 });
 
+export const inheritedSetting = (server: string, statement: string): Finding => ({
+  code: 'inherited-setting',
+  subject: server,
+  seen: `A task got a connection to ${server} on which another task's "${clipped(statement, 80)}" was still in effect.`,
+  why: 'A pool may give each statement another connection, but only the choices of a warm pool were explored.',
+  remedy:
+    'Use SET LOCAL in a transaction, or keep the connection until you have reset the setting.',
+});
+
 /** @param how what the task did, as the start of a predicate that the request completes */
 export const abandonedRequest = ({ task, text }: Request, how: string): Finding => ({
   code: 'abandoned-request',
