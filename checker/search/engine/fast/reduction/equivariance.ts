@@ -16,25 +16,22 @@ export interface Equivariant<Input, Result> {
 
 /**
  * Calls a function, and tests that it is equivariant on this input.
- * @param keep receives each transformed input with its result
  * @throws ModelError if the function does not commute with one of the transformations in `samples`
  */
 export function checkEquivariance<Input, Result>(
   transforms: Transformations,
   tested: Equivariant<Input, Result>,
   input: Input,
-  keep?: (input: Input, result: Result) => void,
   samples = transforms.samples,
 ): Result {
   const result = tested.evaluate(input);
   if (!areGuardsOn()) return result;
-  const call = { tested, input, result, keep };
-  const transform = samples.find((one) => differs(call, one));
+  const transform = samples.find((one) => differs(tested, input, result, one));
   if (transform === undefined) return result;
   const image = tested.transformInput(input, transform);
   const other = onImage(() => tested.evaluate(image));
   const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (one) =>
-    differs(call, one),
+    differs(tested, input, result, one),
   );
   throw new ErrorClass(
     `${tested.placeOf(input, result, other)} ${fault}.\n` +
@@ -43,21 +40,15 @@ export function checkEquivariance<Input, Result>(
   );
 }
 
-interface TestedCall<Input, Result> {
-  readonly tested: Equivariant<Input, Result>;
-  readonly input: Input;
-  readonly result: Result;
-  readonly keep: ((input: Input, result: Result) => void) | undefined;
-}
-
 /** Whether the result for a transformed input differs from the transformed result. */
 function differs<Input, Result>(
-  { tested, input, result, keep }: TestedCall<Input, Result>,
+  tested: Equivariant<Input, Result>,
+  input: Input,
+  result: Result,
   transform: number,
 ): boolean {
   const image = tested.transformInput(input, transform);
   const other = onImage(() => tested.evaluate(image));
-  keep?.(image, other);
   return !tested.areEqual(tested.transformResult(result, transform), other);
 }
 
@@ -68,6 +59,8 @@ type InputKey = readonly [name: string, first: number, second: number];
 export class CheckedFunction<Input, Result> {
   readonly #transforms: Transformations;
   readonly #tested: Equivariant<Input, Result>;
+  /** The same function, called once for an image that several transformations produce. Its images count as tested. */
+  readonly #memoised: Equivariant<Input, Result>;
   readonly #inputKey: (input: Input) => InputKey;
   /** For each name, the indices in `#results`. */
   readonly #indices = new Map<string, PairTable>();
@@ -80,32 +73,29 @@ export class CheckedFunction<Input, Result> {
   ) {
     this.#transforms = transforms;
     this.#tested = tested;
+    this.#memoised = { ...tested, evaluate: (input) => this.#lookUp(input, tested.evaluate) };
     this.#inputKey = inputKey;
   }
 
   evaluate(input: Input): Result {
-    const [name, first, second] = this.#inputKey(input);
-    const known = findPair(this.#indicesOf(name), first, second);
-    if (known >= 0) return this.#results[known]!;
-    const keep = this.#transforms.isExhaustive ? this.#keep : undefined;
-    const result = checkEquivariance(this.#transforms, this.#tested, input, keep);
-    this.#keep(input, result);
-    return result;
+    return this.#lookUp(input, this.#check);
   }
 
-  readonly #keep = (input: Input, result: Result): void => {
-    const [name, first, second] = this.#inputKey(input);
-    const indices = this.#indicesOf(name);
-    const known = findPair(indices, first, second);
-    if (known >= 0) this.#results[known] = result;
-    else setPair(indices, first, second, this.#results.push(result) - 1);
+  readonly #check = (input: Input): Result => {
+    const tested = this.#transforms.isExhaustive ? this.#memoised : this.#tested;
+    return checkEquivariance(this.#transforms, tested, input);
   };
 
-  #indicesOf(name: string): PairTable {
-    const known = this.#indices.get(name);
-    if (known !== undefined) return known;
-    const indices = pairTable();
-    this.#indices.set(name, indices);
-    return indices;
+  #lookUp(input: Input, compute: (input: Input) => Result): Result {
+    const [name, first, second] = this.#inputKey(input);
+    const indices = this.#indices.get(name) ?? pairTable();
+    if (indices.size === 0) this.#indices.set(name, indices);
+    const known = findPair(indices, first, second);
+    if (known >= 0) return this.#results[known]!;
+    const result = compute(input);
+    // A check may have stored its own input.
+    if (findPair(indices, first, second) < 0)
+      setPair(indices, first, second, this.#results.push(result) - 1);
+    return result;
   }
 }

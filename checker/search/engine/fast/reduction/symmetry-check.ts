@@ -87,12 +87,18 @@ export class SymmetryCheck {
       return image;
     };
     let reader: Reader;
+    let tests = 0;
+    // The latest test that read each component. All images read much the same ones, and the reader would search its list for each.
+    const notedIn = new Float64Array(2 * states.width);
     // The input is the transformation itself, so 0 stands for the original state.
     const tested: Equivariant<number, string> = {
       evaluate: (transform) =>
-        result(imageBy(transform), transform, (component, field) =>
-          reader.field(states.sourceOf(transform, component), field),
-        ),
+        result(imageBy(transform), transform, (component, field) => {
+          const source = states.sourceOf(transform, component);
+          if (field === 0 && notedIn[source] === tests) return;
+          if (field === 0) notedIn[source] = tests;
+          reader.field(source, field);
+        }),
       transformInput: (_, transform) => transform,
       transformResult: (text) => text,
       areEqual: (one, other) => one === other,
@@ -102,7 +108,8 @@ export class SymmetryCheck {
     };
     this.#passed = new Memo(states.components, (given) => {
       reader = given;
-      checkEquivariance(transforms, tested, 0, undefined, this.#sample?.take());
+      tests++;
+      checkEquivariance(transforms, tested, 0, this.#sample?.take());
       return resultOf(this.#state, true);
     });
   }

@@ -146,6 +146,12 @@ export class Canonicalizer {
       this.#keys = split.keyCounter.count;
       this.#placed = 0;
     }
+    if (this.#placed <= permutation) this.#place(permutation);
+    return permutation * width;
+  }
+
+  #place(permutation: number): void {
+    const { width } = this.layout;
     for (; this.#placed <= permutation; this.#placed++) {
       const base = this.#placed * width;
       while (base + width > this.#targets.length) {
@@ -158,7 +164,6 @@ export class Canonicalizer {
         this.#sources[base + target] = slot;
       }
     }
-    return permutation * width;
   }
 
   #targetOf(slot: number, permutation: number): number {
