@@ -64,11 +64,11 @@ export const PRELUDE = `local redis = (function() ${EXPIRY}
   ' ',
 );
 
-/** Hash fields have lifetimes from version 7.4 on. */
+/** Hash fields have lifetimes from Redis 7.4 and Valkey 9 on. Valkey always reports version 7.2, so the script tries the command. */
 const LIST = `${EXPIRY} local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do
   local date = expiry(redis.call, key)
   if date >= 0 then all[#all + 1] = { date, redis.call('PTTL', key), key } end
-  if (redis.REDIS_VERSION_NUM or 0) >= 0x70400 and redis.call('TYPE', key).ok == 'hash' then for _, field in ipairs(redis.call('HKEYS', key)) do
+  if redis.call('TYPE', key).ok == 'hash' and not redis.pcall('HPTTL', key, 'FIELDS', 1, '').err then for _, field in ipairs(redis.call('HKEYS', key)) do
     local function ask(command) return redis.pcall(command, key, 'FIELDS', 1, field)[1] or -1 end
     if ask('HPTTL') >= 0 then all[#all + 1] = { ask('HPEXPIRETIME'), ask('HPTTL'), key, field } end end end end return all`;
 
