@@ -14,7 +14,7 @@ import { check } from '../../checker/search/check.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { traceOf } from '../../checker/search/trace/trace-of.ts';
 import { searching } from '../reference/agreement.ts';
-import { expectedOf } from '../reference/liveness.ts';
+import { statusesOf } from '../reference/liveness.ts';
 import { protocolSpecOf, protocolTables } from '../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../reference/random-systems.ts';
 
@@ -79,10 +79,8 @@ function withLiveness(spec: Spec, drawn: readonly Draw[]): Configuration {
 }
 
 async function expectAgreement(configuration: Configuration, seen: Set<string>): Promise<void> {
-  const expected = configuration.properties.map((property) =>
-    expectedOf(configuration, property, MOST_STATES),
-  );
-  fc.pre(!expected.includes(undefined) && expected.length > 0);
+  const expected = statusesOf(configuration, MOST_STATES);
+  fc.pre(expected !== undefined && expected.length > 0);
   const result = await check(configuration, searching('bfs'));
   expect(result.properties.map(({ status }) => status)).toEqual(expected);
   for (const { name, kind, path, reason, fairness } of result.properties) {
@@ -90,7 +88,7 @@ async function expectAgreement(configuration: Configuration, seen: Set<string>):
     const trace = traceOf(configuration, path, { name, kind, reason, fairness });
     expect(replayTrace(trace, configuration)).toEqual({ verdict: 'confirmed', trace });
   }
-  for (const status of expected) seen.add(String(status));
+  for (const status of expected) seen.add(status);
 }
 
 /** All possible results. */
@@ -138,10 +136,8 @@ test(
         strategies,
         async (table, some, states, strategy) => {
           const configuration = withLiveness(protocolSpecOf(table), some);
-          const expected = configuration.properties.map((one) =>
-            expectedOf(configuration, one, MOST_STATES),
-          );
-          fc.pre(!expected.includes(undefined));
+          const expected = statusesOf(configuration, MOST_STATES);
+          fc.pre(expected !== undefined);
           const limits = strategy === 'random' ? { seconds: 0.05 } : { states };
           const result = await check(configuration, searching(strategy, { limits }));
           fc.pre(!result.complete);

@@ -8,7 +8,7 @@ import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { traceOf } from '../../checker/search/trace/trace-of.ts';
 import { expectAgreement, searching } from '../reference/agreement.ts';
 import { exploreShifted } from '../reference/explorer.ts';
-import { expectedOf } from '../reference/liveness.ts';
+import { statusesOf } from '../reference/liveness.ts';
 import { type RisingTable, risingSpecOf, risingTables } from '../reference/rising-protocols.ts';
 
 const LONGEST = { timeout: 120_000 };
@@ -98,10 +98,8 @@ test(
         fc.array(draws, { minLength: 2, maxLength: 4 }),
         async (table, drawn) => {
           const configuration = withLiveness(table, drawn);
-          const expected = configuration.properties.map((one) =>
-            expectedOf(configuration, one, 160, table.spread + 3),
-          );
-          fc.pre(!expected.includes(undefined));
+          const expected = statusesOf(configuration, 160, table.spread + 3);
+          fc.pre(expected !== undefined);
           const result = await check(configuration, searching('bfs'));
           expect(result.properties.map(({ status }) => status)).toEqual(expected);
           for (const { name, kind, path, reason, fairness, rises } of result.properties) {
@@ -110,7 +108,7 @@ test(
             expect(replayTrace(trace, configuration)).toEqual({ verdict: 'confirmed', trace });
             if (rises !== undefined) seen.add('rises');
           }
-          for (const status of expected) seen.add(String(status));
+          for (const status of expected) seen.add(status);
         },
       ),
       { numRuns: 150, ...UNTIL },

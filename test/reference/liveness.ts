@@ -11,6 +11,7 @@ import { FAULTS } from '../../checker/language/spec/faults.ts';
 import { type Json, textOf } from '../../checker/language/values/canonical.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { casesOf } from '../../checker/search/semantics/judge.ts';
+import type { StateView } from '../../checker/search/semantics/state-view.ts';
 import { brokenBound, transitionSystemOf } from '../../checker/search/semantics/system-of.ts';
 import type { Transition } from '../../checker/search/semantics/transition.ts';
 import type {
@@ -20,19 +21,22 @@ import type {
 import { decideSlowly, type Edge, type Problem } from '../search/liveness/brute-force.ts';
 import { lowered } from './explorer.ts';
 
+type Status = 'holds' | 'violated' | 'undecided';
+
 /**
- * Decides a liveness property in the slow and obvious way; undefined if there are more than `most` states.
+ * Decides the liveness properties of a configuration in the slow and obvious way; undefined if there are more than `most` states.
  *
  * @param round if not 0, rising numbers begin again at 0 when all of them have reached it. It must be greater than their differences
  * in one state. This makes the model finite, with equivalent runs, except for strong fairness of single messages.
  */
-export function expectedOf(
+export function statusesOf(
   configuration: Configuration,
-  property: Property<Subject>,
   most: number,
   round = 0,
   system: TransitionSystem = transitionSystemOf(configuration),
-): 'holds' | 'violated' | 'undecided' | undefined {
+): readonly Status[] | undefined {
+  const { properties } = configuration;
+  if (properties.length === 0) return [];
   const goingRound: TransitionSystem = {
     ...system,
     initial: system.initial.map((state) => lowered(configuration, state, round)),
@@ -42,20 +46,41 @@ export function expectedOf(
         target: lowered(configuration, target, round),
       })),
   };
-  const asMeant = round === 0 ? system : goingRound;
-  const verdicts = problemsOf(asMeant, configuration, property, most)?.map(decideSlowly);
-  if (verdicts?.includes('violated')) return 'violated';
-  return verdicts && (verdicts.includes('undecided') ? 'undecided' : 'holds');
+  const graph = graphOf(round === 0 ? system : goingRound, configuration, most);
+  if (graph === undefined) return undefined;
+  return properties.map((property) => {
+    const verdicts = problemsOf(graph, configuration, property).map(decideSlowly);
+    if (verdicts.includes('violated')) return 'violated';
+    return verdicts.includes('undecided') ? 'undecided' : 'holds';
+  });
 }
 
-/** One problem for each process or pair that the property is about, or one for the whole state. */
-function problemsOf(
+/** The same for one property. */
+export const expectedOf = (
+  configuration: Configuration,
+  property: Property<Subject>,
+  most: number,
+  round: number,
+  system: TransitionSystem,
+): Status | undefined =>
+  statusesOf({ ...configuration, properties: [property] }, most, round, system)?.[0];
+
+/** The states of a model by their numbers, and the transitions that change a state. One that a bound prunes has no target. */
+interface Graph {
+  readonly views: readonly StateView[];
+  readonly roots: readonly number[];
+  readonly steps: readonly {
+    readonly from: number;
+    readonly to: number | null;
+    readonly transition: Transition;
+  }[];
+}
+
+function graphOf(
   system: TransitionSystem,
   configuration: Configuration,
-  { kind, predicate, trigger, fairness = [] }: Property<Subject>,
   most: number,
-): readonly Problem[] | undefined {
-  if (!isLiveness(kind) || kind === 'formula') throw new RangeError('a property of liveness');
+): Graph | undefined {
   const numbers = new Map<string, number>();
   const states: ModelState[] = [];
   const numberOf = (state: ModelState): number => {
@@ -66,37 +91,48 @@ function problemsOf(
     return states.push(state) - 1;
   };
   const roots = [...new Set(system.initial.map(numberOf))];
+  const steps: Graph['steps'][number][] = [];
+  for (const [from, here] of states.entries()) {
+    if (states.length > most) return undefined;
+    for (const { transition, target } of system.successors(here)) {
+      if (system.key(target) === system.key(here)) continue;
+      const isCut = brokenBound(configuration, target, system.view(target)) !== undefined;
+      steps.push({ from, to: isCut ? null : numberOf(target), transition });
+    }
+  }
+  return { views: states.map((state) => system.view(state)), roots, steps };
+}
+
+/** One problem for each process or pair that the property is about, or one for the whole state. */
+function problemsOf(
+  { views, roots, steps }: Graph,
+  configuration: Configuration,
+  { kind, predicate, trigger, fairness = [] }: Property<Subject>,
+): readonly Problem[] {
+  if (!isLiveness(kind) || kind === 'formula') throw new RangeError('a property of liveness');
   const classes: string[] = [];
   const strong: boolean[] = [];
   const classNumber = (name: string, isStrong: boolean) => {
     if (!classes.includes(name)) strong[classes.push(name) - 1] = isStrong;
     return classes.indexOf(name);
   };
-  const edges: Edge[] = [];
-  for (let from = 0; from < states.length; from++) {
-    if (states.length > most) return undefined;
-    // `from` is below the length.
-    const here = states[from]!;
-    for (const { transition, target } of system.successors(here)) {
-      if (system.key(target) === system.key(here)) continue;
-      const isCut = brokenBound(configuration, target, system.view(target)) !== undefined;
-      const fair = fairness.flatMap(({ strength, terms }) =>
-        terms
-          .filter((term) => speaksOf(term, transition, configuration))
-          .map((term) =>
-            classNumber(`${strength} ${classOf(term, transition)}`, strength === 'strong'),
-          ),
-      );
-      edges.push({ from, to: isCut ? null : numberOf(target), classes: fair });
-    }
-  }
-  const verdictsOn = (asked: Predicate, state: ModelState) =>
-    [...casesOf(asked, { state: system.view(state) })].map(({ verdict }) => verdict);
-  const goals = states.map((state) => verdictsOn(predicate, state));
-  const triggers = states.map((state) => (trigger ? verdictsOn(trigger, state) : [true]));
+  const edges = steps.map(({ from, to, transition }): Edge => {
+    const fair = fairness.flatMap(({ strength, terms }) =>
+      terms
+        .filter((term) => speaksOf(term, transition, configuration))
+        .map((term) =>
+          classNumber(`${strength} ${classOf(term, transition)}`, strength === 'strong'),
+        ),
+    );
+    return { from, to, classes: fair };
+  });
+  const verdictsOn = (asked: Predicate, state: StateView) =>
+    [...casesOf(asked, { state })].map(({ verdict }) => verdict);
+  const goals = views.map((state) => verdictsOn(predicate, state));
+  const triggers = views.map((state) => (trigger ? verdictsOn(trigger, state) : [true]));
   const count = Math.max(goals[0]!.length, predicate.over === 'state' ? triggers[0]!.length : 0);
   return Array.from({ length: count }, (_, subject) => ({
-    ...{ size: states.length, roots, edges, strong, operator: kind },
+    ...{ size: views.length, roots, edges, strong, operator: kind },
     met: goals.map((all) => (predicate.over === 'state' ? all[0] : all[subject]) === true),
     raised: triggers.map(
       (all) => (trigger === undefined || trigger.over === 'state' ? all[0] : all[subject]) === true,
