@@ -68,6 +68,9 @@ const PNPM = 'npx --yes pnpm@12.30.1';
 const YARN = 'npx --yes yarn@1.22.22';
 const NEW_YARN = 'npx --yes --package=@yarnpkg/cli-dist@4.18.1 yarn';
 
+/** Each further checker would work out the types of Holds and Immutable.js for itself. */
+const TSC = 'npx tsc --noEmit --checkers 1';
+
 const TEST = `
 import { expect, test } from 'vitest';
 import 'holds/vitest';
@@ -139,7 +142,7 @@ test.each(WAYS)(
     // A test is an ECMAScript module, whatever the project is.
     written(name, { 'test/lock.test.mts': TEST });
     expect(done(project, 'npx vitest run')).toContain('1 passed');
-    expect(done(project, 'npx tsc --noEmit --strict')).toBe('');
+    expect(done(project, `${TSC} --strict`)).toBe('');
   },
 );
 
@@ -200,7 +203,7 @@ test('all examples compile in a project that emits declarations, and all that th
     'examples/package.json': '{ "type": "module" }',
   });
   cpSync(join(installed, 'dist/examples'), join(project, 'examples'), { recursive: true });
-  expect(done(project, 'npx tsc --noEmit')).toBe('');
+  expect(done(project, TSC)).toBe('');
 });
 
 test('the package is small, and its pages have no dead links', () => {
