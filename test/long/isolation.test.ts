@@ -79,7 +79,8 @@ interface Ended {
 /** Runs the tests in a folder one after the other. */
 async function endsIn(root: string, host: string): Promise<readonly Ended[]> {
   const report = join(root, 'report.json');
-  const words = ['run', '--root', root, '--no-file-parallelism'];
+  // The copies share one process, since loading Holds takes longer than a test.
+  const words = ['run', '--root', root, '--no-file-parallelism', '--no-isolate'];
   const env = { ...process.env, PGHOST: host, PGUSER: 'postgres' };
   // It fails where a test does; the report says so, too.
   const isPassed = await promisify(execFile)(
@@ -169,7 +170,8 @@ async function useFunctionOfPage(): Promise<void> {
 
 describe.skipIf(missingPostgres)('PostgreSQL', { timeout: 900_000 }, () => {
   beforeAll(async () => {
-    server = await postgres();
+    // Each run has deadlocks, and by default the server waits a second before it looks for one.
+    server = await postgres('deadlock_timeout=20ms');
     pool = new Pool({ host: server.host, user: 'postgres', max: 20 });
     // The server restarts.
     pool.on('error', () => {});
