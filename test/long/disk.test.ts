@@ -46,7 +46,8 @@ test.skipIf(missingRedis)(
   },
   async () => {
     const redis = await redisServer();
-    const deep = ['raft', '--scope', 'deep', '--symmetry', 'off', '--format', 'json'];
+    // Its 7.5 million states take far longer than the kills.
+    const deep = 'raft --scope deep --set duplication=0 --symmetry off --format json'.split(' ');
     const [asked, mounted] = [join(folder, 'queued'), join(folder, 'mounted')];
     const args = [...deep, '--disk', asked, '--queue', redis.url];
     // The next worker has the folder under another path.
