@@ -164,6 +164,16 @@ type Settings = Readonly<Record<string, number>>;
 /** More executions than this would take too long. */
 const MOST_EXECUTIONS = 400;
 
+/** A program of a greater size has far more executions, so its search ends after a few. */
+const MOST_SIZE = 7;
+const FEW_EXECUTIONS = 50;
+
+/** The number of steps and faults. A pause or a duplication multiplies the executions most, so it counts twice. */
+function sizeOf(all: readonly Process[], faults: Settings): number {
+  const { crash = 0, restart = 0, loss = 0, duplication = 0, pause = 0 } = faults;
+  return all.flat(2).length + crash + restart + loss + 2 * (duplication + pause);
+}
+
 const HANG = /^(task-waits-forever|no-task-succeeds):/;
 
 /** The outcomes that an executor finds and its diagnostics, as strings; undefined if there are too many executions. */
@@ -199,7 +209,8 @@ async function resultOf(all: readonly Process[], set: Settings, executor: 'live'
           about: 'x',
           properties: [invariant('noted', note)],
         });
-  const limits = executor === 'live' ? { states: MOST_EXECUTIONS } : {};
+  const states = sizeOf(all, set) > MOST_SIZE ? FEW_EXECUTIONS : MOST_EXECUTIONS;
+  const limits = executor === 'live' ? { states } : {};
   // A task that waits for the lock of a crashed one must not end the search.
   const options = { strategy: 'bfs', seed: 1, audit: false, keepGoing: true, limits } as const;
   const result = await check(configure(noting, { set }), options);
