@@ -25,10 +25,12 @@ export function compareAnyNetwork(
   if (expected === undefined || expected.views.size < MIN_VIEWS) return undefined;
   // Early guesses from few walks are often wrong, which tests the restarts.
   const settings = {
+    shallow: dice.pick(0, 0, 0, 5),
     unguessed: dice.pick(1, 1, 1, 4, 200),
     idleWalks: dice.pick(0, 0, 0, 1),
     firstCheck: dice.pick(1, 5, 1000),
     silentDepth: dice.pick(1, 2, 16, 16),
+    closureSize: dice.oneIn(8) ? 3 : tuning.closureSize,
   };
   return withTuning(settings, () => differencesFrom(expected, configuration, !dice.oneIn(4)));
 }

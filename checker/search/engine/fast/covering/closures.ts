@@ -32,26 +32,27 @@ export class Closures {
   readonly #graph: LocalGraph;
   readonly #draft: Draft;
   readonly #sets: NodeSets;
-  #maxDepth: number;
+  readonly #maxSize: number;
+  #maxDepth = 0;
   #keys = pairInterner();
   #memos = new Map<number, Memo>();
   #size = 0;
 
-  /** @param maxDepth a silent path may be endless, so after this many moves its next one counts as an exit */
-  constructor(graph: LocalGraph, draft: Draft, sets: NodeSets, maxDepth: number) {
+  /** @param maxSize silent paths may branch without end, as when duplicates fill a queue, so a closure with more nodes sets `maxDepth` to 0 */
+  constructor(graph: LocalGraph, draft: Draft, sets: NodeSets, maxSize: number) {
     this.#graph = graph;
     this.#draft = draft;
     this.#sets = sets;
-    this.#maxDepth = maxDepth;
+    this.#maxSize = maxSize;
   }
 
+  /** After this many silent moves, the next one counts as an exit. At 0, every move that changes a local state does. */
   get maxDepth(): number {
     return this.#maxDepth;
   }
 
-  /** Makes every move that changes a local state an exit. */
-  disable(): void {
-    this.#maxDepth = 0;
+  set maxDepth(moves: number) {
+    this.#maxDepth = moves;
     this.#clear();
   }
 
@@ -72,6 +73,10 @@ export class Closures {
     if (memo !== undefined) return memo;
     const asked = new Map<Effect, boolean>();
     const closure = this.#compute(anchor, inbox, asked);
+    if (closure === undefined) {
+      this.maxDepth = 0;
+      return this.of(process);
+    }
     this.#memos.set(key, withEntry(this.#memos.get(key), [...asked], closure));
     this.#size += asked.size + closure.exits.length + inbox.length;
     for (const { sends } of asked.keys()) for (const one of sends) this.seen.messages.add(one);
@@ -85,8 +90,15 @@ export class Closures {
     this.#size = 0;
   }
 
-  /** @param asked receives each effect that the result depends on, with whether it is silent */
-  #compute(anchor: number, inbox: readonly number[], asked: Map<Effect, boolean>): Closure {
+  /**
+   * @param asked receives each effect that the result depends on, with whether it is silent
+   * @returns undefined if the closure is too large
+   */
+  #compute(
+    anchor: number,
+    inbox: readonly number[],
+    asked: Map<Effect, boolean>,
+  ): Closure | undefined {
     const depths = new Map([[anchor, 0]]);
     const loud = new Map<Effect, Move[]>();
     const [exits, decisive]: [Move[], Move[]] = [[], []];
@@ -103,9 +115,10 @@ export class Closures {
     };
     for (const node of depths.keys()) {
       checkDeadline();
-      this.seen.nodes.add(node);
       this.#forEachMove(node, inbox, visit);
+      if (depths.size > this.#maxSize) return undefined;
     }
+    for (const node of depths.keys()) this.seen.nodes.add(node);
     // The moves of a node that may be silent after an exit. They are listed once, since many exits have the same target.
     const quiet = new Map<number, readonly Move[]>();
     const quietAt = (node: number) => {

@@ -17,6 +17,8 @@ import { type CoveringState, Store } from './store.ts';
 
 /** These counts affect the speed of a search, but never what it reaches. Tests lower them, so that tiny models take every path. */
 export const tuning = {
+  /** The number of expansions that look for shallow violations first. Twenty times as many follow if closures fail. */
+  shallow: 500,
   /** A search that ends within this many expansions makes no guesses about messages. */
   unguessed: 200,
   /** Random walks collect nodes and messages for a guess, until this many in a row have shown nothing new. */
@@ -25,6 +27,7 @@ export const tuning = {
   firstCheck: 1000,
   /** See `Closures`. */
   silentDepth: 16,
+  closureSize: 10_000,
 };
 
 const MAX_WALKS = 2000;
@@ -85,7 +88,7 @@ export class CoveringSearch implements Stoppable {
     this.group = new Group(parts, graph, this.histories);
     this.sets = new NodeSets(graph, parts.components);
     this.#draft = new Draft(spec, graph, this.histories);
-    this.closures = new Closures(graph, this.#draft, this.sets, tuning.silentDepth);
+    this.closures = new Closures(graph, this.#draft, this.sets, tuning.closureSize);
     this.properties = new ProductProperties(configuration, parts, this);
     this.store = new Store(this.group);
     this.#initial = compiled.initial.map((state) => this.#contentsOf(state));
@@ -118,16 +121,15 @@ export class CoveringSearch implements Stoppable {
 
   /** Runs the search, and yields regularly. */
   *run(): Generator<void, void, void> {
+    yield* this.#searchShallow(tuning.shallow);
+    this.closures.maxDepth = tuning.silentDepth;
     while (!this.#isOver && !this.isComplete) {
       this.#restart();
       const isExhausted = yield* this.#expandAll();
       if (this.#isOver) return;
       if (isExhausted && this.#analysed !== undefined) yield* this.#analyse();
       this.isComplete = isExhausted && !this.#isStale && this.stopped === undefined;
-      if (this.isComplete) return;
-      // A wrong guess shows that the model is large, so more walks pay.
-      yield* this.#walk(tuning.idleWalks * (this.#analysed === undefined ? 1 : 10));
-      yield* this.#analyse();
+      if (!this.isComplete) yield* this.#guess();
     }
   }
 
@@ -150,6 +152,18 @@ export class CoveringSearch implements Stoppable {
       this.#draft.load(contents);
       this.#draft.saturate(0, -1);
       this.store.add(this.#draft, index);
+    }
+  }
+
+  /** Searches breadth-first without closures and guesses. Both get lost among endlessly many local states, which buggy protocols often have. */
+  *#searchShallow(expansions: number): Generator<void, void, void> {
+    this.#restart();
+    const limit = Math.min(expansions, this.#goal.maxStates);
+    for (let expanded = 0; expanded < limit && !this.#isOver; expanded++) {
+      const state = this.store.pop();
+      if (state === undefined) return;
+      this.#expand(state);
+      yield;
     }
   }
 
@@ -188,7 +202,10 @@ export class CoveringSearch implements Stoppable {
 
   #closuresOf(state: CoveringState): readonly Closure[] {
     this.#draft.load(state);
-    return state.anchors.map((_, process) => this.closures.of(process));
+    const { maxDepth } = this.closures;
+    const closures = state.anchors.map((_, process) => this.closures.of(process));
+    if (this.closures.maxDepth !== maxDepth) this.#isStale = true;
+    return closures;
   }
 
   #exitsOf(state: CoveringState, closures: readonly Closure[]): readonly Move[] {
@@ -234,7 +251,7 @@ export class CoveringSearch implements Stoppable {
   #boundOn(contents: Contents): number {
     const bound = this.properties.boundOn(contents);
     if (this.closures.maxDepth > 0 && this.properties.boundsReadLocals) {
-      this.closures.disable();
+      this.closures.maxDepth = 0;
       this.#isStale = true;
     }
     return bound;
@@ -262,6 +279,16 @@ export class CoveringSearch implements Stoppable {
   get #amountSeen(): number {
     const { nodes, messages, active } = this.closures.seen;
     return nodes.size + messages.size + active.size;
+  }
+
+  /** Prepares another attempt, after one that was too long or cannot be trusted. */
+  *#guess(): Generator<void, void, void> {
+    const isFirst = this.#analysed === undefined;
+    if (isFirst && this.closures.maxDepth === 0) yield* this.#searchShallow(20 * tuning.shallow);
+    if (this.#isOver) return;
+    // A wrong guess shows that the model is large, so more walks pay.
+    yield* this.#walk(tuning.idleWalks * (isFirst ? 1 : 10));
+    yield* this.#analyse();
   }
 
   /** Renews the guess if anything new has been seen. The states are stale if it contradicts the earlier one. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { check } from '../../../../../checker/search/check.ts';
+import { lockServerSpec } from '../../../../../specs/lock-server.ts';
 import { paxosSpec } from '../../../../../specs/paxos.ts';
 import { raftSpec } from '../../../../../specs/raft.ts';
 import { searching } from '../../../../reference/agreement.ts';
@@ -10,7 +11,7 @@ const options = searching('bfs', { symmetry: true, limits: { states: 10_000 } })
 
 // These counts rise if any of the five reductions stops reducing.
 test.each([
-  { spec: raftSpec, states: 930 },
+  { spec: raftSpec, states: 961 },
   { spec: paxosSpec, states: 129 },
 ])('$spec.name has $states covering states', async ({ spec, states }) => {
   const result = await check(configure(spec, { set }), options);
@@ -27,4 +28,13 @@ test('the counterexample of a vote that is not durable is as short as in the ord
     with: { type: 'json' },
   });
   expect(properties[0]?.path?.steps).toHaveLength(saved.default.steps.length);
+});
+
+test('a violation is found although duplicates fill a queue without end', async () => {
+  const { properties } = await check(
+    configure(lockServerSpec, { set: { network: 'any' } }),
+    options,
+  );
+  expect(properties[0]).toMatchObject({ name: 'two clients are never inside', status: 'violated' });
+  expect(properties[0]?.path?.steps).toHaveLength(10);
 });

@@ -14,7 +14,7 @@ function expectViews(one: Spec, count: number): void {
   const expected = unreducedSearch(configuration, 100)!;
   expect(expected.views.size).toBe(count);
   expect(
-    withTuning({ unguessed: 1 }, () => differencesFrom(expected, configuration, false)),
+    withTuning({ shallow: 0, unguessed: 1 }, () => differencesFrom(expected, configuration, false)),
   ).toEqual([]);
 }
 
