@@ -469,6 +469,17 @@ export function expiry({ cache, io: [one], newRedis }: Setup): void {
 
 export function idleTime({ cache, io: [one, two] }: Setup): void {
   const world = { cache };
+  returns(world)('the id of a stream entry follows virtual time', async () => {
+    const start = Date.now();
+    await sleep(60_000);
+    const ids = [
+      await one.xadd('log', '*', 'a', '*'),
+      await one.xadd('log', 'MAXLEN', '~', 10, 'LIMIT', 5, '*', 'a', 2),
+      await one.xadd('other', 'MINID', start, '*', 'a', 3),
+      await one.xadd('explicit', `${start}-7`, '*', '*'),
+    ];
+    return ids.map((id) => id?.replace(/^\d+/, (time) => String(Number(time) - start)));
+  }, ['60000-0', '60000-1', '60000-0', '0-7']);
   async function consume(name: string, client: Redis): Promise<void> {
     if (await client.setnx('ready', 1))
       await client

@@ -1,6 +1,7 @@
 /**
  * Makes the lifetimes of keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the far future, so
- * nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read a lifetime.
+ * nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read a lifetime,
+ * and those that let the server choose the id of a stream entry from its clock.
  */
 
 import type { ServerClock } from '../clock.ts';
@@ -50,6 +51,16 @@ export const PRELUDE = `local redis = (function() ${EXPIRY}
     elseif name == 'RESTORE' then
       local at = deadline(args[2], true, table.concat(args, ' ', 4):upper():find('ABSTTL'))
       if at then args[2], args[#args + 1] = at, 'ABSTTL' end
+    elseif name == 'XADD' then
+      local i = 2
+      while tostring(args[i]):match('^[%a~=]+$') and i < #args do
+        local hasValue = ('MAXLEN MINID LIMIT ~ ='):find(args[i]:upper(), 1, true) and not tostring(args[i + 1]):match('^[~=]$')
+        i = i + (hasValue and 2 or 1) end
+      if args[i] == '*' and elapsed > 0 then
+        args[i] = ('%.0f-0'):format(math.floor(date))
+        local id = redis.pcall(command, unpack(args))
+        if type(id) == 'string' then return id end end
+      return call(command, ...)
     elseif FIRST_OPTION[name] then
       for i = FIRST_OPTION[name] + (name == 'MSETEX' and 2 * (tonumber(args[1]) or 0) or 0), #args - 1 do
         local option = tostring(args[i]):upper()

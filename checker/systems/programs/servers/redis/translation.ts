@@ -8,7 +8,7 @@ import { encode, FrameReader, itemsOf } from './resp.ts';
 
 const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
 const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;
-const REAL_CLOCK = /^(OBJECT IDLETIME|XINFO CONSUMERS|LASTSAVE)\b|^X(ADD|TRIM) .* MINID /i;
+const REAL_CLOCK = /^(OBJECT IDLETIME|XINFO CONSUMERS|LASTSAVE)\b/i;
 
 export const UNSEEN_SCRIPT = [
   'the clock of a Redis script or function whose source Holds has not seen',
@@ -45,7 +45,10 @@ export function inVirtualTime(request: RedisRequest, clock: ServerClock): RedisR
   if (REAL_CLOCK.test(text))
     clock.noteReading(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
   if (isOpaque(request)) clock.noteReading(...UNSEEN_SCRIPT);
-  const isTimed = TIMED.test(name) || (name === 'SET' && args.length > 3);
+  const isTimed =
+    TIMED.test(name) ||
+    (name === 'SET' && args.length > 3) ||
+    (name === 'XADD' && clock.elapsed > 0);
   if (source === undefined && !isTimed) return request;
   // A line with flags must stay the first.
   const [, flags = '', body = 'return redis.pcall(unpack(ARGV))'] =
