@@ -55,7 +55,10 @@ export const supersedingOf = ({ answer, beyond }: Finished): Finished | undefine
 export function reportOf(one: Finished, format: Format, paint: Paint, isDetailed: boolean): string {
   const { spec, answer, traces, beyond } = one;
   if (format === 'text') {
-    const shown = { traces: traces.map(traceToText), isDetailed };
+    const shown = {
+      traces: traces.map((one) => traceToText(one, { isWhole: isDetailed })),
+      isDetailed,
+    };
     const scopes = supersedingOf(one) ? '' : terminalReport(answer, paint, shown);
     return `${scopes}${beyondText(one, paint, isDetailed)}`;
   }

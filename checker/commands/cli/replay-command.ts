@@ -37,7 +37,10 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
       : executor === undefined
         ? written
         : replayed.current;
-  const text = trace === undefined ? `${spec.name}: the schedule of ${file}` : traceToText(trace);
+  const text =
+    trace === undefined
+      ? `${spec.name}: the schedule of ${file}`
+      : traceToText(trace, { isWhole: true });
   io.out.write(replayReport(text, replayed, paintFor(io.out.isTerminal)));
   return replayed.verdict === 'confirmed' ? EXIT.ok : EXIT.violated;
 }

@@ -223,7 +223,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
       ...(start && { prefix: start.prefix }),
     }),
   );
-  return checkedOf(found, configurations, declaredLimit);
+  return checkedOf(found, configurations, declaredLimit, schedule !== undefined);
 }
 
 /** @param declaredLimit the variant's own state limit, if it applied */
@@ -231,6 +231,7 @@ function checkedOf(
   { result, traceOf }: ScopedResult,
   configurations: readonly Configuration[],
   declaredLimit: number | undefined,
+  isWhole: boolean,
 ): Checked {
   const wanted = configurations[0]?.violates;
   const violated = result.properties.filter(({ status }) => status === 'violated');
@@ -257,7 +258,7 @@ function checkedOf(
     notes: notesOf(result),
     ...(shown &&
       trace && {
-        counterexample: { property: shown.name, trace, text: traceToText(trace) },
+        counterexample: { property: shown.name, trace, text: traceToText(trace, { isWhole }) },
       }),
   };
 }

@@ -139,6 +139,8 @@ const STEP: Readonly<Record<keyof TraceStep, Expected>> = {
     ),
   ),
   meanwhile: optional(anObject),
+  mark: optional(aText),
+  source: optional(having({ file: aText, line: aWholeNumber })),
 };
 
 /** A part of a process in a frame. */
@@ -189,5 +191,7 @@ const TRACE: Readonly<Record<keyof Trace, Expected>> = {
     listOf(having({ step: aWholeNumber, text: optional(aText), shows: named(listOf(aPart)) })),
   ),
   schedule: optional(texts),
+  primaryKeys: optional(named(texts)),
+  focus: optional(texts),
   steps: listOf(having(STEP)),
 };

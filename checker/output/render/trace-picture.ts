@@ -15,6 +15,7 @@ import {
 import { finding, headline, omittedText, settings, variantTexts, verdictLine } from './heading.ts';
 import { boxAt, INSET, PADDING, type Picture } from './picture.ts';
 import { spaceTimeChart } from './space-time.ts';
+import { statementChart } from './statements/chart.ts';
 import { storyboard } from './storyboard-picture.ts';
 import { heightOf, magnified, type Paragraph, paragraph } from './text.ts';
 
@@ -24,7 +25,8 @@ const NARROWEST = 460;
  * Draws a trace. A storyboard comes first, with the verdict below it.
  */
 export function traceToPicture(trace: Trace): Picture {
-  const width = Math.max(NARROWEST, spaceTimeChart(trace, 0).right);
+  const chart = trace.primaryKeys ? statementChart : spaceTimeChart;
+  const width = Math.max(NARROWEST, chart(trace, 0).right);
   const scale = Math.min(MOST_SCALE, Math.max(1, width / USUAL));
   const title = titleOf(trace, width, scale);
   const verdict = verdictOf(trace, width, scale);
@@ -33,6 +35,11 @@ export function traceToPicture(trace: Trace): Picture {
     boxAt('verdict', { left: 0, top, width, height }, verdict, verdictLook(trace));
   const heading = boxAt('title', { left: 0, top: 0, width, height: heightOf(title) }, title);
   const start = heightOf(title) + 22;
+  if (trace.primaryKeys)
+    return {
+      lines: [],
+      boxes: [heading, verdictAt(start - 14), ...chart(trace, start + height - 4).boxes],
+    };
   const shown = framesToDraw(trace);
   if (shown === undefined) {
     const { lines, boxes, bottom } = spaceTimeChart(trace, start);

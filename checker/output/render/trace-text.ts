@@ -13,12 +13,13 @@ import {
 import type { Trace } from '../../search/trace/trace.ts';
 import { briefMessage, endText, fairnessText } from '../../search/trace/wording.ts';
 import { headline, omittedText, variantTexts, verdictLine } from './heading.ts';
+import { statementLines } from './statements/text.ts';
 
 /** The widest line that joins several parts, in columns. */
 const WIDTH = 100;
 
 /** A trace as text for the terminal: numbered steps with their changes, then the verdict. Steps without an effect are left out. */
-export function traceToText(trace: Trace): string {
+export function traceToText(trace: Trace, { isWhole = false } = {}): string {
   const lane = laneWidth(trace);
   const fairness = fairnessText(trace);
   const end = endText(trace);
@@ -34,7 +35,9 @@ export function traceToText(trace: Trace): string {
     ...beginningsOf(trace).map(
       ({ process: who = '', text }) => `   0  ${who.padEnd(lane)}begins with ${text}`,
     ),
-    ...story.flatMap((scene) => (scene.isIdle ? [] : sceneLines(trace, scene, lane))),
+    ...(trace.primaryKeys
+      ? statementLines(trace, isWhole)
+      : story.flatMap((scene) => (scene.isIdle ? [] : sceneLines(trace, scene, lane)))),
     ...(omitted === undefined ? [] : [`      ${omitted}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',

@@ -51,7 +51,7 @@ export const folded = (text: string): readonly string[] =>
     });
 
 /** The start of a line before its words: blanks, or the number of a step and its process. */
-const LEAD = /^(?: +\d+ {2}(?:\S+ {2,})?| *)/;
+const LEAD = /^(?:\*? +\d+ {2}(?:\S+ {2,})?| *)/;
 
 /**
  * The lines of a table, whose columns are as wide as their widest cells. All cells are made `visible`.

@@ -1,4 +1,4 @@
-import type { StackFrame } from '../../language/findings/source-location.ts';
+import type { SourceLocation, StackFrame } from '../../language/findings/source-location.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
 import type { Part } from '../../language/spec/storyboard.ts';
@@ -52,6 +52,9 @@ export interface TraceStep {
   readonly overruled?: readonly OverruledForm[];
   /** In the trace of a refinement: the step of the abstract system. */
   readonly abstract?: AbstractStep;
+  /** With real servers: why the step matters, if it does, and the line of the user's code that has issued its statement. */
+  readonly mark?: string;
+  readonly source?: SourceLocation;
 }
 
 /** The state after a step that matters, for the storyboard of a long trace. */
@@ -100,6 +103,10 @@ export interface Trace {
   readonly abstract?: { readonly system: string; readonly initial: StateForm };
   /** Of async code that is re-executed: the moves that repeat this execution, such as `ann` and `bob:crash`. */
   readonly schedule?: readonly string[];
+  /** Is present if there are real servers: the columns that identify the rows of each table, such as `db.accounts`. */
+  readonly primaryKeys?: Readonly<Record<string, readonly string[]>>;
+  /** The tables and keys whose changes are shown even for folded steps. */
+  readonly focus?: readonly string[];
   readonly steps: readonly TraceStep[];
   /** Of a long trace, if its spec has a storyboard. */
   readonly frames?: readonly Frame[];

@@ -136,7 +136,7 @@ export function singleStatements({ db, rows, transaction }: Setup): void {
     END,
     'WHERE NOT EXISTS',
     twice("INSERT INTO events (note) SELECT 'a' WHERE NOT EXISTS (SELECT FROM events)"),
-    'db.events + {',
+    'db.events[',
   );
   holds('ON CONFLICT', twice("INSERT INTO events (key) VALUES ('k') ON CONFLICT DO NOTHING"));
   const stamped = async (name: string) => {

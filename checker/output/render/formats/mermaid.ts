@@ -5,6 +5,7 @@ import { effectsOf, lanesOf, type Scene, storyOf } from '../../../search/trace/s
 import type { Trace } from '../../../search/trace/trace.ts';
 import { endText, inShort } from '../../../search/trace/wording.ts';
 import { headline, verdictLine } from '../heading.ts';
+import { withKeyedRows } from '../statements/rows.ts';
 
 /** Mermaid draws no more than 50,000 characters. */
 const MOST = 45_000;
@@ -20,7 +21,7 @@ export function traceToMermaid(trace: Trace): string {
   const everywhere = lanes.length === 1 ? 'p0' : `p0,p${lanes.length - 1}`;
   const placeOf = (process: string | undefined) =>
     process === undefined ? everywhere : `p${lanes.indexOf(process)}`;
-  const drawn = storyOf(trace).map((scene) => linesOf(scene, placeOf).join('\n'));
+  const drawn = storyOf(withKeyedRows(trace)).map((scene) => linesOf(scene, placeOf).join('\n'));
   const start = firstShown(drawn);
   const again = drawn.slice(Math.max(start, loop));
   const end = endText(trace);

@@ -3,6 +3,7 @@ import { visible } from '../../../language/values/visible.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { effectsOf, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
+import { withKeyedRows } from '../statements/rows.ts';
 import type { Place, Places } from './places.ts';
 import { type Case, hasFailed, placeOf, type Suite } from './suite.ts';
 
@@ -93,7 +94,7 @@ const warningResults = ({ name, warnings = [], isStrict }: Suite): readonly obje
 const codeFlowOf = (trace: Trace, places: Places): object => ({
   threadFlows: [
     {
-      locations: storyOf(trace)
+      locations: storyOf(withKeyedRows(trace))
         .slice(-MOST_STEPS)
         .map((scene) => {
           const { number } = scene;

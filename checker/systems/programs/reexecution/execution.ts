@@ -6,6 +6,7 @@ import type { Fault, Program } from './program.ts';
 import type { Scene } from './scene.ts';
 import { ServerMoves } from './server-moves.ts';
 import type { Stage } from './stage.ts';
+import type { Line } from './step-log.ts';
 import { Task } from './task.ts';
 import { taskMoves } from './task-moves.ts';
 import { TimerMoves } from './timer-moves.ts';
@@ -114,8 +115,11 @@ export class Execution implements Scene {
     this.switchTo(move.actor);
     this.serverMoves.beginStep();
     this.#fakeMoves.beginStep();
+    const { lines } = this.stage.log;
+    const earlier = lines.at(-1);
     await move.take();
     await this.settle();
+    if (lines.at(-1) !== earlier) noteMove(move, lines.at(-1));
     for (const task of this.tasks) if (task.isDown) await this.crash(task);
     this.serverMoves.endStep();
   }
@@ -167,4 +171,14 @@ export class Execution implements Scene {
       if (!isUnfinished() || !this.timerMoves.fireToUnwind(all)) return;
     }
   }
+}
+
+function noteMove({ actor, budget }: Move, line: Line | undefined): void {
+  if (line === undefined) return;
+  if (budget !== undefined) line.incident = `is the fault "${budget}"`;
+  if (actor === undefined) return;
+  const { task, call } = actor;
+  line.call = call;
+  line.isUnfinished = !task.isDown && task.unfinishedCalls.includes(call);
+  if (task.failures.has(call)) line.incident ??= 'ends with an error';
 }

@@ -185,6 +185,8 @@ class Present implements Scheduler<Task> {
     return owner === undefined || owner instanceof Task ? owner : this.execution?.lastTask;
   }
 
+  origin = () => this.stage?.mode.origins?.ofRequest();
+
   runAs<Result>(task: Task | undefined, code: () => Result): Result {
     return runAs(task ?? HOLDS, code);
   }

@@ -154,7 +154,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     const task = this.tap.scheduler.acting();
     const subject = task?.name ?? this.tap.confinement.subject;
     for (const request of this.#codec.readRequests(bytes))
-      this.queue.push({ ...request, task, subject });
+      this.queue.push({ ...request, task, subject, origin: this.tap.scheduler.origin?.() });
     this.tap.hasUnseenRequest ||= this.next === undefined;
     this.#continue();
   }

@@ -5,6 +5,7 @@
 
 import type { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
+import type { StackFrame } from '../../../language/findings/source-location.ts';
 import type { ServerClock } from './clock.ts';
 
 /** One incarnation of a task, compared by identity. */
@@ -16,6 +17,8 @@ export interface Actor {
 export interface Scheduler<Task extends Actor = Actor> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
   acting(): Task | undefined;
+  /** Captures the running code, in an execution that is explained. */
+  origin?(): Origin | undefined;
   /** Runs code in the async context of a task, or without one in that of Holds, which has real timers. */
   runAs<Result>(task: Task | undefined, code: () => Result): Result;
   /** Something has happened on a connection: a new request, a response, a message or its end. */
@@ -23,6 +26,12 @@ export interface Scheduler<Task extends Actor = Actor> {
   /** A request that touches no data but matters to a reader, such as `SET` or `SAVEPOINT`, has passed without a step of its own. */
   onPassed(request: Request<Task>, response: Response): void;
 }
+
+/** Returns the frames of the user's code that has made a request. */
+export type Origin = () => readonly StackFrame[];
+
+/** What the server says about a statement: the tables that it only reads, those that it writes, and the columns of its result. */
+export type Footprint = Readonly<Record<'reads' | 'writes' | 'columns', readonly string[]>>;
 
 /** A statement, a Redis command, a script or a whole `MULTI … EXEC`. */
 export interface Request<Task extends Actor = Actor> {
@@ -32,6 +41,9 @@ export interface Request<Task extends Actor = Actor> {
   readonly text: string;
   /** Without values, so it is the same whenever a schedule is repeated. */
   readonly shape: string;
+  /** The SQL as the client wrote it. */
+  readonly source?: string;
+  readonly origin?: Origin | undefined;
   /** For a blocking command such as `BLPOP`: the milliseconds after which the executor must call `timeOut`, or Infinity. */
   readonly timeout?: number;
 }
@@ -41,6 +53,14 @@ export interface Response {
   readonly text: string;
   /** Without values: the command tag with its row count, or the error code. */
   readonly shape: string;
+  /**
+   * The rows as `text` has them, and with the names of their columns. Of wide rows, the columns that matter are kept.
+   * @param known the names, which a prepared statement does not repeat
+   */
+  readonly rows?: {
+    readonly text: string;
+    named(matters: ReadonlySet<string>, known?: readonly string[]): string;
+  };
 }
 
 /** A request that `send` has passed to the server, and whose response the client has not received. */
@@ -147,6 +167,7 @@ export interface Servers<Task extends Actor = Actor> {
   advanceSequences(): Promise<void>;
   /** The committed rows and the keys of each server, by its name in the world, as JSON values. */
   view(): Promise<Record<string, unknown>>;
+  footprintOf(server: string, source: string): Promise<Footprint | undefined>;
   /** Ends an execution: silently closes connections that still have requests, resets the others, releases, and restores the data. */
   restore(): Promise<void>;
   /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */

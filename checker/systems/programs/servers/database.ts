@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../../language/errors.ts';
 import type { TappedConnection } from './connection.ts';
-import type { Actor } from './contract.ts';
+import type { Actor, Footprint } from './contract.ts';
 import type { Endpoint } from './url.ts';
 
 /** The most rows or keys that a database for tests may have. */
@@ -47,4 +47,5 @@ export interface Database<Task extends Actor> {
   passTime(milliseconds: number): Promise<void>;
   advanceSequences?(): Promise<void>;
   view(): Promise<unknown>;
+  footprintOf?(source: string): Promise<Footprint>;
 }

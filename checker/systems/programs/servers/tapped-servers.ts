@@ -175,6 +175,9 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     return Object.fromEntries(await Promise.all(views));
   }
 
+  footprintOf = async (server: string, source: string) =>
+    this.#databases.find(({ name }) => name === server)?.footprintOf?.(source);
+
   async restore(): Promise<void> {
     this.#tap.isHolding = true;
     for (const connection of this.connections) {

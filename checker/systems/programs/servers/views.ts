@@ -31,6 +31,8 @@ export interface Details {
   /** Replacements for the tables or keys whose plain values are incomplete. */
   readonly exact?: Readonly<Record<string, unknown>>;
   readonly keys?: ReadonlyMap<string, KeyDetails>;
+  /** Their names and those of their columns are quoted as in SQL. */
+  readonly tables?: readonly { readonly id: string; readonly primaryKey: readonly string[] }[];
 }
 
 const DETAILS = Symbol.for('holds.details');

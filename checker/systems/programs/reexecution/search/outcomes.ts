@@ -141,12 +141,22 @@ function without(rows: readonly Json[], others: readonly Json[]): Json[] {
 
 const MOST_SHOWN = 3;
 
+/** Of a single wide row, only the columns that differ are shown. */
+function byColumn(difference: Difference): readonly Difference[] {
+  const [actual, serial] = [difference.actual, difference.serial].map((rows) =>
+    Array.isArray(rows) && rows.length === 1 && Object.keys(rows[0]).length > 4
+      ? rows[0]
+      : undefined,
+  );
+  return actual && serial ? differences(actual, serial, difference.path) : [difference];
+}
+
 export function differencesText(all: readonly Difference[]): string {
   const shown = (form: Json | undefined) =>
     form === undefined || areEqualForms(form, []) ? 'nothing' : shortened(form, 120);
-  const texts = all.map(
-    ({ path, actual, serial }) => `${path} has ${shown(actual)} instead of ${shown(serial)}`,
-  );
-  const more = all.length > MOST_SHOWN ? [`and ${all.length - MOST_SHOWN} more`] : [];
+  const texts = all
+    .flatMap(byColumn)
+    .map(({ path, actual, serial }) => `${path} has ${shown(actual)} instead of ${shown(serial)}`);
+  const more = texts.length > MOST_SHOWN ? [`and ${texts.length - MOST_SHOWN} more`] : [];
   return [...texts.slice(0, MOST_SHOWN), ...more].join('; ');
 }

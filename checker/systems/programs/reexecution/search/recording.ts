@@ -2,10 +2,12 @@ import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { PropertyResult } from '../../../../search/engine/result.ts';
 import { changedSlots } from '../../../../search/semantics/abstract-step.ts';
 import type { StateForm } from '../../../../search/semantics/transition.ts';
-import type { Path, TraceStep } from '../../../../search/trace/trace.ts';
+import type { Path, Trace, TraceStep } from '../../../../search/trace/trace.ts';
 import { headingOf } from '../../../../search/trace/trace-of.ts';
 import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.ts';
+import { detailsOf } from '../../servers/views.ts';
 import type { Execution } from '../execution.ts';
+import { explain } from '../explanation/explain.ts';
 import type { Line } from '../step-log.ts';
 import { Moment } from './evaluation.ts';
 import type { Decision } from './judge.ts';
@@ -15,18 +17,30 @@ export interface Recording {
   readonly initial: StateForm;
   readonly lines: readonly Line[];
   readonly schedule: readonly string[];
+  readonly primaryKeys: Trace['primaryKeys'];
 }
 
 /** Notes the state after each step of one execution. */
 export class Recorder {
   #initial: StateForm | undefined;
   #latest: StateForm | undefined;
+  readonly #primaryKeys: Record<string, readonly string[]> = {};
 
   async note(execution: Execution): Promise<void> {
-    const state = (await Moment.of(execution)).form(undefined, this.#latest);
+    const { servers, stage } = execution;
+    const views = await servers.view();
+    const state = new Moment(execution, views).form(undefined, this.#latest);
+    const unquoted = (name: string) => name.replaceAll('"', '');
+    for (const [server, view] of Object.entries(views))
+      for (const { id, primaryKey } of detailsOf(view).tables ?? [])
+        if (primaryKey[0])
+          this.#primaryKeys[`${server}.${unquoted(id)}`] = primaryKey.map(unquoted);
+    for (const { statement } of stage.mode.origins ? stage.log.lines : [])
+      if (statement?.source)
+        statement.footprint ??= await servers.footprintOf(statement.server, statement.source);
     this.#latest = state;
     this.#initial ??= state;
-    const last = execution.stage.log.lines.at(-1);
+    const last = stage.log.lines.at(-1);
     if (last !== undefined) last.state = state;
   }
 
@@ -37,6 +51,7 @@ export class Recorder {
       initial: this.#initial ?? Object.fromEntries(running),
       lines: stage.log.lines.map((line) => ({ ...line })),
       schedule: [...schedule],
+      primaryKeys: stage.hasServers ? this.#primaryKeys : undefined,
     };
   }
 }
@@ -44,27 +59,32 @@ export class Recorder {
 /** The result of a decided property, with its trace. */
 export function resultOf(
   configuration: Configuration,
-  { name, kind, reason: unmasked, stack }: Decision,
-  { schedule, ...recording }: Recording,
+  decision: Decision,
+  { schedule, primaryKeys, ...recording }: Recording,
 ): PropertyResult {
-  const reason = withoutPasswords(unmasked);
-  const path = pathOf(dataWithoutPasswords(recording));
+  const { name, kind, stack } = decision;
+  const { lines } = recording;
+  const path = dataWithoutPasswords(pathOf(recording));
+  const explained =
+    primaryKeys && dataWithoutPasswords(explain(path, lines, primaryKeys, decision));
+  const reason = withoutPasswords(explained?.reason ?? decision.reason);
   const steps = path.steps.map(({ transition, state }, at): TraceStep => {
     const changed = changedSlots(path.steps[at - 1]?.state ?? path.initial, state);
-    return { transition, changed, sent: [] };
+    return { transition, changed, sent: [], ...explained?.steps[at] };
   });
   const { initial } = path;
   const trace = {
     ...headingOf(configuration, { name, kind, reason, stack }),
     initial,
     schedule,
+    ...(explained && { primaryKeys, focus: explained.focus }),
     steps,
   };
   const status = kind === 'reachable' ? 'reached' : 'violated';
   return { name, kind, status, reason, path, trace, ...(stack?.length && { stack }) };
 }
 
-function pathOf({ initial, lines }: Omit<Recording, 'schedule'>): Path {
+function pathOf({ initial, lines }: Pick<Recording, 'initial' | 'lines'>): Path {
   let state = initial;
   const steps = lines.map(({ lane, text, state: after = state }) => {
     state = after;

@@ -106,6 +106,7 @@ export class ScheduleSearch {
       const moves = await this.runner.run({
         ...{ guide: new SavedGuide(schedule), isRecorded: true, isOpen: this.#isOpen },
         mode: { isLogged: true, isSilent: attempt > 0 },
+        isExplained: true,
         onDecision: (decision, recording) => {
           this.#decide(decision, recording);
           return this.#endsAll(decision.name);
@@ -168,6 +169,7 @@ export class ScheduleSearch {
       const moves = await this.runner.run({
         ...{ guide: new PrefixGuide(last), isRecorded: true },
         mode: { isLogged: true, isSilent: true },
+        isExplained: decision.kind !== 'reachable',
         isOpen: (other) => other === name || (decision.hasThrown === true && this.#isOpen(other)),
         onDecision: (again, recorded) => {
           if (again.name === name) this.#decide(again, recorded);

@@ -79,13 +79,15 @@ export class PostgresCodec implements Codec<PostgresRequest> {
 
   requestOf(messages: readonly Message[]): PostgresRequest {
     const executed = this.#statementsIn(messages);
-    const sql = sqlOf(executed.map(({ source }) => source).join('\n;'));
+    const source = executed.map((one) => one.source).join('\n;');
+    const sql = sqlOf(source);
     const texts = executed.map(({ source, values }) =>
       sqlOf(source).text.replace(/\$(\d+)/g, (whole, number) => values[number - 1] ?? whole),
     );
     const { shape, kind, forbidden } = sql;
     const types = messages.map(({ type }) => type).join('');
-    return { bytes: bytesOf(messages), types, sql, text: texts.join('; '), shape, kind, forbidden };
+    const text = texts.join('; ');
+    return { bytes: bytesOf(messages), types, sql, source, text, shape, kind, forbidden };
   }
 
   expect({ types, sql }: PostgresRequest): void {

@@ -17,6 +17,7 @@ import {
 } from './catalog.ts';
 import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
+import { footprintOf } from './footprint.ts';
 import * as guards from './guards.ts';
 import { watchUnsaved } from './inventory.ts';
 import { awaitedLock, lockWaits, PREPARE_WAITS } from './lock-waits.ts';
@@ -187,6 +188,8 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     if (this.#reset || this.#mayHaveOtherSchema) return readChangingView(this.#client, this.name);
     return readView(this.#client, this.#tables, 'EXECUTE holds_view');
   }
+
+  footprintOf = (source: string) => footprintOf(this.#client, this.name, source);
 
   /** With `reset`, tasks may create functions, so any that is called with its schema counts. */
   mayWrite({ writes, calls }: Sql): boolean {

@@ -37,9 +37,9 @@ export async function readView(
   const viewOf = (rows: unknown) =>
     Object.fromEntries(tables.map((table, index) => [nameOf(table), Object(rows)[index]]));
   // A double has room for any 15 digits.
-  if (!/[\d.]{16}/.test(text)) return viewOf(JSON.parse(text));
+  if (!/[\d.]{16}/.test(text)) return withDetails(viewOf(JSON.parse(text)), { tables });
   const exact = viewOf(exactJson(text, isExact));
-  return withDetails(viewOf(exactJson(text, suitsProperties)), { exact });
+  return withDetails(viewOf(exactJson(text, suitsProperties)), { exact, tables });
 }
 
 const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks

@@ -1,0 +1,59 @@
+import { locationText } from '../../../language/findings/source-location.ts';
+import { shortened } from '../../../language/values/shortened.ts';
+import { eventText } from '../../../search/semantics/transition-text.ts';
+import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
+import { clip } from '../../report/layout.ts';
+import { atMost, rowChanges, tableOf, withKeyedRows } from './rows.ts';
+
+/** A step of a trace with real servers, or a run of steps of one task that is folded into one line. */
+export interface Entry {
+  /** Undefined if it is folded. */
+  readonly number: number | undefined;
+  /** Empty for the clock. */
+  readonly task: string;
+  readonly text: string;
+  readonly changes: readonly string[];
+  /** Of a marked step: why it matters, and the line that has issued it. */
+  readonly note: string | undefined;
+}
+
+/** A trace of up to this many steps fits on a screen. */
+const MOST_UNFOLDED = 12;
+
+const taskOf = ({ transition }: TraceStep): string =>
+  transition.kind === 'action' ? String(transition.member ?? '') : '';
+
+/** Unless `isWhole`, a long trace keeps only its marked steps. */
+export function entriesOf(trace: Trace, isWhole = false): readonly Entry[] {
+  const { initial, steps, focus = [] } = withKeyedRows(trace);
+  const tasks = steps.map(taskOf);
+  const isFolded = !isWhole && steps.length > MOST_UNFOLDED && steps.some(({ mark }) => mark);
+  const runs: (Entry & { readonly step: TraceStep })[][] = [];
+  let state = initial;
+  for (const [at, step] of steps.entries()) {
+    const { transition, changed, mark, source } = step;
+    const changes = rowChanges(state, changed, tasks);
+    state = { ...state, ...changed };
+    const note = mark && source ? `${mark} (${locationText(source)})` : mark;
+    const [task, text] = [taskOf(step), eventText(transition)];
+    const last = runs.at(-1)?.[0];
+    if (!isFolded || note || last?.note || last?.task !== task) runs.push([]);
+    runs.at(-1)?.push({ number: at + 1, task, text, changes, note, step });
+  }
+  return runs.flatMap((run) => {
+    const [first, last] = [run[0], run.at(-1)];
+    if (first === undefined || last === undefined) return [];
+    if (!isFolded || first.note)
+      return { ...first, changes: atMost(isWhole ? Infinity : 6, first.changes) };
+    const { result } = Object(last.step.changed[last.task]);
+    const end = result === undefined ? '' : `, returns ${shortened(result, 40)}`;
+    const text =
+      first === last
+        ? `step ${first.number}: ${clip(first.text, 70)}`
+        : `steps ${first.number}–${last.number}${end}`;
+    const changes = run.flatMap(({ number, changes }) =>
+      changes.filter((one) => focus.includes(tableOf(one))).map((one) => `${one} (step ${number})`),
+    );
+    return { ...first, number: undefined, text: `… ${text}`, changes: atMost(3, changes) };
+  });
+}

@@ -1,0 +1,64 @@
+import { areEqualForms } from '../../../language/values/canonical.ts';
+import { differences } from '../../../language/values/differences.ts';
+import { readable } from '../../../language/values/readable.ts';
+import { isObject, type Json, shapeOf } from '../../../language/values/shape.ts';
+import type { StateForm } from '../../../search/semantics/transition.ts';
+import type { Trace } from '../../../search/trace/trace.ts';
+import { clip } from '../../report/layout.ts';
+
+type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
+
+/** Replaces each table that has a primary key by one field for each row, such as `accounts[1]`. */
+export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm {
+  const partsOf = (server: string, [table, form]: [string, Json]): [string, Json][] => {
+    const [key, shape] = [primaryKeys[`${server}.${table}`], shapeOf(form)];
+    if (key === undefined || shape.is !== 'set') return [[table, form]];
+    const nameOf = (row: Json) => key.map((column) => readable(Object(row)[column] ?? null));
+    const rest = (row: Json) =>
+      Object.entries<Json>(Object(row)).filter(([name]) => !key.includes(name));
+    return shape.items.map((row) => [
+      `${table}[${nameOf(row).join(', ')}]`,
+      Object.fromEntries(rest(row)),
+    ]);
+  };
+  const keyed = (server: string, form: Json) =>
+    isObject(form)
+      ? Object.fromEntries(Object.entries(form).flatMap((part) => partsOf(server, part)))
+      : form;
+  return Object.fromEntries(Object.entries(state).map(([name, form]) => [name, keyed(name, form)]));
+}
+
+/** A trace whose steps change single columns of rows. It is only for display. */
+export function withKeyedRows(trace: Trace): Trace {
+  const { primaryKeys: keys, initial, steps } = trace;
+  if (keys === undefined) return trace;
+  const keyed = steps.map((step) => ({ ...step, changed: keyedRows(step.changed, keys) }));
+  return { ...trace, initial: keyedRows(initial, keys), steps: keyed };
+}
+
+/** The table of a row or of a change: `db.accounts` for `db.accounts[1].balance 100 → 101`. */
+export const tableOf = (text: string): string => text.replace(/[[ ].*/s, '');
+
+/** The row or key of a change: `db.accounts[1]`. */
+export const rowOf = (change: string): string => /^[^[ ]*(\[.*?\])?/.exec(change)?.[0] ?? '';
+
+/** The changes between two keyed states, apart from the statuses of tasks. Long values are cut short. */
+export const rowChanges = (
+  before: StateForm,
+  after: StateForm,
+  tasks: readonly string[],
+): readonly string[] =>
+  Object.entries(after)
+    .filter(([name, form]) => !tasks.includes(name) && !areEqualForms(before[name], form))
+    .flatMap(([name, form]) => differences(before[name] ?? null, form, name))
+    .map((line) =>
+      line
+        .split(' → ')
+        .map((side, at) => clip(side, at === 0 ? 120 : 60))
+        .join(' → '),
+    );
+
+export const atMost = (most: number, changes: readonly string[]): readonly string[] =>
+  changes.length <= most
+    ? changes
+    : [...changes.slice(0, most - 1), `and ${changes.length - most + 1} more changes`];

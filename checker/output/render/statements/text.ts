@@ -1,0 +1,22 @@
+import type { Trace } from '../../../search/trace/trace.ts';
+import { WIDTH, widest } from '../../report/layout.ts';
+import { entriesOf } from './folding.ts';
+
+/** The steps of a trace with real servers, for the terminal. A star marks those that matter. */
+export function statementLines(trace: Trace, isWhole: boolean): readonly string[] {
+  const entries = entriesOf(trace, isWhole);
+  const width = widest(entries.map(({ task }) => task)) + 2;
+  const lines = entries.flatMap(({ number = '', task, text, changes, note }) => {
+    const line = `${note ? '*' : ' '}${String(number).padStart(3)}  ${task.padEnd(width)}${text}`;
+    const joined = changes.length === 0 ? line : `${line}: ${changes.join(', ')}`;
+    const parts = line.length <= WIDTH ? [line] : line.split(/ (?=→ )/);
+    const all = [
+      ...(joined.length <= WIDTH ? [joined] : [...parts, ...changes]),
+      ...(note ? [`^ ${note}`] : []),
+    ];
+    return all.map((one, at) => (at === 0 ? one : ' '.repeat(6 + width) + one));
+  });
+  return entries.some(({ number }) => number === undefined) ? [...lines, '', FOLDED] : lines;
+}
+
+const FOLDED = '      To see every step, replay the trace or check with --details.';

@@ -1,0 +1,139 @@
+// How the trace of a violation on a real server shows its cause.
+import { readFileSync } from 'node:fs';
+import connect from 'postgres';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { serializable } from '../../../checker/index.ts';
+import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
+import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import { traceToText } from '../../../checker/output/render/trace-text.ts';
+import { missingPostgres, missingRedis } from '../../servers.ts';
+import {
+  add,
+  added,
+  checkSituation,
+  each,
+  type Setup,
+  type Situation,
+  startServers,
+  transfer,
+} from './setup.ts';
+
+const FILE = 'test/long/reexecution/explanation.test.ts';
+const source = readFileSync(FILE, 'utf8').split('\n');
+
+/** The trace, and its text with the label at the end of each source line in place of that line's number. */
+async function counterexampleOf(situation: Situation) {
+  const { counterexample } = await checkSituation(situation);
+  if (counterexample === undefined) throw new Error('There is no violation.');
+  const text = counterexample.text.replaceAll(
+    new RegExp(`${FILE}:(\\d+)`, 'g'),
+    (_, line) => source[line - 1]?.split('// ')[1] ?? 'a line without a label',
+  );
+  return { trace: counterexample.trace, text };
+}
+
+const isMissing = missingPostgres ?? missingRedis;
+const withServers = test.skipIf(isMissing);
+let setup: Setup;
+beforeAll(async () => {
+  if (!isMissing) setup = await startServers();
+});
+afterAll(() => setup?.stop());
+beforeEach(() => setup.seed().then(() => {}));
+
+withServers('marks a lost update among 22 statements, and folds the others', async () => {
+  const { rows, transaction } = setup;
+  async function deposit(name: string) {
+    for (const id of [1, 2, 3]) await rows('SELECT done FROM jobs WHERE id = $1', id);
+    await transaction(async (query) => {
+      const [account] = await query('SELECT * FROM accounts WHERE id = 1'); // the read
+      await query('SELECT 1'); // the next line
+      await query('INSERT INTO events (key) VALUES ($1)', name);
+      await query('UPDATE accounts SET balance = $1 WHERE id = 1', account?.['balance'] + 1); // the write
+      await query('SELECT 2');
+    });
+    await rows('SELECT 3');
+  }
+  const runs = each('ann bob', deposit);
+  const { trace, text } = await counterexampleOf({
+    world: { db: setup.db },
+    runs,
+    end: added(2),
+  });
+  expect(text).toMatchInlineSnapshot();
+  expect(traceToText(trace, { isWhole: true }).match(/^[* ] +\d+ {2}/gm)).toHaveLength(22);
+  expect(traceFromJson(traceToJson(trace))).toEqual(trace);
+  const bottoms = traceToPicture(trace).boxes.map(({ centre, height }) => centre.y + height / 2);
+  // A screen of 768 pixels has 576 points, and the picture has a margin of 22.
+  expect(Math.max(...bottoms)).toBeLessThan(576 - 22);
+});
+
+withServers('marks a stale read that comes before the preempted statement', async () => {
+  const { rows } = setup;
+  async function claim(name: string) {
+    const [{ count } = {}] = await rows('SELECT count(*) FROM jobs'); // the check
+    await rows('INSERT INTO events (key) VALUES ($1)', name);
+    if (count < 3) await rows('INSERT INTO jobs DEFAULT VALUES'); // the insert
+  }
+  const { trace } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: each('ann bob', claim),
+    end: ({ db }) => db.jobs.length === 3,
+  });
+  expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot();
+});
+
+withServers('has parameters, columns and lines with postgres.js', async () => {
+  await setup.rows(
+    'ALTER TABLE accounts ADD a text, ADD b text, ADD c text, ADD points int DEFAULT 5',
+  );
+  const sql = connect(setup.database.url, { max: 2 });
+  const read = () => sql`select * from accounts where id = ${1}`;
+  await Promise.all([read(), read()]);
+  async function award() {
+    const [account] = await read(); // the read
+    const points = account?.['points'] + 1;
+    await sql.unsafe('update accounts set points = $1 where id = $2', [points, 1]); // the write
+  }
+  const { text } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: each('ann bob', award),
+    end: ({ db }) => JSON.stringify(db.accounts).includes('"points":7'),
+  }).finally(() => sql.end());
+  expect(text).toMatchInlineSnapshot();
+});
+
+withServers('marks the waits of a deadlock, and its victim', async () => {
+  const { trace } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: {
+      ann: () => setup.transaction(transfer(1, 2)),
+      bob: () => setup.transaction(transfer(2, 1)),
+    },
+    end: added(0),
+  });
+  expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot();
+});
+
+withServers('marks the commands on a key that both tasks write', async () => {
+  async function count(_: string, at: 0 | 1 | 2) {
+    const visits = Number(await setup.io[at].get('visits')); // the read
+    await setup.io[at].set('visits', visits + at + 1); // the write
+  }
+  const { text } = await counterexampleOf({
+    world: { cache: setup.cache },
+    runs: each('ann bob', count),
+    end: ({ cache }) => cache['visits'] === '3',
+  });
+  expect(text).toMatchInlineSnapshot();
+});
+
+withServers('names the column in which a wide row differs from a serial outcome', async () => {
+  await setup.rows('ALTER TABLE accounts ADD a text, ADD b text, ADD c text');
+  const { text } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: each('ann bob', () => add(setup.rows)),
+    properties: [serializable()],
+  });
+  expect(text).toContain('db.accounts.balance has 101 instead of 102');
+});
