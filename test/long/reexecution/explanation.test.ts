@@ -60,7 +60,32 @@ withServers('marks a lost update among 22 statements, and folds the others', asy
     runs,
     end: added(2),
   });
-  expect(text).toMatchInlineSnapshot();
+  expect(text).toMatchInlineSnapshot(`
+    "situation: 22 steps
+
+          ann  … steps 1–4
+    *  5  ann  SELECT * FROM accounts WHERE id = 1 → (id 1, balance 100)
+               ^ reads db.accounts before bob writes it in step 13; bob runs next (the read)
+          bob  … steps 6–9
+    * 10  bob  SELECT * FROM accounts WHERE id = 1 → (id 1, balance 100)
+               ^ reads db.accounts too (the read)
+          bob  … steps 11–12
+    * 13  bob  UPDATE accounts SET balance = 101 WHERE id = 1 → 1 row
+               ^ writes db.accounts after ann has read it in step 5 (the write)
+          bob  … steps 14–16: db.accounts[1].balance 100 → 101 (step 15)
+    * 17  ann  SELECT 1 → (1)
+               ^ ann continues after step 5 (the next line)
+          ann  … step 18: INSERT INTO events (key) VALUES ('ann') → 1 row
+    * 19  ann  UPDATE accounts SET balance = 101 WHERE id = 1 → 1 row
+               ^ writes db.accounts after reading it in step 5 (the write)
+          ann  … steps 20–22
+
+          To see every step, replay the trace or check with --details.
+
+    Violated: all is well
+      the condition is false after db.accounts[1].balance 100 → 101
+    "
+  `);
   expect(traceToText(trace, { isWhole: true }).match(/^[* ] +\d+ {2}/gm)).toHaveLength(22);
   expect(traceFromJson(traceToJson(trace))).toEqual(trace);
   const bottoms = traceToPicture(trace).boxes.map(({ centre, height }) => centre.y + height / 2);
@@ -80,7 +105,17 @@ withServers('marks a stale read that comes before the preempted statement', asyn
     runs: each('ann bob', claim),
     end: ({ db }) => db.jobs.length === 3,
   });
-  expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot();
+  expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot(`
+    [
+      "reads db.jobs before bob writes it in step 5",
+      "bob runs next",
+      "reads db.jobs too",
+      undefined,
+      "writes db.jobs after ann has read it in step 1",
+      "ann continues after step 2",
+      "writes db.jobs after reading it in step 1",
+    ]
+  `);
 });
 
 withServers('has parameters, columns and lines with postgres.js', async () => {
@@ -100,7 +135,26 @@ withServers('has parameters, columns and lines with postgres.js', async () => {
     runs: each('ann bob', award),
     end: ({ db }) => JSON.stringify(db.accounts).includes('"points":7'),
   }).finally(() => sql.end());
-  expect(text).toMatchInlineSnapshot();
+  expect(text).toMatchInlineSnapshot(`
+    "situation: 6 steps
+
+    *  1  ann  select * from accounts where id = 1 → (id 1, balance 100, a null, points 5, …)
+               ^ reads db.accounts before bob writes it in step 4 (the read)
+    *  2  ann  update accounts set points = 6 where id = 1 → 1 row, not yet committed
+               ^ uses the table that step 4 waits for; bob runs next (the write)
+    *  3  bob  select * from accounts where id = 1 → (id 1, balance 100, a null, points 5, …)
+               ^ reads db.accounts while ann is preempted (the read)
+    *  4  bob  update accounts set points = 6 where id = 1 → waits for ann
+               ^ waits for a lock; ann runs next (the write)
+    *  5  ann  the write is committed, returns: db.accounts[1].points 5 → 6
+               ^ ann continues after step 2
+    *  6  bob  resumes → 1 row, returns
+               ^ bob continues after step 4 (the write)
+
+    Violated: all is well
+      the condition is false after db.accounts[1].points 5 → 6
+    "
+  `);
 });
 
 withServers('marks the waits of a deadlock, and its victim', async () => {
@@ -112,7 +166,20 @@ withServers('marks the waits of a deadlock, and its victim', async () => {
     },
     end: added(0),
   });
-  expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot();
+  expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot(`
+    [
+      undefined,
+      "uses the table that step 5 waits for; bob runs next",
+      undefined,
+      "uses the table that step 6 waits for",
+      "waits for a lock; ann runs next",
+      "waits for a lock",
+      "fails",
+      "ends with an error",
+      undefined,
+      undefined,
+    ]
+  `);
 });
 
 withServers('marks the commands on a key that both tasks write', async () => {
@@ -125,7 +192,22 @@ withServers('marks the commands on a key that both tasks write', async () => {
     runs: each('ann bob', count),
     end: ({ cache }) => cache['visits'] === '3',
   });
-  expect(text).toMatchInlineSnapshot();
+  expect(text).toMatchInlineSnapshot(`
+    "situation: 4 steps
+
+    *  1  ann  GET visits → null
+               ^ bob runs next (the read)
+    *  2  bob  GET visits → null
+               ^ reads the same while ann is preempted (the read)
+    *  3  bob  SET visits 2 → OK, returns: cache.visits + "2"
+               ^ bob changes cache.visits in step 3, and ann in step 4 (the write)
+    *  4  ann  SET visits 1 → OK, returns: cache.visits "2" → "1"
+               ^ ann changes cache.visits in step 4, and bob in step 3 (the write)
+
+    Violated: all is well
+      the condition is false with cache {visits "1"}
+    "
+  `);
 });
 
 withServers('names the column in which a wide row differs from a serial outcome', async () => {

@@ -84,7 +84,7 @@ function raceAfter(last: Step, steps: readonly Step[]) {
       ),
       ...markIf(theirs, `writes ${table} after ${actor} has read it in step ${stale?.number}`),
       ...markIf(late, `writes ${table} after reading it in step ${stale?.number}`),
-      ...markIf(reader, `reads ${halfDone ?? 'the same'} while ${actor} is interrupted`),
+      ...markIf(reader, `reads ${halfDone ?? 'the same'} while ${actor} is preempted`),
       ...markIf(twin, `reads ${table} too`),
     ],
     resumption: markIf(next, `${actor} continues after step ${number}`),
