@@ -65,13 +65,13 @@ withServers('marks a lost update among 22 statements, and folds the others', asy
 
           ann  … steps 1–4
     *  5  ann  SELECT * FROM accounts WHERE id = 1 → (id 1, balance 100)
-               ^ reads db.accounts before bob writes it in step 13; bob runs next (the read)
+               ^ reads db.accounts, which bob writes in step 13; bob runs next (the read)
           bob  … steps 6–9
     * 10  bob  SELECT * FROM accounts WHERE id = 1 → (id 1, balance 100)
                ^ reads db.accounts too (the read)
           bob  … steps 11–12
     * 13  bob  UPDATE accounts SET balance = 101 WHERE id = 1 → 1 row
-               ^ writes db.accounts after ann has read it in step 5 (the write)
+               ^ writes db.accounts, which ann reads in step 5 (the write)
           bob  … steps 14–16: db.accounts[1].balance 100 → 101 (step 15)
     * 17  ann  SELECT 1 → (1)
                ^ ann continues after step 5 (the next line)
@@ -107,15 +107,36 @@ withServers('marks a stale read that comes before the preempted statement', asyn
   });
   expect(trace.steps.map(({ mark }) => mark)).toMatchInlineSnapshot(`
     [
-      "reads db.jobs before bob writes it in step 5",
+      "reads db.jobs, which bob writes in step 5",
       "bob runs next",
       "reads db.jobs too",
       undefined,
-      "writes db.jobs after ann has read it in step 1",
+      "writes db.jobs, which ann reads in step 1",
       "ann continues after step 2",
       "writes db.jobs after reading it in step 1",
     ]
   `);
+});
+
+withServers('marks a read from a snapshot that was taken before the switch', async () => {
+  const leave = (_: string, at: number) =>
+    setup.transaction(async (query) => {
+      await query('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+      await query('SELECT count(*) FROM events');
+      const open = await query('SELECT id FROM jobs WHERE done = 0');
+      if (open.length > 1) await query('UPDATE jobs SET done = 1 WHERE id = $1', at + 1);
+    });
+  const { text } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: each('ann bob', leave),
+    end: ({ db }) => db.jobs.some(({ done }) => done === 0),
+  });
+  expect(text.match(/\^ \w+ db.jobs.*?(?= \()/g)).toEqual([
+    '^ reads db.jobs too',
+    '^ writes db.jobs, which ann reads in step 10',
+    '^ reads db.jobs, which bob writes in step 8',
+    '^ writes db.jobs after reading it in step 10',
+  ]);
 });
 
 withServers('has parameters, columns and lines with postgres.js', async () => {
@@ -139,7 +160,7 @@ withServers('has parameters, columns and lines with postgres.js', async () => {
     "situation: 6 steps
 
     *  1  ann  select * from accounts where id = 1 → (id 1, balance 100, a null, points 5, …)
-               ^ reads db.accounts before bob writes it in step 4 (the read)
+               ^ reads db.accounts, which bob writes in step 4 (the read)
     *  2  ann  update accounts set points = 6 where id = 1 → 1 row, not yet committed
                ^ uses the table that step 4 waits for; bob runs next (the write)
     *  3  bob  select * from accounts where id = 1 → (id 1, balance 100, a null, points 5, …)

@@ -175,7 +175,7 @@ export class Execution implements Scene {
 
 function noteMove({ actor, budget }: Move, line: Line | undefined): void {
   if (line === undefined) return;
-  if (budget !== undefined) line.incident = `is the fault "${budget}"`;
+  if (budget !== undefined) line.incident = `fault: ${budget}`;
   if (actor === undefined) return;
   const { task, call } = actor;
   line.call = call;

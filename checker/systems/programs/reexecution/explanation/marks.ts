@@ -58,16 +58,31 @@ function raceAfter(last: Step, steps: readonly Step[]) {
   const next = own.find((one) => one.number > number);
   const others = steps.slice(number, next && next.number - 1);
   const isWritten = (table: string) => others.some((one) => writesOf(one).includes(table));
-  // The last read whose result may be out of date when the task continues.
-  const stale = own.findLast((one) => one.number <= number && readsOf(one).some(isWritten));
-  const table = readsOf(stale).find(isWritten) ?? '';
-  const theirs = others.find((one) => writesOf(one).includes(table));
-  const twin = others.findLast(
-    (one) => readsOf(one).includes(table) && one.number < (theirs?.number ?? 0),
+  const writeAfter = (read: Step, table: string) =>
+    own.find((one) => one.number > read.number && writesOf(one).includes(table));
+  const reads = own.flatMap((read) =>
+    readsOf(read)
+      .filter(isWritten)
+      .map((table) => ({ read, table })),
   );
-  const late = own.find(
-    (one) => stale && one.number > stale.number && writesOf(one).includes(table),
-  );
+  // The last read before the switch may be out of date, and so may a later one from a snapshot.
+  const stale = [
+    reads.findLast(({ read }) => read.number <= number) ?? [],
+    reads.find(({ read, table }) => read.number > number && writeAfter(read, table)) ?? [],
+  ].flat();
+  const conflicts = stale.flatMap(({ read, table }) => {
+    const theirs = others.find((one) => writesOf(one).includes(table));
+    const earlier = others.slice(0, theirs && others.indexOf(theirs));
+    return [
+      ...markIf(read, `reads ${table}, which ${theirs?.actor} writes in step ${theirs?.number}`),
+      ...markIf(theirs, `writes ${table}, which ${actor} reads in step ${read.number}`),
+      ...markIf(writeAfter(read, table), `writes ${table} after reading it in step ${read.number}`),
+      ...markIf(
+        earlier.findLast((one) => readsOf(one).includes(table)),
+        `reads ${table} too`,
+      ),
+    ];
+  });
   const halfDone = writesOf(last).find((one) =>
     others.some((other) => readsOf(other).includes(one)),
   );
@@ -76,16 +91,10 @@ function raceAfter(last: Step, steps: readonly Step[]) {
     statement && !statement.footprint && one.statement?.text === statement.text;
   const reader = others.find((one) => readsOf(one).includes(halfDone ?? '') || isSame(one));
   return {
-    tables: [table, halfDone ?? ''].filter(Boolean),
+    tables: [...stale.map(({ table }) => table), ...(halfDone ? [halfDone] : [])],
     conflicts: [
-      ...markIf(
-        stale,
-        `reads ${table} before ${theirs?.actor} writes it in step ${theirs?.number}`,
-      ),
-      ...markIf(theirs, `writes ${table} after ${actor} has read it in step ${stale?.number}`),
-      ...markIf(late, `writes ${table} after reading it in step ${stale?.number}`),
       ...markIf(reader, `reads ${halfDone ?? 'the same'} while ${actor} is preempted`),
-      ...markIf(twin, `reads ${table} too`),
+      ...conflicts,
     ],
     resumption: markIf(next, `${actor} continues after step ${number}`),
   };
