@@ -4,6 +4,7 @@ import postgresJs from 'postgres';
 import { expect, onTestFinished, test } from 'vitest';
 import { reachable } from '../../../checker/index.ts';
 import { NO_HANG } from '../../../checker/language/model/monitor.ts';
+import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import {
   added,
   checkSituation,
@@ -440,7 +441,8 @@ export function sharedClients(setup: Setup): void {
       running--;
     });
     const { counterexample } = await checkSituation({ world: { db }, runs, end: () => most < 3 });
-    const lines = [...(counterexample?.text.matchAll(/(\w+) +SELECT '(\w+)/g) ?? [])];
+    const text = counterexample ? traceToText(counterexample.trace, { isWhole: true }) : '';
+    const lines = [...text.matchAll(/(\w+) +SELECT '(\w+)/g)];
     expect(lines).toHaveLength(9);
     expect(lines.map(([, lane]) => lane)).toEqual(lines.map(([, , issuer]) => issuer));
   });
