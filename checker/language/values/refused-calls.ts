@@ -1,5 +1,6 @@
 import { Collection, isKeyed } from 'immutable';
 import { ModelError } from '../errors.ts';
+import { providers } from '../sources/sources.ts';
 import { canonicalKey, isMarkedFrozen } from './canonical-key.ts';
 import { idsInJson, ProcessId } from './process-id.ts';
 import { stateValue } from './state-value.ts';
@@ -45,7 +46,8 @@ export function answeringCalls<Result>(run: () => Result): Result {
 }
 
 function refuse(what: string): void {
-  if (running === undefined) return;
+  // A step of a mutable role has a fixed clock and fixed random numbers.
+  if (running === undefined || providers.ofStep !== undefined) return;
   running.refused ??= new ModelError(
     `${running.place} uses ${what}. A model must be pure: the same input must always produce the same result.`,
   );

@@ -1,5 +1,5 @@
 import { userFrames } from '../../../language/findings/stack.ts';
-import { RandomChoices } from '../runtime/random-choices.ts';
+import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { builtIn } from '../runtime/shared.ts';
 
 /** Captures the direct caller of whichever of these functions is running. The result tells whether that is the user's code, which is slow. */

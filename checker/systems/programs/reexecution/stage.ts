@@ -1,6 +1,6 @@
 import type { ModelError } from '../../../language/errors.ts';
+import type { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { HOLDS, runAs } from '../runtime/live-context.ts';
-import type { RandomChoices } from '../runtime/random-choices.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { builtIn } from '../runtime/shared.ts';
 import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';

@@ -1,9 +1,9 @@
 import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
+import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { RecentCache } from '../recent-cache.ts';
 import { refuseOutsidePromises, withPlaceOfWait } from '../runtime/outside-promises.ts';
-import { RandomChoices } from '../runtime/random-choices.ts';
 import { UnlocatedOperation } from '../runtime/runtime.ts';
 import { formatExactly } from '../snapshots/format-value.ts';
 import { ChangedResults } from './changed-results.ts';

@@ -1,12 +1,15 @@
 import { ModelError } from '../../../language/errors.ts';
+import {
+  replaceClockFunctions,
+  replaceClockObjects,
+} from '../../../language/sources/clock-functions.ts';
+import { replaceRandomFunctions } from '../../../language/sources/random-functions.ts';
 import { answeringCalls } from '../../../language/values/refused-calls.ts';
 import { releaseStorages } from './async-context.ts';
 import { blockIo, replaceFetch } from './blocked-io.ts';
-import { replaceClockFunctions, replaceClockObjects } from './clock-functions.ts';
 import { isReplaced, replaceIn, replaceProperty } from './patch.ts';
 import { replaceProcessEvents, watchListeners } from './process-events.ts';
-import { replaceRandomFunctions } from './random-functions.ts';
-import { builtIn } from './shared.ts';
+import { builtIn, shared } from './shared.ts';
 import { replaceTimers } from './timer-functions.ts';
 import { replaceWebCrypto } from './web-crypto.ts';
 
@@ -43,7 +46,11 @@ function compileAtOnce(): void {
   });
 }
 
-const areReplaced = (): boolean => isReplaced(setTimeout) && isReplaced(Date);
+// Mutable roles replace `Date`, too, but nothing of the process.
+const installed = shared('holds.globals', () => ({ isComplete: false }));
+
+const areReplaced = (): boolean =>
+  installed.isComplete && isReplaced(setTimeout) && isReplaced(Date);
 
 /** Replaces all globals that belong to the runtime. While a test's fake timers are installed, this is left to `requireGlobals`. */
 export function replaceGlobals(): void {
@@ -56,6 +63,7 @@ export function replaceGlobals(): void {
   replaceWebCrypto();
   if (builtIn !== undefined) replaceProperty(process, 'pid', ({ host }) => host.pid);
   replaceSavedFunctions();
+  installed.isComplete = true;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { ModelError } from '../../../language/errors.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
+import { providers } from '../../../language/sources/sources.ts';
 import { answeringCalls } from '../../../language/values/refused-calls.ts';
 import {
   abandonedRuntime,
@@ -52,6 +53,8 @@ const present: { runtime?: Runtime | undefined; refused?: ModelError | undefined
 /** The runtime of the code that is running, or undefined if Holds is not running any. Every replaced function decides by this alone. */
 export const currentRuntime = (): Runtime | undefined =>
   present.runtime ?? liveRuntime<Runtime>() ?? abandonedRuntime();
+
+providers.ofAsyncCode ??= () => currentRuntime()?.host;
 
 /**
  * Runs code synchronously in a runtime.

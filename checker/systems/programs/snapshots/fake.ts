@@ -1,10 +1,10 @@
 import { ModelError } from '../../../language/errors.ts';
 import { isObject } from '../../../language/expected.ts';
+import type { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { UNSHOWN } from '../../../language/values/shape.ts';
 import { onCrash } from '../caller.ts';
 import { driverOf } from '../fakes/driver.ts';
 import type { Request } from '../replay/event-log.ts';
-import type { RandomChoices } from '../runtime/random-choices.ts';
 import { START } from '../runtime/virtual-host.ts';
 import type { ClassTable } from './class-table.ts';
 import type { Fields } from './data.ts';

@@ -1,10 +1,10 @@
 import type { ModelError } from '../../../../language/errors.ts';
 import { NO_HANG } from '../../../../language/model/monitor.ts';
+import { RandomChoices } from '../../../../language/sources/random-choices.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isInterrupted, noteProgress } from '../../../../search/engine/limits/running-call.ts';
 import { secondsFromNow } from '../../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../../search/engine/result.ts';
-import { RandomChoices } from '../../runtime/random-choices.ts';
 import type { NamedMove } from '../move.ts';
 import { OwnChoices } from '../own-choices.ts';
 import type { Settings } from '../program.ts';

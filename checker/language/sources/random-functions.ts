@@ -1,16 +1,16 @@
-import { type Replacement, replaceIn } from './patch.ts';
-import type { Runtime } from './runtime.ts';
+import type { Replacement } from './patch.ts';
 import { builtIn } from './shared.ts';
+import { replaceIn, type Sources } from './sources.ts';
 
 /** Makes the sources of randomness use the fixed sequence of the running code. */
 export function replaceRandomFunctions(): void {
-  replaceIn(Math, { random: ({ host }) => host.choose('Math.random') });
-  replaceIn(crypto, { randomUUID, getRandomValues: (runtime, array) => fill(runtime, array) });
+  replaceIn(Math, { random: (sources) => sources.choose('Math.random') });
+  replaceIn(crypto, { randomUUID, getRandomValues: (sources, array) => fill(sources, array) });
   if (builtIn === undefined) return;
   replaceIn(builtIn('node:crypto'), {
     randomUUID,
     randomInt: withCallback(randomInt),
-    randomBytes: withCallback((runtime, size) => fill(runtime, Buffer.alloc(Number(size)))),
+    randomBytes: withCallback((sources, size) => fill(sources, Buffer.alloc(Number(size)))),
     randomFill: withCallback(fill),
     randomFillSync: fill,
   });
@@ -18,31 +18,32 @@ export function replaceRandomFunctions(): void {
 
 /** A function that returns its result, or passes it to a callback if that is its last argument. */
 const withCallback =
-  (compute: Replacement): Replacement =>
-  (runtime, ...args) => {
+  (compute: Replacement<Sources>): Replacement<Sources> =>
+  (sources, ...args) => {
     const callback = args.at(-1);
-    if (typeof callback !== 'function') return compute(runtime, ...args);
-    process.nextTick(callback, null, compute(runtime, ...args.slice(0, -1)));
+    if (typeof callback !== 'function') return compute(sources, ...args);
+    process.nextTick(callback, null, compute(sources, ...args.slice(0, -1)));
     return undefined;
   };
 
-function randomInt({ host }: Runtime, ...args: readonly unknown[]): number {
+function randomInt(sources: Sources, ...args: readonly unknown[]): number {
   const [min = 0, max = 0] = (args.length > 1 ? args : [0, ...args]).map(Number);
-  return min + Math.floor(host.choose('crypto.randomInt') * (max - min));
+  return min + Math.floor(sources.choose('crypto.randomInt') * (max - min));
 }
 
 /** The offset and the size count elements of the array. */
-function fill({ host }: Runtime, array: unknown, offset: unknown = 0, size: unknown = Infinity) {
+function fill(sources: Sources, array: unknown, offset: unknown = 0, size: unknown = Infinity) {
   const view = array instanceof ArrayBuffer ? new Uint8Array(array) : array;
   if (!ArrayBuffer.isView(view)) return array;
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
   const width = Number(Reflect.get(view, 'BYTES_PER_ELEMENT') ?? 1);
   const end = Math.min(bytes.length, (Number(offset) + Number(size)) * width);
-  for (let at = Number(offset) * width; at < end; at++) bytes[at] = Math.floor(host.random() * 256);
+  for (let at = Number(offset) * width; at < end; at++)
+    bytes[at] = Math.floor(sources.random() * 256);
   return array;
 }
 
-const randomUUID: Replacement = ({ host }) =>
+const randomUUID: Replacement<Sources> = (sources) =>
   '00000000-0000-4000-8000-000000000000'.replaceAll('0', () =>
-    Math.floor(host.random() * 16).toString(16),
+    Math.floor(sources.random() * 16).toString(16),
   );

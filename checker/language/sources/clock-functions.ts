@@ -1,53 +1,59 @@
-import { isReplaced, REPLACED, replaceIn, replaceProperty, wrapMethod } from './patch.ts';
-import { currentRuntime, type Runtime } from './runtime.ts';
+import { isReplaced, REPLACED } from './patch.ts';
 import { builtIn } from './shared.ts';
-import { START } from './virtual-host.ts';
+import {
+  currentSources,
+  replaceIn,
+  replaceProperty,
+  type Sources,
+  START,
+  wrapMethod,
+} from './sources.ts';
 
 /** How long a process has been running at the start of the search. Code takes a reading of 0 for "no reading", which Node.js never gives. */
 const STARTUP = 1000;
 
-const uptime = ({ host }: Runtime): number => STARTUP + host.elapsed();
+const uptime = (sources: Sources): number => STARTUP + sources.elapsed();
 
-function hrtime(runtime: Runtime, earlier: unknown): readonly [number, number] {
+function hrtime(sources: Sources, earlier: unknown): readonly [number, number] {
   const [seconds, nanoseconds] = Array.isArray(earlier) ? earlier : [0, 0];
-  const difference = uptime(runtime) * 1e6 - (seconds * 1e9 + nanoseconds);
+  const difference = uptime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
   const whole = Math.floor(difference / 1e9);
   return [whole, difference - whole * 1e9];
 }
 
 /** Makes the functions that read a clock use the virtual clock of the running code. */
 export function replaceClockFunctions(): void {
-  replaceIn(Date, { now: ({ host }) => host.now() });
+  replaceIn(Date, { now: (sources) => sources.now() });
   replaceIn(performance, { now: uptime });
   if (builtIn === undefined) return;
-  replaceIn(process.hrtime, { bigint: (runtime) => BigInt(uptime(runtime)) * 1_000_000n });
-  replaceIn(process, { hrtime, uptime: (runtime) => uptime(runtime) / 1000 });
+  replaceIn(process.hrtime, { bigint: (sources) => BigInt(uptime(sources)) * 1_000_000n });
+  replaceIn(process, { hrtime, uptime: (sources) => uptime(sources) / 1000 });
 }
 
 /** Marks and measures would read the real clock if they were given no time. */
 function replaceUserTiming(): void {
-  wrapMethod(performance, 'mark', (runtime, { args: [name, options], original }) =>
-    original(name, { startTime: uptime(runtime), ...Object(options) }),
+  wrapMethod(performance, 'mark', (sources, { args: [name, options], original }) =>
+    original(name, { startTime: uptime(sources), ...Object(options) }),
   );
-  wrapMethod(performance, 'measure', (runtime, { args: [name, start, end], original }) => {
+  wrapMethod(performance, 'measure', (sources, { args: [name, start, end], original }) => {
     const options = typeof start === 'object' ? { ...start } : { start: start ?? 0, end };
     const hasEnd = Reflect.get(options, 'end') !== undefined || 'duration' in options;
-    return original(name, hasEnd ? options : { ...options, end: uptime(runtime) });
+    return original(name, hasEnd ? options : { ...options, end: uptime(sources) });
   });
 }
 
 /** A date format that is given no date formats the present one. */
 function replaceDateFormats(): void {
   const { prototype } = Intl.DateTimeFormat;
-  wrapMethod(prototype, 'formatToParts', ({ host }, { args: [date], original }) =>
-    original(date ?? host.now()),
+  wrapMethod(prototype, 'formatToParts', (sources, { args: [date], original }) =>
+    original(date ?? sources.now()),
   );
   const { get: real } = Reflect.getOwnPropertyDescriptor(prototype, 'format') ?? {};
   if (real === undefined || isReplaced(real)) return;
   function get(this: Intl.DateTimeFormat) {
     const format: unknown = real?.call(this);
     if (typeof format !== 'function') return format;
-    return (date?: unknown) => format(date === undefined ? currentRuntime()?.host.now() : date);
+    return (date?: unknown) => format(date === undefined ? currentSources()?.now() : date);
   }
   Reflect.defineProperty(prototype, 'format', { get: Object.assign(get, { [REPLACED]: true }) });
 }
@@ -60,11 +66,11 @@ export function replaceClockObjects(): void {
   if (isReplaced(Date)) return;
   globalThis.Date = new Proxy(Date, {
     apply(target) {
-      const now = currentRuntime()?.host.now();
+      const now = currentSources()?.now();
       return now === undefined ? target() : String(new target(now));
     },
     construct(target, args, subclass) {
-      const now = args.length === 0 ? currentRuntime()?.host.now() : undefined;
+      const now = args.length === 0 ? currentSources()?.now() : undefined;
       return Reflect.construct(target, now === undefined ? args : [now], subclass);
     },
     has: (target, name) => name === REPLACED || name in target,

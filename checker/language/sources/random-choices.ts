@@ -1,5 +1,5 @@
-import type { Finding } from '../../../language/findings/finding.ts';
-import { callerLocation } from '../../../language/findings/stack.ts';
+import type { Finding } from '../findings/finding.ts';
+import { callerLocation } from '../findings/stack.ts';
 
 /** The functions from which code has drawn a number that it may branch on. The search follows only one value of each draw. */
 export class RandomChoices {

@@ -1,0 +1,72 @@
+import { shared } from './shared.ts';
+
+/** What a replaced function does while Holds runs code. */
+export type Replacement<Runtime> = (runtime: Runtime, ...args: readonly unknown[]) => unknown;
+
+/** A replacement that gets the receiver, and can call the original function. */
+type Wrapper<Runtime> = (runtime: Runtime, call: Call) => unknown;
+
+interface Call {
+  readonly self: unknown;
+  readonly args: readonly unknown[];
+  readonly original: (...args: readonly unknown[]) => unknown;
+}
+
+/** Marks the functions that Holds has installed, for all copies of this module that have the same global object. */
+export const REPLACED = shared('holds.replaced', () => Symbol('replaced'));
+
+/** Leads from an installed function to the one that it has replaced. */
+const ORIGINAL = Symbol.for('holds.original');
+
+/** Jest gives each test file its own global object and its own Holds, but all share the modules of Node.js. Each takes them over in turn. */
+const originalOf = <Found>(found: Found): Found =>
+  Object.hasOwn(Object(found), ORIGINAL) ? Reflect.get(Object(found), ORIGINAL) : found;
+
+export const isReplaced = (value: unknown): boolean =>
+  typeof value === 'function' && REPLACED in value;
+
+/** The functions that replace globals. @param currentRuntime returns undefined unless Holds is running code */
+export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
+  /** Replaces methods of an object while Holds runs code. At other times they behave as before. */
+  function replaceIn(
+    object: object,
+    replacements: Readonly<Record<string, Replacement<Runtime>>>,
+  ): void {
+    for (const [name, replacement] of Object.entries(replacements))
+      wrapMethod(object, name, (runtime, { args }) => replacement(runtime, ...args));
+  }
+
+  /** Wraps one method of an object while Holds runs code. Wrapping it again has no effect. */
+  function wrapMethod(object: object, name: string, wrapper: Wrapper<Runtime>): void {
+    const found: unknown = Reflect.get(object, name);
+    if (isReplaced(found)) return;
+    const real = originalOf(found);
+    const value = function (this: unknown, ...args: readonly unknown[]) {
+      const original = (...passed: readonly unknown[]) =>
+        typeof real === 'function' ? Reflect.apply(real, this, passed) : undefined;
+      const runtime = currentRuntime();
+      return runtime ? wrapper(runtime, { self: this, args, original }) : original(...args);
+    };
+    // Some functions have properties, such as `realpath.native` and `util.promisify.custom`.
+    const { prototype: _, ...properties } = Object.getOwnPropertyDescriptors(real ?? {});
+    const marks = { [REPLACED]: { value: true }, [ORIGINAL]: { value: real } };
+    Object.defineProperties(value, { ...properties, ...marks });
+    Reflect.defineProperty(object, name, { value, configurable: true, writable: true });
+  }
+
+  /** Replaces the value of a read-only property while Holds runs code. */
+  function replaceProperty(object: object, name: string, virtual: Replacement<Runtime>): void {
+    const { get: real } = Reflect.getOwnPropertyDescriptor(object, name) ?? {};
+    if (isReplaced(real)) return;
+    const value: unknown = Reflect.get(object, name);
+    const get = () => {
+      const runtime = currentRuntime();
+      if (runtime !== undefined) return virtual(runtime);
+      return real === undefined ? value : real.call(object);
+    };
+    Object.assign(get, { [REPLACED]: true });
+    Reflect.defineProperty(object, name, { get, configurable: true });
+  }
+
+  return { replaceIn, wrapMethod, replaceProperty };
+}

@@ -1,0 +1,14 @@
+/** A value that all copies of a module share. A program may load Holds twice, but the globals are replaced only once. */
+export function shared<Value>(name: string, make: () => Value): Value {
+  const key = Symbol.for(`${name}()`);
+  if (!Reflect.has(globalThis, key)) {
+    const value = make();
+    // Jest empties the global objects of a finished test file, whose hooks may still run.
+    Reflect.set(globalThis, key, () => value);
+  }
+  return Reflect.get(globalThis, key)();
+}
+
+/** Loads a built-in module of Node.js. It is undefined in a browser. */
+export const builtIn: typeof process.getBuiltinModule | undefined =
+  globalThis.process?.getBuiltinModule;

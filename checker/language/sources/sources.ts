@@ -1,0 +1,95 @@
+import { patcherFor } from './patch.ts';
+import { shared } from './shared.ts';
+
+/** The date at which the virtual clock starts, in milliseconds since 1970. Virtual times count from it. */
+export const START = Date.UTC(2030, 0, 1);
+
+/** Code that reads the clock this often in one callback is waiting for it to move. */
+const BUSY_READS = 1000;
+
+export interface SourceOptions {
+  /** Determines the random numbers and the process id. */
+  readonly seed: string;
+  /** The virtual time of the executor. It is called only when the code depends on the clock. */
+  readonly time: () => number;
+  /** The date at the virtual time 0. Default: `START`. Code that talks to a real server needs a clock that agrees with the server's. */
+  readonly origin?: number | undefined;
+  /** Is told when the code draws a number that it may branch on, with the name of the function. */
+  readonly onChoice?: ((source: string) => void) | undefined;
+}
+
+/** The virtual clock and the fixed random numbers of one process. */
+export class Sources {
+  readonly pid: number;
+  /** Whether the code has depended on the clock. The executor may reset it. */
+  hasReadClock = false;
+  /** Whether it has done so other than by starting a timer. */
+  hasReadDate = false;
+  /** Whether the code has drawn a random value of any kind. */
+  hasDrawn = false;
+  readonly #options: SourceOptions;
+  #reached = 0;
+  #reads = 0;
+  #random = 17;
+
+  constructor(options: SourceOptions) {
+    this.#options = options;
+    const { seed } = options;
+    for (let at = 0; at < seed.length; at++)
+      this.#random = (Math.imul(this.#random, 31) + seed.charCodeAt(at)) | 0;
+    this.pid = 2 + ((this.#random >>> 0) % 4_194_301);
+  }
+
+  /** The time to which timers and busy waiting have moved this clock. If the executor's time is earlier, it should catch up. */
+  get reached(): number {
+    return this.#reached;
+  }
+
+  /** The milliseconds since `START`, as the code reads them. The clock moves ever faster while the code spins on it. */
+  elapsed(): number {
+    this.hasReadDate = true;
+    if (++this.#reads % BUSY_READS === 0) this.#reached = this.time() + this.#reads / BUSY_READS;
+    return this.time();
+  }
+
+  /** The result of `Date.now()`. */
+  now(): number {
+    return (this.#options.origin ?? START) + this.elapsed();
+  }
+
+  /** The next number of a fixed sequence, at least 0 and less than 1. Saved traces depend on the sequence. */
+  random(): number {
+    this.hasDrawn = true;
+    this.#random = (Math.imul(this.#random, 1_103_515_245) + 12_345) | 0;
+    return ((this.#random >>> 8) & 0xffff) / 0x10000;
+  }
+
+  /** Draws a number that the code may branch on, unlike the bytes of an id. */
+  choose(source: string): number {
+    this.#options.onChoice?.(source);
+    return this.random();
+  }
+
+  /** Begins a callback, which runs no earlier than `due`. */
+  protected advanceTo(due: number): void {
+    this.#reads = 0;
+    this.#reached = Math.max(this.#reached, due);
+  }
+
+  protected time(): number {
+    this.hasReadClock = true;
+    return Math.max(this.#options.time(), this.#reached);
+  }
+}
+
+/** Where the running code gets its sources from: a step of a mutable role, or async code. */
+export const providers: {
+  ofStep?: (() => Sources) | undefined;
+  ofAsyncCode?: () => Sources | undefined;
+} = shared('holds.sources', () => ({}));
+
+/** Undefined unless Holds is running code, so that the clock and the random numbers are real. */
+export const currentSources = (): Sources | undefined =>
+  providers.ofStep?.() ?? providers.ofAsyncCode?.();
+
+export const { replaceIn, wrapMethod, replaceProperty } = patcherFor(currentSources);
