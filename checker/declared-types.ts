@@ -5,6 +5,7 @@
 
 export type { Declaration } from './language/findings/declaration.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
+export type * from './language/model/mutable/definition.ts';
 export type {
   ChoiceParameter,
   IntegerParameter,

@@ -14,6 +14,12 @@ export class ModelError extends Error {
 /** Processes or values that are declared symmetric are not treated alike. */
 export class Asymmetry extends ModelError {}
 
+/** A function has tried to change its frozen input. */
+export class Mutation extends ModelError {}
+
+/** A state or a message contains a class instance or a native collection. */
+export class NotImmutable extends ModelError {}
+
 /** A function of a model or a spec threw an exception. Where the search knows the state, it is a counterexample. */
 export class FunctionFailed extends ModelError {
   /** The message without the function's input, so that it is the same for the same failure in another state. */
@@ -41,7 +47,7 @@ export function failureOf(place: string, error: unknown, input = ''): ModelError
   const isChange =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
   return isChange.test(said)
-    ? new ModelError(`${place} mutates its input (${said}). Return a new value instead.`, {
+    ? new Mutation(`${place} mutates its input (${said}). Return a new value instead.`, {
         cause: error,
       })
     : new FunctionFailed(`${place} failed: ${said}`, input, { cause: error });
@@ -90,7 +96,7 @@ const REMEDIES: Readonly<Record<Impurity, string>> = {
   identity:
     'Equal values are not always the same object, so compare them with equals instead of ===. Immutable.js itself compares plain objects and arrays with ===, even in equals, includes and indexOf, so replace those with a Record or a List.',
   order:
-    'Equal sets, maps and objects may iterate in different orders. Sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap.',
+    'Equal sets, maps and objects may iterate in different orders. Sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap. In a mutable role, remove unordered.',
   memory:
     'A model must be pure: look for Math.random, Date.now, a mutated value, or a Record class created inside the function.',
 };

@@ -1,9 +1,16 @@
+import type { SourceLocation } from './findings/source-location.ts';
+
 /** Reveals what JavaScript hides from reflection. Only Node.js can do this, and the explorer also runs in a browser. */
 export interface Inspector {
   /** The names of an object's private fields and internal slots. */
   hiddenSlotsOf(object: object): readonly string[];
   /** The variables that a function uses from enclosing scopes, or the private fields of an object. */
   hiddenVariablesOf(holder: object): readonly HiddenVariable[];
+  isProxy(object: object): boolean;
+  /** Where a function of the user begins, if that is known. */
+  locationOf(run: object): SourceLocation | undefined;
+  /** Watches synchronous code until the returned function is called, which names any work that the code has left for later. */
+  watchPendingWork(): () => string | undefined;
 }
 
 export interface HiddenVariable {

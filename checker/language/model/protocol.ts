@@ -17,12 +17,17 @@ import {
   returning,
 } from '../expected.ts';
 import { unknownName } from '../nearest.ts';
+import { ofAuthor } from '../values/author.ts';
 import { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
 import { type Message, noted, type Send, Step, type TimerChange } from './effects.ts';
 import { type Process, type ProtocolInstance, refuseShared } from './instance.ts';
 import type { Model } from './model.ts';
+import { Constants } from './mutable/constants.ts';
+import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
+import { pureRole } from './mutable/pure-role.ts';
 import type { ParameterDeclarations, ParameterValues, ValuesOf } from './parameters.ts';
+import { asyncRejection } from './rejections.ts';
 import type { ClockOf, Role } from './role.ts';
 import { type Rules, rulesOf } from './rules.ts';
 import type { ProtocolSubject } from './subject.ts';
@@ -100,6 +105,16 @@ export interface Vocabulary<
   role<Local>(
     role: Role<Local, M, RoleName, TimerName, ClockOf<Time>>,
   ): Role<Local, M, RoleName, TimerName, ClockOf<Time>>;
+  /** Declares a role whose functions change an ordinary object, and act through their context. Properties see its `view`. */
+  mutableRole<Live extends object, View extends object>(
+    role: MutableRole<Live, View, M, TimerName, MutableContext<M, RoleName, TimerName, Time>> & {
+      readonly view: unknown;
+    },
+  ): Role<Data<View>, M, RoleName, TimerName, ClockOf<Time>>;
+  /** Declares a role whose functions change an ordinary object, and act through their context. Properties see its fields. */
+  mutableRole<Live extends object>(
+    role: MutableRole<Live, Live, M, TimerName, MutableContext<M, RoleName, TimerName, Time>>,
+  ): Role<Data<Live>, M, RoleName, TimerName, ClockOf<Time>>;
   /** Declares a protocol from its roles and the number of processes of each. */
   protocol<
     Locals extends Record<RoleName, unknown>,
@@ -141,12 +156,18 @@ export function vocabulary<
       return Array.from(to, (one) => sendTo(one, message, making.sendAll));
     },
   };
+  const constants = new Constants();
   return {
     ...making,
     send: sendTo,
     start: (timer, ticks) => ({ timer, ticks }),
     stop: (timer) => ({ timer, ticks: null }),
     role: (role) => role,
+    mutableRole: (role: object) => {
+      refuseUnlike('mutableRole', { role: MUTABLE_ROLE }, { role });
+      // The types can be erased, because a role is only ever called with local states that it returned itself.
+      return pureRole(role as never, constants) as never;
+    },
     protocol: (definition) => {
       refuseUnlike('protocol', { definition: PROTOCOL }, { definition });
       return {
@@ -221,6 +242,21 @@ const ROLE: Readonly<Record<keyof Role<unknown>, Expected>> = {
   alphabet: optional(aFunction),
 };
 
+const FUNCTIONS = optional(named(optional(aFunction)));
+
+const MUTABLE_ROLE = fields({
+  ...ROLE,
+  initial: aFunction,
+  on: FUNCTIONS,
+  actions: FUNCTIONS,
+  timers: FUNCTIONS,
+  recover: optional(aFunction),
+  view: optional(aFunction),
+  unordered: optional(aBoolean),
+  replay: optional(aBoolean),
+  constants: optional(a('an array', Array.isArray)),
+});
+
 const POPULATION: Readonly<Record<keyof Population<unknown>, Expected>> = {
   count: () => undefined,
   symmetric: optional(aBoolean),
@@ -247,7 +283,11 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
     // is only ever called with local states that it returned itself.
     const population = entry as Population<unknown>;
     refuseUnlike('roles', { [place]: fields(ROLE) }, { [place]: population.role });
-    const { timers = {}, durableTimers = [] } = population.role;
+    const { initial, on, actions, recover, timers = {}, durableTimers = [] } = population.role;
+    for (const table of [{ initial, recover }, on, actions, timers])
+      for (const [own, run] of Object.entries(table ?? {}))
+        if (run && Reflect.get(ofAuthor(run), Symbol.toStringTag) === 'AsyncFunction')
+          throw asyncRejection(`the function "${own}" of ${place}`, run);
     const stray = durableTimers.find((timer) => !Object.hasOwn(timers, timer));
     if (stray !== undefined)
       throw new ModelError(

@@ -2,6 +2,7 @@ import { ModelError } from '../errors.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
 import { type Message, type Outcome, Step } from './effects.ts';
+import { definedAt, mutablePartOf, USE_MUTABLE_ROLE } from './rejections.ts';
 
 /** What a process can read besides its local state: its own id, the other processes, and its timers and its clock if it has any. */
 export type Context<
@@ -137,6 +138,11 @@ export function startsOf(
   context: AnyContext,
 ): readonly [Step<unknown>, ...Step<unknown>[]] {
   const start = role.initial(context);
+  const [flaw] = [start]
+    .flat()
+    .flatMap((one) => mutablePartOf(one instanceof Step ? one.next : one) ?? []);
+  const place = `initial of role ${context.self.role}`;
+  if (flaw) throw new ModelError(`${place}: ${flaw} ${USE_MUTABLE_ROLE}${definedAt(role.initial)}`);
   if (start instanceof Step) return [start];
   const [first, ...others]: readonly unknown[] = Array.isArray(start) ? start : [];
   return first instanceof Step && others.every((one) => one instanceof Step)

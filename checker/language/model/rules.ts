@@ -95,6 +95,14 @@ function during<Result>(next: RuleContext | undefined, run: () => Result): Resul
   }
 }
 
+/** Makes a function that later runs with the replacements that apply now. */
+export function withPresentRules<Given, Result>(
+  run: (given: Given) => Result,
+): (given: Given) => Result {
+  const present = context;
+  return (given) => during(present, () => run(given));
+}
+
 /** A call of a replaced rule in which the original gives another answer. */
 export interface Overruled {
   readonly rule: string;

@@ -1,5 +1,6 @@
 import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
+import { definitionOf } from '../model/mutable/pure-role.ts';
 import { type ParameterValues, UNLIMITED } from '../model/parameters.ts';
 import { environmentChoices } from './environment.ts';
 import { type Environment, NO_FAULTS } from './faults.ts';
@@ -44,6 +45,8 @@ export function validateAnyNetwork(
     );
   };
   for (const { roleName, role } of model.processes) {
+    if (definitionOf(role)?.replay)
+      reject(`role ${roleName} has replay, so each repeated message would lead to a new state`);
     if (role.clock !== undefined)
       reject(`role ${roleName} has a clock, and time couples the steps of all processes`);
     if (Object.keys(role.timers ?? {}).length > 0)

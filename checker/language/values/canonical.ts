@@ -10,7 +10,7 @@ import {
   Stack,
 } from 'immutable';
 import stringify from 'json-stable-stringify';
-import { ModelError } from '../errors.ts';
+import { ModelError, NotImmutable } from '../errors.ts';
 import { sortedBy } from './by-text.ts';
 import { flawOfArray, flawOfCollection, flawOfObject, flawOfRecord, isLiteral } from './flaws.ts';
 import { ProcessId } from './process-id.ts';
@@ -123,7 +123,7 @@ function formOfObject(value: object, place: Place): Json {
     };
   if (isImmutable(value)) return formOfCollection(value, place);
   if (isLiteral(value)) return formOfFields(value, place);
-  throw notData(path, `an instance of ${value.constructor.name}`);
+  throw new NotImmutable(notData(path, `an instance of ${value.constructor.name}`).message);
 }
 
 /** The flaw of a value of a valid kind, and the remedy; undefined if there is none. */

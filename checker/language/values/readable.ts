@@ -1,5 +1,5 @@
 import { canonicalForm, type Json } from './canonical.ts';
-import { type JsonObject, shapeOf } from './shape.ts';
+import { isUnshown, type JsonObject, shapeOf } from './shape.ts';
 
 /** A longer string, such as the contents of a file, is abbreviated. */
 const MAX_ATOM = 1000;
@@ -30,6 +30,7 @@ export const readableValue = (value: unknown): string => readable(canonicalForm(
 /** The fields of a record, without the braces: `term 1, leader server-2`. */
 export const readableFields = (fields: JsonObject): string =>
   Object.entries(fields)
+    .filter(([name]) => !isUnshown(name))
     .map(([name, value]) => `${name} ${readable(value)}`)
     .join(', ');
 

@@ -23,13 +23,14 @@ export class SearchDiagnosis {
   /** The declared properties are followed by a witness for each premise. */
   readonly configuration: Configuration;
   readonly #premises: readonly Premise[];
-  readonly #watch = new SearchWatch();
+  readonly #watch: SearchWatch;
   readonly #recorder = CoverageRecorder.create();
   readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
   /** The user's functions that the model and its properties can reach. */
   readonly #functions: readonly object[];
 
   constructor(configuration: Configuration, { watchesHiddenState, round }: SearchOptions) {
+    this.#watch = new SearchWatch(configuration);
     this.#premises = configuration.properties.flatMap(premisesOf);
     const witnesses = this.#premises.map(({ witness }) => witness);
     this.configuration = {
@@ -61,6 +62,7 @@ export class SearchDiagnosis {
     Evidence & Pick<CheckResult, 'properties' | 'coverage'> & Pick<Examination, 'samples'>
   > {
     nowIn('checking a sample of states');
+    const ofRoles = await deadline.run(() => this.#watch.roles.findings());
     const examined = await deadline.run(() => examine(this.configuration, exploration));
     await deadline.run(() => this.#recorder?.stutter(examined.samples));
     const hidden = (await this.#hiddenState?.(exploration, deadline)) ?? [];
@@ -76,7 +78,7 @@ export class SearchDiagnosis {
     return {
       ...joined([
         examined,
-        { findings: [...lost, ...hidden] },
+        { findings: [...lost, ...hidden, ...ofRoles] },
         this.#watch.evidence(this.configuration, exploration),
         trivialWitnesses(results),
       ]),
@@ -89,6 +91,9 @@ export class SearchDiagnosis {
       }),
     };
   }
+
+  /** Adds the place and the remedy to an error that has ended the search. */
+  readonly explain = (error: unknown): unknown => this.#watch.roles.explain(error);
 
   #lostUpdates(states: readonly ModelState[]): readonly Finding[] {
     // The actions of async code belong to the checker.

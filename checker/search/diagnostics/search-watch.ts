@@ -9,6 +9,7 @@ import type { Exploration } from '../engine/engine.ts';
 import { type Evidence, joined, unless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
 import { KeptMessages } from './model/kept-messages.ts';
+import { watchRoles } from './model/role-watch.ts';
 import { UnusedEffects } from './model/unused-effects.ts';
 import { OnePerWatch } from './properties/one-per.ts';
 import { onePerCannotFail } from './properties/vacuity.ts';
@@ -23,6 +24,11 @@ export class SearchWatch {
   readonly #onePers = new Map<string, OnePerWatch>();
   readonly #handlers = new HandlerEffects();
   readonly #kept = new KeptMessages();
+  readonly roles: ReturnType<typeof watchRoles>;
+
+  constructor({ model }: Configuration) {
+    this.roles = watchRoles(model);
+  }
 
   /** The same configuration with its functions observed. */
   watching(configuration: Configuration): Configuration {
@@ -30,7 +36,7 @@ export class SearchWatch {
     if (model.kind === 'system') return configuration;
     return {
       ...configuration,
-      model: wrapped(model, (name, run, isHandler) => this.#watchedFunction(name, run, isHandler)),
+      model: wrapped(model, (...given) => this.#watchedFunction(...given)),
       properties: properties.map((property) => this.#watchedProperty(property, configuration)),
     };
   }
@@ -50,11 +56,16 @@ export class SearchWatch {
     ]);
   }
 
-  #watchedFunction<Run extends AnyFunction>(name: string, run: Run, isHandler = false): Run {
+  #watchedFunction<Run extends AnyFunction>(
+    name: string,
+    run: Run,
+    isHandler = false,
+    role = '',
+  ): Run {
     const effects = this.#effects.get(name) ?? new UnusedEffects(name);
     this.#effects.set(name, effects);
     return inPlaceOf(run, (...given) => {
-      const outcome = effects.follow(() => run(...given));
+      const outcome = effects.follow(() => this.roles.call(name, role, run, given));
       if (isHandler) this.#handlers.note(name, run, given[0], outcome);
       return outcome;
     });

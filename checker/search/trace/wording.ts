@@ -1,6 +1,6 @@
 import { differences } from '../../language/values/differences.ts';
 import { allOf, readable } from '../../language/values/readable.ts';
-import { isObject } from '../../language/values/shape.ts';
+import { isObject, isUnshown } from '../../language/values/shape.ts';
 import type { MessageForm, Transition } from '../semantics/transition.ts';
 import { messageText } from '../semantics/transition-text.ts';
 import { processOf } from './process-form.ts';
@@ -73,6 +73,7 @@ const LONGEST_ANSWER = 30;
 /** The fields of a message besides its kind, without the contents of long ones. */
 export const briefFields = ({ kind: _, ...fields }: MessageForm): string =>
   Object.entries(fields)
+    .filter(([name]) => !isUnshown(name))
     .map(([name, value]) => {
       const text = readable(value);
       if (text.length <= LONGEST_FIELD) return `${name} ${text}`;

@@ -1,14 +1,18 @@
 import { isImmutable } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
+import { wrapped } from '../../language/model/altered.ts';
 import type { Message, TimerChange } from '../../language/model/effects.ts';
-import type { ProtocolInstance } from '../../language/model/instance.ts';
+import type { ModelInstance, ProtocolInstance } from '../../language/model/instance.ts';
+import { caller } from '../../language/model/mutable/pure-role.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
 import { configure, withoutRanges } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { Settings } from '../../language/spec/variant.ts';
+import { calling } from '../../language/values/author.ts';
 import type { Json } from '../../language/values/canonical.ts';
+import { isUnshown } from '../../language/values/shape.ts';
 import { StoredForm } from '../../search/engine/stored-form.ts';
 import type { LogMapping } from '../log/mapping.ts';
 import { type LogStep, ProcessSteps, type Reached } from '../log/process-steps.ts';
@@ -105,7 +109,7 @@ export function coreOf<
       `coreOf: ${spec.name} is a spec of ${spec.model.name}, not of ${model.name}.`,
     );
   // The spec is of a protocol.
-  const protocol = configure(withoutRanges(spec), { set }).model as ProtocolInstance;
+  const protocol = serving(configure(withoutRanges(spec), { set }).model) as ProtocolInstance;
   const at = placeOf(protocol, role, self);
   refuseUncheckedFaults(spec, role, never);
   warnOfOrderlyNetwork(spec, never);
@@ -160,6 +164,21 @@ export function coreOf<
   };
 }
 
+/** The model with the real clock and real random numbers in its mutable roles. */
+const serving = (model: ModelInstance): ModelInstance =>
+  wrapped(model, (_, run) => {
+    const served = (...given: never[]) => {
+      caller.isService = true;
+      try {
+        return run(...given);
+      } finally {
+        caller.isService = false;
+      }
+    };
+    // The wrapper takes and returns what the function does.
+    return calling(served, run) as typeof run;
+  });
+
 /** The form of what a role stores and sends, the types in it, and the fields that each of its states has. */
 function formsOf(
   protocol: ProtocolInstance,
@@ -186,4 +205,6 @@ function formsOf(
 
 /** The names of the fields of a plain object. A Record has defaults for those that are missing. */
 const fieldsOf = (state: unknown): readonly string[] =>
-  isObject(state) && !isImmutable(state) ? Object.keys(state) : [];
+  isObject(state) && !isImmutable(state)
+    ? Object.keys(state).filter((name) => !isUnshown(name))
+    : [];

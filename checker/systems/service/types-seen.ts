@@ -3,6 +3,7 @@ import { ModelError } from '../../language/errors.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
+import { isUnshown } from '../../language/values/shape.ts';
 
 /**
  * The types that values had in some runs of a model, each at its place, such as `message pay.amount`. Runs are a sample, not a list of all
@@ -44,7 +45,8 @@ export function* typesIn(
   if (value instanceof ProcessId || isRising(value)) return;
   if (Record.isRecord(value) || isPlain(value)) {
     const fields = Record.isRecord(value) ? value.toObject() : value;
-    for (const [name, part] of Object.entries(fields)) yield* typesIn(part, `${place}.${name}`);
+    for (const [name, part] of Object.entries(fields))
+      if (!isUnshown(name)) yield* typesIn(part, `${place}.${name}`);
     return;
   }
   const inside = `${place}[]`;

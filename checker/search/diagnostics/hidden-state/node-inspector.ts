@@ -1,11 +1,17 @@
 import type { Node } from 'estree';
 import type { Inspector } from '../../../language/inspector.ts';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
+import { functionLocation } from '../function-location.ts';
 import { hiddenSlotsOf, withScopes } from './closure-inspection.ts';
+import { isProxy } from './hidden-contents.ts';
+import { watchPendingWork } from './pending-work.ts';
 
 /** The inspector of Node.js. Each question takes up to a few milliseconds. */
 export const NODE_INSPECTOR: Inspector = {
   hiddenSlotsOf,
+  isProxy,
+  locationOf: functionLocation,
+  watchPendingWork,
   hiddenVariablesOf(holder) {
     const inspect = () => withScopes((scopesOf) => scopesOf(holder));
     if (typeof holder !== 'function')

@@ -5,6 +5,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { locationText, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
 import type { Wrap } from '../../../language/model/altered.ts';
+import { prototypesOfShown } from '../../../language/model/mutable/shown.ts';
 import { misspelt } from '../../../language/nearest.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
@@ -110,6 +111,8 @@ function findingOn(read: Read, subject: string, meant: string | undefined): Find
 /** Explains a read that confuses two types. Any other name may be read on purpose, as a type guard does. */
 function impossibleRead({ field: { name, of, isAsked }, of: kind }: Read): string | undefined {
   if (isAsked) return undefined;
+  if (name in (prototypesOfShown.get(of) ?? {}))
+    return `"${name}", which is a getter or a method. Properties see only the fields of a mutable role, so expose it in the role's view.`;
   if (kind === 'envelope')
     return `"${name}" of a message in flight, which has from, to and message. Write message.${name}.`;
   if (Array.isArray(of) && name === 'size')

@@ -1,0 +1,70 @@
+import type * as immutable from 'immutable';
+import type { ProcessId } from '../../values/process-id.ts';
+import type { Rising } from '../../values/rising.ts';
+import type { Message } from '../effects.ts';
+import type { Context, Delivered, Durable, Role } from '../role.ts';
+import type { Fields } from './form.ts';
+
+/** What the context of a mutable role adds. These functions act on the running step, so an object may keep them. */
+export interface Commands<M extends Message, TimerName extends string> {
+  /** Sends a copy of the message to a process, or to the process with this name. */
+  send(to: ProcessId | string, message: M): void;
+  sendAll(to: Iterable<ProcessId | string>, message: M): void;
+  start(timer: TimerName, ticks: number): void;
+  stop(timer: TimerName): void;
+  /** Returns each of the values in a step of its own. */
+  choose<const Value>(values: readonly Value[]): Value;
+  /** Abandons the step, with all that it has done, unless the condition is true. */
+  when(condition: boolean): void;
+}
+
+export type MutableContext<
+  M extends Message,
+  R extends string,
+  T extends string,
+  Time extends Rising,
+> = Context<R, T, Time> & Commands<M, T>;
+
+type Unchanged = 'initialTimers' | 'durableTimers' | 'clock' | 'alphabet';
+
+/** A role whose functions change an ordinary object. A call that changes nothing and has no effects is not a step. */
+export interface MutableRole<Live, View, M extends Message, TimerName extends string, C>
+  extends Pick<Role<unknown, M, string, TimerName>, Unchanged> {
+  readonly initial: (context: C) => Live;
+  // The compiler checks this before it has inferred the type of the state.
+  readonly durable?: NoInfer<object extends View ? Durable<Fields> : Durable<View>>;
+  /** What properties, diagrams and `durable` see instead of the fields. It never merges states. */
+  readonly view?: (live: Live) => View;
+  /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */
+  readonly unordered?: boolean;
+  /** Stores the inputs of a process instead of its object, if that cannot be copied. Its states never repeat. */
+  readonly replay?: boolean;
+  /** Classes and other constants that a state may refer to, if `holds/core` does not meet them in its sample of steps. */
+  readonly constants?: readonly (object | symbol)[];
+  readonly on?: {
+    readonly [Kind in M['kind']]?: (live: Live, message: Delivered<M, Kind>, context: C) => unknown;
+  };
+  readonly actions?: { readonly [name: string]: (live: Live, context: C) => unknown };
+  readonly timers?: { readonly [Name in TimerName]?: (live: Live, context: C) => unknown };
+  /** With a `view`, the object is a new one, and `saved` is the view with its `durable` fields. */
+  readonly recover?: (live: Live, context: C, saved: NoInfer<View>) => unknown;
+}
+
+type Atom = string | number | bigint | boolean | null | undefined | ProcessId | Rising;
+type Method = (...given: never[]) => unknown;
+
+/** An object as properties and diagrams see it: its fields, with Immutable.js collections and without methods. */
+export type Data<V> = V extends Atom | { asImmutable: Method }
+  ? V
+  : V extends Uint8Array | Date
+    ? Readonly<V extends Date ? { time: number } : { hex: string }>
+    : V extends ReadonlyMap<infer Key, infer Item>
+      ? Keyed<Key, immutable.Map<Key, Data<Item>>, [Key, Item]>
+      : V extends ReadonlySet<infer Item>
+        ? Keyed<Item, immutable.Set<Item>, Item>
+        : V extends readonly unknown[]
+          ? Items<V>
+          : { readonly [Name in keyof V as V[Name] extends Method ? never : Name]: Data<V[Name]> };
+
+type Items<List> = { readonly [At in keyof List]: Data<List[At]> };
+type Keyed<Key, Collection, Entry> = [Key] extends [Atom] ? Collection : readonly Data<Entry>[];

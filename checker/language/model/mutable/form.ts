@@ -1,0 +1,60 @@
+import { ModelError } from '../../errors.ts';
+import { canonicalKey } from '../../values/canonical-key.ts';
+import { ProcessId } from '../../values/process-id.ts';
+import { isRising } from '../../values/rising.ts';
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** The keys that lead from the root to a part. They are data, so that symmetry reduction renames the ids among them. */
+export type Path = readonly unknown[];
+
+/** The form of a live value is data from which it can be rebuilt. Arrays, plain objects, and Maps and Sets of atoms need no tag. */
+export type Tagged =
+  | ObjectForm
+  // An object that occurs earlier in the state, or a function that `initial` has created there.
+  | { readonly '~': 'link' | 'closure'; readonly path: Path }
+  | { readonly '~': 'constant'; readonly key: string }
+  // The result of `all(role)`; without a role, `peers`.
+  | { readonly '~': 'processes'; readonly role: string | null }
+  | { readonly '~': 'immutable'; readonly value: unknown };
+
+export interface ObjectForm {
+  readonly '~': 'object';
+  /** The key of the prototype, unless the object is a plain one. */
+  readonly class?: string | null;
+  /** The contents of a built-in object that are in no field. */
+  readonly items?: readonly unknown[];
+  /** The names of the fields, unless their order is alphabetical or is ignored. */
+  readonly order?: readonly string[];
+  readonly symbols?: Fields;
+  readonly fields: Fields;
+}
+
+/** The hidden field of a state or a message that holds the form of a field in an array, if that differs from what properties see. */
+export const formField = (name: string): string => `~ .${name}`;
+
+export const isAtom = (value: unknown): boolean =>
+  typeof value === 'object'
+    ? value === null || value instanceof ProcessId || isRising(value)
+    : typeof value !== 'function' && typeof value !== 'symbol';
+
+/** `.log[0]`. Different paths have different texts. */
+export const pathText = (path: Path): string =>
+  path.map((key) => (isName(key) ? `.${key}` : `[${canonicalKey(key)}]`)).join('');
+
+const isName = (key: unknown): boolean => typeof key === 'string' && /^[\w$]+$/.test(key);
+
+/** An assignment is faster, but would call a setter of the class. */
+export function define(object: object, key: string | symbol, value: unknown): void {
+  const writable: Record<string | symbol, unknown> = Object(object);
+  if (key in object) Object.defineProperty(object, key, { ...FIELD, value });
+  else writable[key] = value;
+}
+
+const FIELD = { writable: true, enumerable: true, configurable: true };
+
+export const USE_REPLAY = 'Keep that state in fields, or give the role replay: true and a view.';
+
+export function reject(message: string): never {
+  throw new ModelError(message);
+}

@@ -1,0 +1,166 @@
+import * as immutable from 'immutable';
+import { currentInspector } from '../../inspector.ts';
+import { sortedBy } from '../../values/by-text.ts';
+import { canonicalKey } from '../../values/canonical-key.ts';
+import { isUnshown } from '../../values/shape.ts';
+import type { Constants } from './constants.ts';
+import type { Fields, ObjectForm, Path, Tagged } from './form.ts';
+import { define, formField, isAtom, pathText, reject, USE_REPLAY } from './form.ts';
+import { hexOf, processLists, prototypesOfShown, shown } from './shown.ts';
+
+/** Immutable.js orders more members by their hashes, so the purity test could not try other orders. */
+const MOST_UNORDERED = 8;
+
+/** The prototypes whose instances have nothing that reflection misses. */
+const transparent = new WeakSet<object>([Object.prototype]);
+
+/** Converts the live objects of one state, message or view to their forms. Only a state can refer to functions and objects of modules. */
+export class Freezer {
+  /** Where each object was first met. */
+  readonly paths = new Map<object, Path>();
+  /** The path in the initial state of a function that `initial` has created. */
+  closureAt?: (closure: object, path: Path) => Path | undefined;
+  readonly #root: 'state' | 'message' | 'view';
+  readonly #constants: Constants;
+  readonly #isOrdered: boolean;
+  /** Whether the form of the present field of the root is also what properties see. */
+  #isShown = true;
+
+  constructor(root: 'state' | 'message' | 'view', constants: Constants, isOrdered: boolean) {
+    [this.#root, this.#constants, this.#isOrdered] = [root, constants, isOrdered];
+  }
+
+  /**
+   * The fields of an object as properties see them, and hidden fields with whatever that omits.
+   * @param durable fields that a crash keeps. They come first, so that they never link to others.
+   */
+  record(root: object, durable: readonly string[] | 'everything' = []): Fields {
+    if (immutable.isImmutable(root) || itemsOf(root))
+      reject(`a ${this.#root} must be an object with fields. Wrap the collection: { items: … }.`);
+    this.#visit(root, []);
+    const names = Object.getOwnPropertyNames(root);
+    const first = durable === 'everything' ? [] : durable.filter((name) => names.includes(name));
+    const header = this.#headerOf(root, this.#root === 'message' ? [] : names, []);
+    const record: Record<string, unknown> = header ? { '~': header } : {};
+    for (const name of new Set([...first, ...names.toSorted()])) {
+      // A crash can keep only a field that exists.
+      if (durable === 'everything' || first.includes(name)) record[formField(name)] = null;
+      this.#store(record, root, name);
+    }
+    prototypesOfShown.set(record, Object.getPrototypeOf(root));
+    return record;
+  }
+
+  #store(record: Record<string, unknown>, root: object, name: string): void {
+    this.#isShown = !isUnshown(name);
+    const form = this.#field(root, name, [name]);
+    if (this.#isShown) return void define(record, name, form);
+    record[formField(name)] = [form];
+    const value = shown(Reflect.get(root, name), new Map([[root, undefined]]));
+    if (value !== undefined && !isUnshown(name)) define(record, name, value);
+  }
+
+  /** @throws ModelError with the path of a part that cannot be copied */
+  formOf(value: unknown, path: Path): unknown {
+    if (isAtom(value)) return value;
+    const form = this.#referenceTo(value, path) ?? this.#copyOf(Object(value), path);
+    if (Object.hasOwn(form, '~') || immutable.isOrdered(form)) this.#isShown = false;
+    return form;
+  }
+
+  #referenceTo(value: unknown, path: Path): Tagged | undefined {
+    const [object, isState, constants] = [Object(value), this.#root === 'state', this.#constants];
+    if (typeof value === 'symbol') return { '~': 'constant', key: constants.keyOf(value) };
+    if (immutable.isImmutable(object)) return { '~': 'immutable', value };
+    const role = processLists.get(object);
+    if (role !== undefined) return isState ? { '~': 'processes', role } : undefined;
+    if (isState && constants.known.has(object))
+      return { '~': 'constant', key: constants.keyOf(object) };
+    const isFunction = typeof value === 'function';
+    const to = isFunction ? this.closureAt?.(object, path) : this.paths.get(object);
+    if (isFunction && !to) this.#reject(path, 'is a function that a step has created');
+    return to && { '~': isFunction ? 'closure' : 'link', path: to };
+  }
+
+  #copyOf(object: object, path: Path): object {
+    this.#visit(object, path);
+    const [prototype, keys] = [Object.getPrototypeOf(object), Reflect.ownKeys(object)];
+    const isList = Array.isArray(object) && prototype === Array.prototype;
+    if (isList && keys.length === object.length + 1 && keys.at(-1) === 'length')
+      return object.map((item, at) => this.formOf(item, [...path, at]));
+    const isBare = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
+    const isCollection = isBare && (object instanceof Map || object instanceof Set);
+    if (isCollection && [...object.keys()].every(isAtom)) return this.#collection(object, path);
+    const all = object instanceof Uint8Array ? [] : Object.getOwnPropertyNames(object);
+    const names = Array.isArray(object) ? all.filter((name) => name !== 'length') : all;
+    const [header, fields] = [this.#headerOf(object, names, path), {}];
+    for (const name of names.toSorted())
+      define(fields, name, this.#field(object, name, [...path, name]));
+    return header || names.some(isUnshown) ? { '~': 'object', ...header, fields } : fields;
+  }
+
+  #visit(object: object, path: Path): void {
+    if (currentInspector()?.isProxy(object)) this.#reject(path, 'is a Proxy');
+    this.paths.set(object, path);
+  }
+
+  #collection(all: Map<unknown, unknown> | Set<unknown>, path: Path): object {
+    const isOrdered = all.size > (this.#isOrdered ? 1 : MOST_UNORDERED);
+    if (all.size === 0) return all instanceof Set ? immutable.Set() : immutable.Map();
+    if (all instanceof Set) return isOrdered ? immutable.OrderedSet(all) : immutable.Set([...all]);
+    // The first occurrence of a shared object must not depend on an order that is ignored.
+    const keys = isOrdered ? [...all.keys()] : sortedBy(canonicalKey, [...all.keys()]);
+    const entry = (key: unknown): [unknown, unknown] => [
+      key,
+      this.formOf(all.get(key), [...path, key]),
+    ];
+    return isOrdered ? immutable.OrderedMap(keys.map(entry)) : immutable.Map(keys.map(entry));
+  }
+
+  #field(object: object, key: string | symbol, path: Path): unknown {
+    const field = Reflect.getOwnPropertyDescriptor(object, key);
+    if (field?.enumerable && 'value' in field) return this.formOf(field.value, path);
+    return this.#reject(path, 'is a getter or is not enumerable');
+  }
+
+  /** All of an object but its fields; undefined for a plain one. */
+  #headerOf(object: object, order: readonly string[], path: Path): Partial<ObjectForm> | undefined {
+    const prototype: object | null = Object.getPrototypeOf(object);
+    const items = itemsOf(object)?.map((item, at) => this.formOf(item, [...path, 'items()', at]));
+    if (prototype && !transparent.has(prototype)) this.#examine(object, items !== undefined, path);
+    const symbols = Object.getOwnPropertySymbols(object).map((symbol) => {
+      const key = this.#constants.keyOf(symbol);
+      return [key, this.#field(object, symbol, [...path, key])];
+    });
+    const header: { -readonly [Name in keyof ObjectForm]?: ObjectForm[Name] } = {};
+    if (prototype !== Object.prototype)
+      header.class = prototype && this.#constants.keyOf(prototype);
+    if (items) header.items = items;
+    if (this.#isOrdered && order.some((name, at) => name < (order[at - 1] ?? '')))
+      header.order = order;
+    if (symbols.length > 0) header.symbols = Object.fromEntries(symbols);
+    return Object.keys(header).length > 0 ? header : undefined;
+  }
+
+  /** Looks for state that reflection does not reach, in one instance of each class. */
+  #examine(object: object, hasItems: boolean, path: Path): void {
+    const isOrdinary = hasItems || Object.prototype.toString.call(object) === '[object Object]';
+    const slots = currentInspector()?.hiddenSlotsOf(object);
+    const hidden = isOrdinary ? slots?.find((slot) => slot.startsWith('#')) : 'internal state';
+    if (hidden) this.#reject(path, `is an instance of ${object.constructor.name} with ${hidden}`);
+    if (slots) transparent.add(Object.getPrototypeOf(object));
+  }
+
+  #reject(path: Path, flaw: string): never {
+    const remedy = this.#root === 'state' ? USE_REPLAY : `A ${this.#root} must consist of data.`;
+    return reject(`${this.#root}${pathText(path)} ${flaw}, so it cannot be copied. ${remedy}`);
+  }
+}
+
+function itemsOf(object: object): readonly unknown[] | undefined {
+  if (Array.isArray(object)) return [object.length];
+  if (object instanceof Map) return [...Map.prototype.entries.call(object)].flat();
+  if (object instanceof Set) return [...Set.prototype.values.call(object)];
+  if (object instanceof Date) return [object.getTime()];
+  return object instanceof Uint8Array ? [hexOf(object)] : undefined;
+}

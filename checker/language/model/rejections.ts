@@ -1,0 +1,34 @@
+import { ModelError, NotImmutable } from '../errors.ts';
+import { locationText } from '../findings/source-location.ts';
+import { currentInspector } from '../inspector.ts';
+import { canonicalKey } from '../values/canonical-key.ts';
+
+export const USE_MUTABLE_ROLE =
+  'To keep classes, native collections and mutation, declare the role with mutableRole instead of role.';
+
+/** A line for the end of a message that says where a function of the user begins; empty if that is unknown. */
+export function definedAt(run: object): string {
+  const location = currentInspector()?.locationOf(run);
+  return location === undefined ? '' : `\n  at ${locationText(location)}`;
+}
+
+/** @param result the promise that it has returned, whose failure no longer matters */
+export function asyncRejection(
+  subject: string,
+  run: object,
+  result?: Promise<unknown>,
+): ModelError {
+  result?.catch(() => {});
+  const remedy =
+    'Remove async, and make each reply a message of its own. To check async code, use inEveryOrder.';
+  return new ModelError(`${subject} is async, but a step is atomic. ${remedy}${definedAt(run)}`);
+}
+
+/** The message about a class instance or a native collection in a value, if there is one. */
+export function mutablePartOf(value: unknown): string | undefined {
+  try {
+    return void canonicalKey(value);
+  } catch (error) {
+    return error instanceof NotImmutable ? error.message : undefined;
+  }
+}

@@ -1,0 +1,43 @@
+import { createHook } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+import { callSites } from '../model/call-sites.ts';
+
+/** The first piece of work that the watched function has left for later. */
+let pending: string | undefined;
+const WORK: Readonly<Record<string, string>> = {
+  Timeout: 'a timer',
+  Immediate: 'a setImmediate callback',
+  Microtask: 'a microtask',
+  TickObject: 'a process.nextTick callback',
+};
+
+const timers: object[] = [];
+
+const hook = createHook({
+  init(_, type, __, resource) {
+    // Node.js queues ticks of its own, for example in console.log.
+    if (
+      type === 'TickObject' &&
+      callSites(process.nextTick, 1, ([call]) => call?.getFileName() ?? '').startsWith('node:')
+    )
+      return;
+    if (type === 'Timeout') timers.push(resource);
+    pending ??= WORK[type];
+  },
+});
+
+/** Watches synchronous code. The returned function ends this, and names a timer or a callback that the code has left for later. */
+export function watchPendingWork(): () => string | undefined {
+  pending = undefined;
+  hook.enable();
+  // A promise without a parent runs no code.
+  const stop = promiseHooks.onInit((_, parent) => {
+    if (parent !== undefined) pending ??= 'a promise callback';
+  });
+  return () => {
+    hook.disable();
+    stop();
+    for (const timer of timers.splice(0)) Reflect.apply(Reflect.get(timer, 'close'), timer, []);
+    return pending;
+  };
+}

@@ -1,0 +1,63 @@
+import { Asymmetry, ModelError, Mutation } from '../../../language/errors.ts';
+import type { Finding } from '../../../language/findings/finding.ts';
+import { alternativesAmong, Step } from '../../../language/model/effects.ts';
+import type { ModelInstance } from '../../../language/model/instance.ts';
+import { LivedObjects } from '../../../language/model/mutable/lived-objects.ts';
+import { caller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
+import {
+  asyncRejection,
+  definedAt,
+  mutablePartOf,
+  USE_MUTABLE_ROLE,
+} from '../../../language/model/rejections.ts';
+import { checkDeadline } from '../../engine/limits/deadline.ts';
+import { noted } from '../../engine/limits/running-call.ts';
+
+const ORDER = 'A mutable role keeps the order of insertion, unless it has unordered: true.';
+
+/** Follows the calls of the functions of roles: to test the objects of mutable roles, and to explain the rejection of pure ones. */
+export function watchRoles(model: ModelInstance) {
+  const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
+  const guards = new Map(mutable.map(([name]) => [name, new LivedObjects()]));
+  /** The function of a pure role that ran last, and its result. */
+  let last: { name: string; run: object; outcome?: unknown } | undefined;
+  return {
+    call(name: string, role: string, run: (...given: never[]) => unknown, given: never[]): unknown {
+      caller.guard = guards.get(role);
+      last = caller.guard ? undefined : { name, run };
+      try {
+        const outcome = run(...given);
+        if (last) last.outcome = outcome;
+        return outcome;
+      } finally {
+        caller.guard = undefined;
+      }
+    },
+    /** @throws ModelError if a copy of an object behaves differently from the original */
+    findings: (): readonly Finding[] =>
+      [...guards].flatMap(([role, guard]) => {
+        guard.check(role, (call) => {
+          checkDeadline();
+          return noted(`${model.name}: a function of role ${role}`, call);
+        });
+        return guard.findings(role);
+      }),
+    /** Adds the place and the remedy to an error that has ended the search. */
+    explain(error: unknown): unknown {
+      const adding = (text: string) =>
+        Object.assign(Object(error), { message: `${Object(error).message} ${text}` });
+      if (error instanceof Asymmetry)
+        return mutable.every(([, role]) => definitionOf(role)?.unordered) ? error : adding(ORDER);
+      if (last === undefined || !(error instanceof ModelError)) return error;
+      const { name, run, outcome } = last;
+      if (outcome instanceof Promise)
+        return asyncRejection(`${model.name}: "${name}"`, run, outcome);
+      if (error instanceof Mutation && !('outcome' in last)) return adding(USE_MUTABLE_ROLE);
+      return alternativesAmong(outcome).some(
+        (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
+      )
+        ? adding(USE_MUTABLE_ROLE + definedAt(run))
+        : error;
+    },
+  };
+}
