@@ -7,6 +7,7 @@ import { traceFromJson, traceToJson } from '../../../checker/output/render/trace
 import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { missingPostgres, missingRedis } from '../../servers.ts';
+import { PASSWORD } from '../servers/test-postgres.ts';
 import {
   add,
   added,
@@ -239,4 +240,20 @@ withServers('names the column in which a wide row differs from a serial outcome'
     properties: [serializable()],
   });
   expect(text).toContain('db.accounts.balance has 101 instead of 102');
+});
+
+withServers('hides the password in statements, results, changed rows and marks', async () => {
+  await setup.rows(`CREATE TABLE secrets (name text PRIMARY KEY, uses int);
+    INSERT INTO secrets VALUES ('${PASSWORD}', 0)`);
+  async function use() {
+    await setup.rows('UPDATE secrets SET uses = uses + 1 WHERE name = $1 RETURNING *', PASSWORD);
+    await add(setup.rows);
+  }
+  const { trace, text } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: each('ann bob', use),
+    end: added(2),
+  });
+  expect(text).toContain('db.secrets["…"].uses 0 → 1');
+  expect(text + traceToJson(trace)).not.toContain('hush');
 });
