@@ -68,7 +68,7 @@ test('--from continues a saved trace of async code, including its invisible step
   const begun = { ...saved, steps: saved.steps.slice(0, -1) };
   writeFileSync(join(project, 'begun.json'), JSON.stringify(begun));
   const { code, out } = await checked('seats --from begun.json');
-  expect(out).toContain('Violated after 6 steps, of which 5 come from the trace.');
+  expect(out).toContain('fails after 6 steps, of which 5 come from the trace.');
   expect(code).toBe(1);
 });
 

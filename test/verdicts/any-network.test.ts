@@ -112,7 +112,7 @@ describe('a property that the search cannot decide', () => {
     const one = spec(idempotent, { about, properties, scopes: BOTH });
     const { code, text } = await report(one);
     expect(text).toContain('explored 3 distinct states');
-    expect(text).toContain("any network scope 'any'; 2 covering states");
+    expect(text).toContain('also network = any audit');
     expect(text).toContain('Only the other scopes check "paid"');
     expect(code).toBe(0);
   });

@@ -35,6 +35,6 @@ test.each(Object.keys(VALUES))('%s: explored or refused, never a crash', async (
   if (code === 2) expect(err).toMatch(/^counter: .+\n$/);
   else {
     expect({ code, err }).toEqual({ code: 1, err: '' });
-    expect(out).toContain('Violated after 2 steps');
+    expect(out).toContain('fails after 2 steps');
   }
 });

@@ -4,7 +4,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { jsonText, visibleLines } from '../../language/values/visible.ts';
 import { reportPage } from '../../output/explorer/report-page.ts';
 import { suiteOfFault } from '../../output/render/formats/suite.ts';
-import { type Fault, faultReport, jsonFault } from '../../output/report/fault.ts';
+import { errorText, type Fault, faultReport, jsonFault } from '../../output/report/fault.ts';
 import { duration } from '../../output/report/figures.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';
@@ -55,7 +55,7 @@ export async function runCheck(
   const faults: Fault[] = [];
   const fail = (fault: Fault) => {
     faults.push(fault);
-    io.err.write(`${visibleLines(fault.message)}\n`);
+    io.err.write(errorText(fault, io.err.isTerminal));
     if (request.format === 'json') io.out.write(textOfFault(fault, 'json'));
   };
   const { specs: named, faults: notLoaded } = specsFor(loaded, request.spec);

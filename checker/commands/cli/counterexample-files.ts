@@ -64,9 +64,9 @@ export function freePath(trace: Trace, files: Files): string {
 export const pathBeside = ({ spec, variant, property }: Trace): string =>
   pathOf(spec, `${variant ?? ''} ${property.name}`);
 
-/** The path for the files of a trace that `--from` has found. A folder of its own keeps them from replacing those of a whole search. */
-export const continuedPath = (trace: Trace): string =>
-  pathBeside(trace).replace(/[^/]*$/, 'continued/$&');
+/** The same path in a subfolder, where its files cannot replace those of a check with the declared settings. */
+export const within = (folder: string, path: string): string =>
+  path.replace(/[^/]*$/, `${folder}/$&`);
 
 /** The path of the files of a counterexample, without their endings. @param name that of a variant, or else of a property */
 const pathOf = (spec: string, name: string): string =>

@@ -1,11 +1,12 @@
 import { UsageError } from '../../language/errors.ts';
 import { unknownName } from '../../language/nearest.ts';
+import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { jsonText } from '../../language/values/visible.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { type Suite, suiteOfCheck } from '../../output/render/formats/suite.ts';
-import { traceToText } from '../../output/render/trace-text.ts';
+import { causeToText, executionToText, traceToText } from '../../output/render/trace-text.ts';
 import {
   afterViolation,
   beyondReport,
@@ -14,16 +15,20 @@ import {
   jsonBeyond,
 } from '../../output/report/beyond.ts';
 import { jsonReport } from '../../output/report/json.ts';
+import { folded } from '../../output/report/layout.ts';
 import { type Answer, failureToShow } from '../../output/report/outcome.ts';
 import { type Paint, paintFor } from '../../output/report/paint.ts';
-import { savedTrace, terminalReport } from '../../output/report/terminal.ts';
+import { type Shown, savedTrace, terminalReport } from '../../output/report/terminal.ts';
+import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import { Deadline } from '../../search/engine/limits/deadline.ts';
 import { nowIn } from '../../search/engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
+import { type Pruned, prunedExecution } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { optionBeyond } from '../../search/widening/raisable.ts';
 import type { Widened } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
-import { continuedPath, filesOf, freePath, pathBeside, save } from './counterexample-files.ts';
+import { filesOf, freePath, pathBeside, save, within } from './counterexample-files.ts';
 import { type ExitCode, exitCodeOf } from './exit-code.ts';
 import type { Format } from './option-values.ts';
 import { placesOf } from './outputs.ts';
@@ -55,10 +60,7 @@ export const supersedingOf = ({ answer, beyond }: Finished): Finished | undefine
 export function reportOf(one: Finished, format: Format, paint: Paint, isDetailed: boolean): string {
   const { spec, answer, traces, beyond } = one;
   if (format === 'text') {
-    const shown = {
-      traces: traces.map((one) => traceToText(one, { isWhole: isDetailed })),
-      isDetailed,
-    };
+    const shown = { ...textsOf(traces, { isWhole: isDetailed }), isDetailed };
     const scopes = supersedingOf(one) ? '' : terminalReport(answer, paint, shown);
     return `${scopes}${beyondText(one, paint, isDetailed)}`;
   }
@@ -68,6 +70,15 @@ export function reportOf(one: Finished, format: Format, paint: Paint, isDetailed
     ...jsonReport((supersedingOf(one) ?? one).answer),
     ...(beyond && { beyond: { ...jsonBeyond(beyond), violation } }),
   });
+}
+
+/** The texts of traces. The reason of a single counterexample follows the verdict, so that the violation is announced once. */
+function textsOf(traces: readonly Trace[], options: { readonly isWhole: boolean }): Shown {
+  const [trace] = traces;
+  if (traces.length > 1 || trace?.property.shows !== 'violation')
+    return { traces: traces.map((one) => traceToText(one, options)) };
+  const execution = executionToText(trace, options);
+  return { traces: [execution], cause: causeToText(trace, folded(execution).length) };
 }
 
 /** The part of a text report that follows the report of the scopes. It is empty without `--for`. */
@@ -108,8 +119,13 @@ export async function finished(
     ? timed.result.properties.filter((one) => one !== property && one.status === 'violated')
     : [];
   const found = [property ?? [], others].flat().flatMap((one) => timed.traceOf(one) ?? []);
+  const pruned =
+    found.length === 0 && request.engine !== 'reference'
+      ? await prunedOf(timed, configurations, io)
+      : undefined;
   const answer = {
     ...timed,
+    pruned,
     failsAnyway: await stoppable(io, (signal) => failsAnyway(spec, timed, request, tools, signal)),
     // With --for, the larger and the guided searches follow anyway.
     deeper: request.time === undefined ? optionsToGoDeeper(timed.result, request) : undefined,
@@ -127,12 +143,37 @@ export async function finished(
     choices: spec.choices,
     isUnchanged: found[0] !== undefined && playsNoPart(spec, found[0]),
   };
-  const traces = found.map((one) => ({
+  const traces = (pruned ? [pruned.trace] : found).map((one) => ({
     ...withRuleComments(one, spec.file, io.files.read),
     ...(spec.file !== undefined && !spec.file.startsWith('specs/') && { module: spec.file }),
   }));
   nowIn(undefined);
   return { spec, configurations, answer, traces, code: exitCodeOf(answer) };
+}
+
+/** An execution that shows why a complete search has left a liveness property undecided, if it has. */
+async function prunedOf(
+  { result, limits }: Answer,
+  configurations: readonly Configuration[],
+  io: Io,
+): Promise<Pruned | undefined> {
+  const open = result.properties.find(
+    ({ kind, status, isSkipped }) => isLiveness(kind) && status === 'undecided' && !isSkipped,
+  );
+  const scope = (result.scopes ?? [result]).find(
+    (one) => one.scope === (open?.scope ?? result.scope),
+  );
+  const configuration = configurations.find((one) => one.scope === scope?.scope);
+  const property = configuration?.properties.find(({ name }) => name === open?.name);
+  const isPruning = scope?.limits.some(({ cut }) => cut > 0);
+  if (!configuration || !property || !isPruning || !result.complete || result.reexecution)
+    return undefined;
+  return stoppable(io, (signal) => {
+    const deadline = new Deadline((limits.seconds ?? Infinity) - result.seconds, signal);
+    return betweenEvents(
+      () => deadline.attempt(() => prunedExecution(configuration, property)).result,
+    );
+  });
 }
 
 /** The options that would continue an unfinished search with guided search, as far as the other options allow them. */
@@ -156,13 +197,24 @@ function optionsToGoDeeper(
 /** Writes the files of the traces that a check shows, and prints their paths and the commands that open them. */
 export async function saveTraces(
   { traces }: Finished,
-  { format, from }: CheckRequest,
+  { format, from, set = {} }: CheckRequest,
   io: Io,
 ): Promise<void> {
   const paint = paintFor(io.out.isTerminal);
   for (const [at, trace] of traces.entries()) {
     const usual = at === 0 ? freePath(trace, io.files) : pathBeside(trace);
-    const path = from === undefined ? usual : continuedPath(trace);
+    const folder =
+      trace.property.shows === 'pruned'
+        ? 'pruned'
+        : Object.keys(set).length > 0
+          ? 'set'
+          : undefined;
+    const path =
+      from !== undefined
+        ? within('continued', pathBeside(trace))
+        : folder
+          ? within(folder, usual)
+          : usual;
     const saved = await save(filesOf(trace, path), io.files);
     (format === 'json' ? io.err : io.out).write(
       savedTrace(path, saved, paint, trace.schedule === undefined),

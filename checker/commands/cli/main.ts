@@ -1,6 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/nearest.ts';
 import { jsonText, visibleLines } from '../../language/values/visible.ts';
+import { errorText } from '../../output/report/fault.ts';
 import { jsonListing, listing } from '../../output/report/listing.ts';
 import { check } from '../../search/check.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
@@ -159,6 +160,6 @@ const isForAll = ({ command, spec }: { command: string; spec: string | undefined
 /** Prints an error: only the message if the user or a model caused it, the stack if it is a bug in Holds. */
 function explain(error: unknown, io: Io): ExitCode {
   const fault = faultOf(error);
-  io.err.write(`${visibleLines(fault.message)}\n`);
+  io.err.write(errorText(fault, io.err.isTerminal));
   return exitCodeWith([fault], EXIT.ok);
 }

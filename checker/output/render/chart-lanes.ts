@@ -1,13 +1,15 @@
+import type { Json } from '../../language/values/canonical.ts';
 import { shapeOf, UNSHOWN } from '../../language/values/shape.ts';
 import { shortened } from '../../language/values/shortened.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
+import { processOf, timerTexts } from '../../search/trace/process-form.ts';
 import { lanesOf, type Scene } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { wordsOfReason } from '../../search/trace/wording.ts';
 import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
-import { type Paragraph, paragraph } from './text.ts';
+import { type Paragraph, paragraph, widthOf } from './text.ts';
 
 /** The first lane, for transitions of the whole system and for shared fields. Charts without these omit it. */
 function wholeOf(trace: Trace): string {
@@ -38,13 +40,19 @@ export function lanesToDraw(
   return [...(hasWhole ? [whole] : []), ...(lanes.length === 0 ? all : lanes)];
 }
 
-/** The texts above the lanes, and above that of the abstract system of a refinement: a name, and how it begins. */
+/**
+ * The texts above the lanes, and above that of the abstract system of a refinement: a name, and how it begins.
+ * @param usedWidths the width of the texts of the steps in each lane
+ */
 export const headersOf = (
   trace: Trace,
   lanes: readonly string[],
   width: number,
+  usedWidths: readonly number[],
 ): readonly (readonly [name: Paragraph, ...Paragraph[]])[] => [
-  ...lanes.map((name) => [nameText(name), ...beginning(trace, name, width)] as const),
+  ...lanes.map(
+    (name, at) => [nameText(name), ...beginning(trace, name, width, usedWidths[at]!)] as const,
+  ),
   ...(trace.abstract === undefined
     ? []
     : [[nameText(trace.abstract.system), ...fieldTexts(trace.abstract.initial, width)] as const]),
@@ -52,13 +60,18 @@ export const headersOf = (
 
 const nameText = (name: string): Paragraph => paragraph(name, LANE_NAME, Infinity);
 
-/** How a lane begins: always in a plain system; that of a process, if there are several initial states. */
-function beginning(trace: Trace, lane: string, width: number): readonly Paragraph[] {
+/** The initial state of a lane. */
+function beginning(trace: Trace, lane: string, width: number, used: number): readonly Paragraph[] {
   const whole = wholeOf(trace);
-  if (trace.processes.length > 0)
-    return beginningsOf(trace)
-      .filter(({ process = whole }) => process === lane)
-      .map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
+  if (trace.processes.length > 0) {
+    const varied = beginningsOf(trace).filter(({ process = whole }) => process === lane);
+    if (lane === whole)
+      return varied.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
+    return [
+      ...initialTexts(trace.initial[lane], Math.max(used, 0.7 * width)),
+      ...varied.map(() => paragraph(SEVERAL, ASIDE, width)),
+    ];
+  }
   const { initial, starts } = trace;
   // A task of async code begins with nothing but Holds's own bookkeeping.
   if (lane !== whole && Object.hasOwn(initial, UNSHOWN)) return [];
@@ -67,10 +80,26 @@ function beginning(trace: Trace, lane: string, width: number): readonly Paragrap
     lane === whole ? sharedFields(initial, members) : ownFields(initial, lane, members);
   return [
     ...fieldTexts(fields, width),
-    ...(lane === whole && starts !== undefined
-      ? [paragraph('one of several initial states', ASIDE, width)]
-      : []),
+    ...(lane === whole && starts !== undefined ? [paragraph(SEVERAL, ASIDE, width)] : []),
   ];
+}
+
+const SEVERAL = 'one of several initial states';
+
+/** The initial state of a process, with as many fields on a line as fit. */
+function initialTexts(form: Json | undefined, width: number): readonly Paragraph[] {
+  const { local, timers } = processOf(form);
+  const shape = shapeOf(local);
+  const parts =
+    shape.is === 'record'
+      ? Object.entries(shape.fields).map(([name, value]) => `${name} = ${shortened(value, 60)}`)
+      : [shortened(local, 90)];
+  const lines: string[] = [];
+  for (const part of [...parts, ...timerTexts(timers)]) {
+    const isFitting = lines.length > 0 && widthOf(`${lines.at(-1)}, ${part}`, CHANGE) <= width;
+    lines.push(isFitting ? `${lines.pop()}, ${part}` : part);
+  }
+  return lines.map((line) => paragraph(line, CHANGE, width));
 }
 
 /** Each field of an initial state, in about three lines. The fields of a record are listed one by one: `orders.settled = 0`. */

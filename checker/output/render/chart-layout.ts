@@ -30,7 +30,7 @@ export interface Layout {
 
 const NARROWEST_LANE = 84;
 const SLANT = 40;
-const ROW_GAP = 13;
+const ROW_GAP = 9;
 
 /** Space between the end of an arrow and its text. */
 export const ARROW_HEAD = 14;

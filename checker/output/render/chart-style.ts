@@ -132,11 +132,12 @@ export function callLook(end: CallForm['end'] | 'misfit'): BoxLook {
 }
 
 /** The colour of a violation or a witness. */
-export const verdictColour = ({ property }: Trace): string =>
-  property.shows === 'witness' ? GREEN : VERMILION;
+export const verdictColour = ({ property }: Trace): string => VERDICT_LOOKS[property.shows].border;
+
+const VERDICT_LOOKS = { violation: BAD, witness: GOOD, pruned: SHARED };
 
 export const verdictLook = ({ property }: Trace): BoxLook => ({
-  ...(property.shows === 'witness' ? GOOD : BAD),
+  ...VERDICT_LOOKS[property.shows],
   thickness: 2,
 });
 
@@ -166,3 +167,10 @@ export const CELL: BoxLook = { fill: '#FFFFFF', border: '#8A8A8A' };
 export const FRAMED_CELL: BoxLook = { ...GOOD, thickness: 2.5 };
 /** One tick that is left. */
 export const TICK: BoxLook = { fill: '#8A5A00', border: '#8A5A00' };
+
+export const TABLE_HEADER: BoxLook = { fill: LANE_HEADER.fill, border: LANE_HEADER.fill };
+export const TABLE_NAME: TextStyle = { ...CHANGE, bold: true };
+/** A value that a step does not change. */
+export const UNCHANGED: TextStyle = { ...CHANGE, colour: '#757575' };
+export const ROW: BoxLook = { fill: '#FFFFFF', border: '#DDDDDD', thickness: 0.5 };
+export const FAULT_ROW: BoxLook = { ...ROW, fill: BAD.fill };

@@ -4,7 +4,7 @@ import { settingsToShow } from '../../language/spec/settings-to-show.ts';
 import { allOf } from '../../language/values/readable.ts';
 import type { Scene } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { lengthText } from '../../search/trace/wording.ts';
+import { brokenRules, lengthText } from '../../search/trace/wording.ts';
 import { faultBudgets } from '../report/fault-budgets.ts';
 
 /** The spec, its variant and the length of the trace: `raft, variant votes-twice: 9 steps`. */
@@ -14,14 +14,20 @@ export const headline = ({ spec, variant, steps, loop }: Trace): string =>
 /** What a diagram shows: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
 export function finding({ property: { shows, name, label } }: Trace): string {
   const what = label === undefined ? `“${name}”` : `${label} (“${name}”)`;
-  return `${shows === 'witness' ? 'Witness' : 'Violation'} of ${what}`;
+  return `${WORDS[shows].title} ${what}`;
 }
+
+const WORDS = {
+  violation: { title: 'Violation of', verdict: 'Violated' },
+  witness: { title: 'Witness of', verdict: 'Reached' },
+  pruned: { title: 'A pruned execution for', verdict: 'Undecided' },
+};
 
 /** The verdict on the property: `Violated: two clients are never inside (Mutual exclusion)`. */
 export const verdictLine = ({ property: { shows, name, label } }: Trace): string =>
   name === ''
     ? 'The trace ends here.'
-    : `${shows === 'witness' ? 'Reached' : 'Violated'}: ${name}${label === undefined ? '' : ` (${label})`}`;
+    : `${WORDS[shows].verdict}: ${name}${label === undefined ? '' : ` (${label})`}`;
 
 /** The parameters worth showing, then the fault budgets. A plain system has no network. */
 export const settings = ({ parameters, processes }: Trace): readonly string[] => [
@@ -35,20 +41,31 @@ export const settings = ({ parameters, processes }: Trace): readonly string[] =>
 const isBudget = (name: string, value: ParameterValue): boolean =>
   FAULTS.some((fault) => fault === name) && (typeof value === 'number' || value === UNLIMITED);
 
-/** The differences of a variant from its spec: `This variant sets r to 1 instead of 2.`, and the comments of the rules that it replaces. */
-export function variantTexts({
-  parameters,
-  instead: replaced = {},
-  rules = [],
-}: Trace): readonly string[] {
-  const texts = Object.entries(replaced).map(
+/** What a variant does wrong: `This variant sets r to 1 instead of 2.`, and where it first breaks each rule. */
+export function variantChanges({ parameters, instead = {}, steps }: Trace): readonly string[] {
+  const set = Object.entries(instead).map(
     ([name, own]) => `${name} to ${parameters[name]} instead of ${own}`,
   );
+  const firstSteps = new Map<string, number>();
+  for (const [at, step] of steps.entries())
+    for (const rule of brokenRules(step)) if (!firstSteps.has(rule)) firstSteps.set(rule, at + 1);
   return [
-    ...(texts.length === 0 ? [] : [`This variant sets ${allOf(texts)}.`]),
-    ...rules.map((rule) => `This variant replaces ${rule}`),
+    ...(set.length === 0 ? [] : [`This variant sets ${allOf(set)}.`]),
+    ...Array.from(
+      firstSteps,
+      ([rule, step]) => `This variant breaks the rule ${rule} in step ${step}.`,
+    ),
   ];
 }
+
+/** The source comments of the broken rules, which describe the correct behaviour. */
+export const correctRules = ({ rules = [] }: Trace): readonly string[] =>
+  rules.map((rule) => `Correct rule: ${rule}`);
+
+export const variantTexts = (trace: Trace): readonly string[] => [
+  ...variantChanges(trace),
+  ...correctRules(trace),
+];
 
 /** The text about omitted steps, which have no effect; undefined if all steps are shown. */
 export function omittedText(story: readonly Scene[]): string | undefined {

@@ -9,7 +9,7 @@ import { LANE_HEADER, LIFE, lastLook, lifeAfter, messageColours, stepLook } from
 import { type Flight, flightsOf } from './flight.ts';
 import { LOOP_GAP, loopOf } from './loop.ts';
 import { type Box, boxAt, type Line, outerHeight, type Picture } from './picture.ts';
-import type { Paragraph } from './text.ts';
+import { type Paragraph, widthOfAll } from './text.ts';
 
 /** A picture with its right and bottom edges. */
 export interface Drawing extends Picture {
@@ -37,10 +37,14 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
   const colourOf = messageColours(trace);
   const common = { lanes: lanes.length, flights, widths, colourOf };
   const rows = story.map((scene) => rowOf(scene, laneIn(lanes, scene), common));
-  const headers = headersOf(trace, lanes, widths.box);
+  const cells = rows.flatMap((row) => row.cells);
+  const used = lanes.map((_, at) =>
+    widthOfAll(cells.flatMap(({ lane, text }) => (lane === at ? text : []))),
+  );
+  const headers = headersOf(trace, lanes, widths.box, used);
   const header = Math.max(HEADER, ...headers.map(outerHeight));
   const gap = trace.loop === undefined ? undefined : { row: trace.loop, height: LOOP_GAP };
-  const layout = layoutOf(headers, rows, top + header + 16, gap);
+  const layout = layoutOf(headers, rows, top + header + 10, gap);
   const calls = callsColumn(trace, {
     ...{ top, header, right: layout.right, bottom: layout.bottom },
     steps: [top + header, ...rows.map(({ height }, index) => layout.tops[index]! + height / 2)],

@@ -3,6 +3,7 @@ import { readableFields } from '../../language/values/readable.ts';
 import { visible } from '../../language/values/visible.ts';
 import { eventText } from '../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
+import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/frames-to-draw.ts';
 import {
   isIgnored,
   lanesOf,
@@ -12,22 +13,29 @@ import {
 } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { briefMessage, endText, fairnessText } from '../../search/trace/wording.ts';
+import { hanging } from '../report/layout.ts';
 import { headline, omittedText, variantTexts, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';
 
 /** The widest line that joins several parts, in columns. */
 const WIDTH = 100;
 
-/** A trace as text for the terminal: numbered steps with their changes, then the verdict. Steps without an effect are left out. */
-export function traceToText(trace: Trace, { isWhole = false } = {}): string {
+/** A trace as text for the terminal: its execution, then the verdict. */
+export const traceToText = (trace: Trace, options: { readonly isWhole?: boolean } = {}): string =>
+  [
+    executionToText(trace, options),
+    ...[verdictLine(trace), ...reasonLines(trace), ''].map(visible),
+  ].join('\n');
+
+/** The numbered steps of a trace with their changes. Steps without an effect are left out. */
+export function executionToText(trace: Trace, { isWhole = false } = {}): string {
   const lane = laneWidth(trace);
-  const fairness = fairnessText(trace);
   const end = endText(trace);
   const story = storyOf(trace);
   const omitted = omittedText(story);
   return [
     headline(trace),
-    ...variantTexts(trace).flatMap(variantLines),
+    ...hanging('  ', variantTexts(trace).join(' ')).filter((line) => line.trim() !== ''),
     '',
     ...(trace.abstract === undefined
       ? []
@@ -41,13 +49,44 @@ export function traceToText(trace: Trace, { isWhole = false } = {}): string {
     ...(omitted === undefined ? [] : [`      ${omitted}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
-    verdictLine(trace),
+  ]
+    .map(visible)
+    .join('\n');
+}
+
+function reasonLines(trace: Trace): readonly string[] {
+  const fairness = fairnessText(trace);
+  return [
     ...trace.property.reason.split('\n').map((line) => (line === '' ? '' : `  ${line}`)),
     ...(trace.property.stack ?? []).map((frame) => `    ${frameText(frame)}`),
     ...(trace.outline ? [OUTLINE] : []),
     ...(fairness === undefined ? [] : [`  ${fairness}`]),
-    '',
-  ]
+  ];
+}
+
+/** The most lines of an execution that a terminal of 40 lines shows together with the verdict. */
+const VISIBLE_LINES = 24;
+const KEY_STEPS = 5;
+
+/**
+ * Why a trace violates its property. If its beginning scrolls away, its key steps are repeated, with only the changes that the property reads.
+ * @param lines the number of lines of its execution
+ */
+export function causeToText(trace: Trace, lines: number): string {
+  const isLong = lines > VISIBLE_LINES && !trace.primaryKeys && !trace.outline;
+  const columns = isLong ? columnsOf(trace).filter(({ isRead }) => isRead) : [];
+  const key = isLong ? stepsByImportance(trace, storyOf(trace), columns).slice(0, KEY_STEPS) : [];
+  const lane = laneWidth(trace);
+  const steps = key
+    .toSorted((one, other) => one.number - other.number)
+    .flatMap((scene) =>
+      together(
+        stepLine(scene, lane),
+        [...changesIn(columns, scene), ...wrongResults(scene)],
+        ' '.repeat(6 + lane),
+      ),
+    );
+  return [...reasonLines(trace), ...(isLong ? ['', 'Key steps:', ...steps] : [])]
     .map(visible)
     .join('\n');
 }
@@ -68,21 +107,16 @@ const laneWidth = (trace: Trace): number =>
   Math.max(0, ...lanesOf(trace).map((name) => name.length + 2));
 
 function sceneLines(trace: Trace, scene: Scene, lane: number): readonly string[] {
-  const number = String(scene.number).padStart(4);
-  const name = (scene.lane ?? '').padEnd(lane);
   const opening = scene.number - 1 === trace.loop ? [FOR_EVER] : [];
-  const what = `${number}  ${name}${transitionText(scene)}`;
   const parts = [...effects(scene), ...abstractStep(trace, scene)];
-  return [...opening, ...together(what, parts, ' '.repeat(6 + lane))];
+  return [...opening, ...together(stepLine(scene, lane), parts, ' '.repeat(6 + lane))];
 }
 
-/** A difference of the variant. A long one begins a line after the name of the rule. */
-function variantLines(text: string): readonly string[] {
-  const name = text.indexOf(': ') + 1;
-  return text.length + 2 <= WIDTH || name === 0
-    ? [`  ${text}`]
-    : [`  ${text.slice(0, name)}`, `    ${text.slice(name + 1)}`];
-}
+const stepLine = (scene: Scene, lane: number): string =>
+  `${String(scene.number).padStart(4)}  ${(scene.lane ?? '').padEnd(lane)}${transitionText(scene)}`;
+
+const wrongResults = ({ overruled }: Scene): readonly string[] =>
+  overruled.map((line) => `✗ ${line}`);
 
 /** A step and its effects, on as few lines as possible. */
 function together(what: string, parts: readonly string[], indent: string): readonly string[] {
@@ -114,7 +148,8 @@ function abstractStep({ abstract }: Trace, scene: Scene): readonly string[] {
   return [`${kind === 'astray' ? '≠' : '='} ${abstract.system}: ${title}${detail}`];
 }
 
-function transitionText({ number, transition, isByzantine, received }: Scene): string {
+/** A step without its process: `receives vote {term 1} from server-2 (step 3)`. */
+export function transitionText({ number, transition, isByzantine, received }: Scene): string {
   const event = eventText(transition, isByzantine, briefMessage);
   if (!('message' in transition)) return event;
   const text = `${event} from ${transition.from}`;
@@ -130,6 +165,6 @@ const effects = (scene: Scene): readonly string[] => [
     .join(', ')
     .split('\n')
     .filter((line) => line !== ''),
-  ...scene.overruled.map((line) => `✗ ${line}`),
+  ...wrongResults(scene),
   ...neverArriving(scene),
 ];

@@ -60,22 +60,21 @@ export function circumstances(answer: Answer, areScopesListed: boolean): readonl
     ...listed('explored', found(result)),
     ...all
       .filter((one) => !searches.includes(one))
-      .flatMap((one) => listed('any network', coveringScope(one), '; ')),
+      .flatMap((one) => listed('also', coveringScope(one), '; ')),
     ...auditLines(result),
   ];
 }
 
-/** A scope with `network: 'any'` beside others, whose figures the lines above it give. */
+/** The settings of a scope with `network: 'any'` beside others, whose figures the lines above it give. */
 function coveringScope(result: CheckResult): readonly string[] {
-  const { scope, parameters, limits } = result;
+  const { parameters, limits } = result;
   const listedElsewhere = [...limits.map(({ name }) => name), ...faultsOf(result), 'network'];
   return [
-    `scope '${scope}'`,
+    'network = any',
     ...Object.entries(parameters).flatMap(([name, value]) =>
       listedElsewhere.includes(name) ? [] : `${name} = ${value}`,
     ),
     ...limits.map(({ name, limit }) => `${name} ≤ ${limit}`),
-    sizeOf(result),
   ];
 }
 

@@ -18,6 +18,10 @@ export interface Fault {
 /** Whether a result is missing. */
 export const isFault = (result: object): result is Fault => 'message' in result;
 
+/** The message for standard error. It is wrapped only in a terminal, so that a log has it on one line. */
+export const errorText = ({ message }: Fault, isTerminal: boolean): string =>
+  `${isTerminal ? folded(visibleLines(message)).join('\n') : visibleLines(message)}\n`;
+
 /** The lines of the message, indented. */
 export const faultLines = ({ message }: Fault): readonly string[] =>
   folded(visibleLines(message)).map((line) => `    ${line}`);

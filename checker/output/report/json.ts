@@ -63,6 +63,8 @@ export function jsonReport(answer: Answer): object {
       state: property.state,
       ...shorteningOf(property, result),
       trace: answer.traceOf(property),
+      pruned:
+        answer.pruned?.trace.property.name === property.name ? answer.pruned.trace : undefined,
     })),
     actions: result.actions,
     limits: result.limits,

@@ -34,7 +34,7 @@ export const wrapped = (
   return wrap(glued.join(separator), width).map((line) => line.replaceAll('\u00a0', ' '));
 };
 
-/** The lines of a text. Lines that are too long are broken, after commas if possible, and indented. */
+/** The lines of a text. Lines that are too long are broken, after records or commas if possible, and indented. */
 export const folded = (text: string): readonly string[] =>
   text
     .trimEnd()
@@ -45,8 +45,10 @@ export const folded = (text: string): readonly string[] =>
       const words = line.slice(start.length);
       const width = WIDTH - start.length - 2;
       const indent = ' '.repeat(start.length + 2);
-      const clauses = wrap(words.replaceAll(/(?<!,) /g, '\u00a0'), width);
-      const parts = widest(clauses) <= width ? clauses : wrap(words, width);
+      const parts =
+        [/(?<!\}(?:,| and)) /g, /(?<!,) /g]
+          .map((glued) => wrap(words.replaceAll(glued, '\u00a0'), width))
+          .find((clauses) => widest(clauses) <= width) ?? wrap(words, width);
       return parts.map((part, at) => (at === 0 ? start : indent) + part.replaceAll('\u00a0', ' '));
     });
 

@@ -9,6 +9,7 @@ import type {
   Reexecution,
   SearchLimits,
 } from '../../search/engine/result.ts';
+import type { Pruned } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { counted } from './figures.ts';
 
@@ -40,6 +41,8 @@ export interface Answer {
   readonly failsAnyway?: boolean;
   /** Whether the variant replaces rules, and none of them gave another answer in a step of the counterexample. */
   readonly isUnchanged?: boolean;
+  /** An execution that shows why the bounds leave a liveness property undecided. */
+  readonly pruned?: Pruned | undefined;
   readonly limits: SearchLimits;
   /** The state limit, if it is the one that the variant declares. */
   readonly declaredLimit?: number | undefined;

@@ -20,6 +20,8 @@ export interface SavedFile {
 export interface Shown {
   /** The texts of counterexamples, or of a witness. */
   readonly traces?: readonly string[];
+  /** Why the only counterexample violates its property, if its text does not end with that. */
+  readonly cause?: string;
   /** Whether to list every scope, witness, rule, transition and figure. */
   readonly isDetailed?: boolean;
 }
@@ -31,7 +33,7 @@ export interface Shown {
 export function terminalReport(
   answer: Answer,
   paint: Paint,
-  { traces = [], isDetailed = false }: Shown = {},
+  { traces = [], cause, isDetailed = false }: Shown = {},
 ): string {
   const { result } = answer;
   return [
@@ -49,9 +51,10 @@ export function terminalReport(
     '',
     headline(answer, paint),
     '',
-    ...meaningOf(answer, traces.length === 1).flatMap((text) =>
-      hanging('  ', text.replaceAll('\n', ' ')),
-    ),
+    ...meaningOf(answer, traces.length > 0).flatMap((text, at) => [
+      ...hanging('  ', text.replaceAll('\n', ' ')),
+      ...(at === 0 && cause ? folded(cause.replaceAll(/^(?=.)/gm, '  ')) : []),
+    ]),
     '',
     '',
   ].join('\n');

@@ -1,4 +1,5 @@
 import { frameText } from '../../language/findings/source-location.ts';
+import { FAULTS } from '../../language/spec/faults.ts';
 import { allOf } from '../../language/values/readable.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
@@ -19,6 +20,7 @@ import {
   missesDeclaredLimit,
   missingWitnesses,
   shorteningOf,
+  titleOf,
   unitOf,
 } from './outcome.ts';
 import type { Paint } from './paint.ts';
@@ -52,7 +54,7 @@ export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['gree
 
 /**
  * The meaning of the verdict, one paragraph each. Only after a complete search it says that properties hold.
- * @param isTold whether the counterexample, which ends with the reason, is shown
+ * @param isTold whether the counterexamples are shown with their reasons
  */
 export function meaningOf(answer: Answer, isTold = false): readonly string[] {
   switch (answer.result.outcome) {
@@ -73,6 +75,7 @@ export function meaningOf(answer: Answer, isTold = false): readonly string[] {
           ...failures(answer, isTold),
           ...anyNetworkRemarks(answer.result),
           ...notDecided(answer),
+          ...prunedAdvice(answer),
         ];
       if (answer.result.stopped === 'continuations exhausted')
         return [
@@ -177,7 +180,11 @@ function failures(answer: Answer, isTold: boolean): readonly string[] {
   return [
     ...all
       .sort((one, other) => Number(other === shown) - Number(one === shown))
-      .map((property) => failureText(property, answer, isTold && property === shown)),
+      .flatMap((one) =>
+        isTold && one === shown && one.path && !one.unconfirmed
+          ? toldFailure(one, answer)
+          : failureText(one, answer),
+      ),
     ...(elsewhere.length > 0 ? [notInScope(elsewhere, answer)] : []),
     ...(isTypeError ? [NOT_TYPE_CHECKED] : []),
   ];
@@ -193,12 +200,30 @@ function notInScope(witnesses: readonly PropertyResult[], { result }: Answer): s
 const NOT_TYPE_CHECKED =
   'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
-/**
- * Why a property has failed, in a sentence.
- * @param isTold whether its counterexample, which ends with the reason, is shown
- */
-export function failureText(property: PropertyResult, answer: Answer, isTold = false): string {
-  const { result } = answer;
+/** The announcement of a counterexample whose reason is shown, and what the reason leaves out. */
+function toldFailure(property: PropertyResult, answer: Answer): readonly string[] {
+  const { name, state, path } = property;
+  const label = titleOf(property, answer) === name ? '' : ` (${answer.labels?.[name]})`;
+  return [
+    `"${name}"${label} fails ${path?.loop === undefined ? '' : 'in '}${extentOf(property, answer)}.`,
+    ...(state === undefined ? [] : [`In the last state: ${inShort(state)}.`]),
+    ...(stops(property) ? [whyItStops(property, answer).trim()].filter(Boolean) : []),
+  ];
+}
+
+const stops = ({ path }: PropertyResult): boolean =>
+  path !== undefined && path.loop === path.steps.length;
+
+/** The length of a counterexample: `after 5 steps (a shortest counterexample)`, or `an infinite fair execution (…)`. */
+function extentOf(property: PropertyResult, { result }: Answer): string {
+  const { steps = [], loop } = property.path ?? {};
+  return loop === undefined
+    ? `after ${counted(steps.length, 'step')}${lengthRemark(property, result)}`
+    : `an infinite fair execution (${lengthText(steps.length, loop)}${shortening(property, result, (text) => `; ${text}`)})`;
+}
+
+/** Why a property has failed, in a sentence. */
+export function failureText(property: PropertyResult, answer: Answer): string {
   if (property.status === 'unreachable' && isOneScope(answer))
     return notInScope([property], answer);
   if (property.status === 'unreachable')
@@ -207,13 +232,10 @@ export function failureText(property: PropertyResult, answer: Answer, isTold = f
   if (property.unconfirmed)
     return `The search found a violation of "${property.name}" after ${counted(length, 'step')}, but was stopped before a replay confirmed it.`;
   if (property.path?.loop !== undefined)
-    return `"${property.name}" is violated by an infinite fair execution (${lengthText(length, property.path.loop)}${shortening(property, result, (text) => `; ${text}`)})${isTold ? '' : `: ${property.reason}`}.${property.path.loop === length ? whyItStops(property, answer) : ''}`;
-  const shortest = lengthRemark(property, result);
+    return `"${property.name}" is violated by ${extentOf(property, answer)}: ${property.reason}.${stops(property) ? whyItStops(property, answer) : ''}`;
   // The author's reason may leave out the state.
   const state = property.state === undefined ? '' : inShort(property.state);
-  const where = `after ${counted(length, 'step')}${shortest}`;
-  if (isTold) return `Violated ${where}.${state && ` In the last state: ${state}.`}`;
-  return `"${property.name}" is violated ${where}${state && `, with ${state}`}${reasonText(property)}`;
+  return `"${property.name}" is violated ${extentOf(property, answer)}${state && `, with ${state}`}${reasonText(property)}`;
 }
 
 function lengthRemark(property: PropertyResult, result: CheckResult): string {
@@ -270,6 +292,23 @@ function notDecided({ result }: Answer): readonly string[] {
     names,
     ([why, all]) => `${allOf(all)} ${all.length === 1 ? 'is' : 'are'} ${why}`,
   );
+}
+
+/** What to try after reading an execution that a bound prunes. */
+function prunedAdvice({ pruned }: Answer): readonly string[] {
+  if (pruned === undefined) return [];
+  const { trace, bound, isShortest } = pruned;
+  const kinds = new Set<string>(trace.steps.map(({ transition }) => transition.kind));
+  const faults = FAULTS.filter((fault) => fault !== 'restart' && kinds.has(fault));
+  const without = faults.map((fault) => `${fault}=0`).join();
+  const remedy =
+    bound.measure.over === 'spread'
+      ? `make the model wait for whatever falls behind, or use ordinary numbers and a guard (${bound.measure.family} < limit && …)`
+      : 'add a guard to the pruned step, so that the model itself stays within the bound';
+  return [
+    `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.name}=${bound.limit + 1}.`,
+    `If it can continue like this forever, no bound is large enough. In that case, ${without && `leave out its faults (--set ${without}), or `}${remedy}.`,
+  ];
 }
 
 /** A remark on the counterexample of a variant whose change plays no part in it. */

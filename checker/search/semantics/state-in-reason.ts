@@ -16,73 +16,90 @@ const LEAST = 80;
 interface Part {
   readonly value: unknown;
   /** The names that a predicate read of it; undefined if it is no record. */
-  readonly read?: Set<string>;
-  /** Whether it belongs to the world, of which only what was read is ever shown. */
-  readonly isAround: boolean;
+  readonly read: Set<string> | undefined;
+}
+
+/** Stands for all fields of a record, which a method such as `equals` reads. */
+const ALL = '*';
+
+/** Records which parts of a state a predicate reads. */
+export class Reading {
+  readonly parts = new Map<string, Part>();
+
+  /** The same value, which records the fields that are read of it. */
+  readonly watched = (name: string | ProcessId, value: unknown): unknown => {
+    const part = this.parts.get(`${name}`) ?? {
+      value,
+      read: isRecord(value) ? new Set() : undefined,
+    };
+    this.parts.set(`${name}`, part);
+    return part.read !== undefined && isRecord(value) ? noting(value, part.read) : value;
+  };
+
+  /** The same state, which records what is read of it. */
+  of(state: StateView): StateView {
+    const locals = (role: string) =>
+      state.locals(role).map(([self, local]) => [self, this.watched(self, local)] as const);
+    const view = replacing(state.view, (name, value) =>
+      state.locals(name).length > 0 ? ImmutableMap(locals(name)) : this.watched(name, value),
+    );
+    const world = replacing(state.world, (name, value) =>
+      typeof value === 'function' || value === undefined
+        ? value
+        : this.watched(name === 'inFlight' ? 'in flight' : name, value),
+    );
+    return { ...state, view, world, locals };
+  }
+
+  forget(): void {
+    for (const { read } of this.parts.values()) read?.clear();
+  }
+
+  /** What was read: `server-1.term`, or the name of a part that was read as a whole. */
+  paths(): readonly string[] {
+    return [...this.parts].flatMap(([name, { value, read }]) => {
+      if (read === undefined || read.has(ALL)) return name;
+      const fields = Object.keys(Object(canonicalForm(value)));
+      return fields.filter((field) => read.has(field)).map((field) => `${name}.${field}`);
+    });
+  }
 }
 
 /**
- * The parts of a state that a predicate reads, for the reason of a counterexample: `server-1 {term 1, commit 0}`, `served 3`. If they are
- * long, only the fields that it reads are shown, and long values are shortened. A predicate that reads nothing shows the whole state.
+ * The parts of a state that a predicate reads, for the reason of a counterexample: `server-1 {term 1, commit 0}`, `served 3`. Long values
+ * are shortened. A predicate that reads nothing shows the whole state.
  * @param evaluate evaluates the predicate once more. Its arguments note what is read; `watched` makes others that do.
  */
 export function partsRead(
   state: StateView,
-  evaluate: (
-    view: unknown,
-    world: unknown,
-    watched: (process: ProcessId, local: unknown) => unknown,
-  ) => unknown,
+  evaluate: (view: unknown, world: unknown, watched: Reading['watched']) => unknown,
 ): readonly string[] {
-  const parts = new Map<string, Part>();
-  const watched = (name: string | ProcessId, value: unknown, isAround = false): unknown => {
-    const part = parts.get(`${name}`) ?? {
-      ...{ value, isAround },
-      ...(isRecord(value) && { read: new Set<string>() }),
-    };
-    parts.set(`${name}`, part);
-    return part.read === undefined ? value : noting(value, part.read);
-  };
-  const view = replacing(state.view, (name, value) => {
-    const locals = state.locals(name).map(([self, local]) => [self, watched(self, local)] as const);
-    return locals.length > 0 ? ImmutableMap(locals) : watched(name, value);
-  });
-  const world = replacing(state.world, (name, value) =>
-    typeof value === 'function' || value === undefined
-      ? value
-      : watched(name === 'inFlight' ? 'in flight' : name, value, true),
-  );
+  const reading = new Reading();
+  const { view, world } = reading.of(state);
   try {
-    evaluate(view, world, watched);
+    evaluate(view, world, reading.watched);
   } catch {
     // A predicate may tell the copies from the state. What it has read so far is shown.
   }
-  if (parts.size > 0) return textsOf(parts);
-  for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  return textsOf(
-    new Map(Array.from(parts, ([name, { value }]) => [name, { value, isAround: false }])),
-  );
-}
-
-function textsOf(parts: ReadonlyMap<string, Part>): readonly string[] {
-  const forms = Array.from(parts, ([name, { value, read, isAround }]) => {
-    const form = canonicalForm(value);
-    return { name, form: isAround ? onlyRead(form, read) : form, read };
-  });
+  const used = [...reading.parts].filter(([, { read }]) => read?.size !== 0);
+  if (reading.parts.size === 0)
+    for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
+  const forms = (used.length === 0 ? [...reading.parts] : used).map(([name, { value, read }]) => ({
+    name,
+    form: onlyRead(canonicalForm(value), read),
+  }));
   const whole = forms.map(({ name, form }) => `${name} ${readable(form)}`);
   if (whole.join(', ').length <= LONGEST) return whole;
-  const shown = forms.filter(({ read }) => read?.size !== 0);
-  const some = shown.length === 0 ? forms : shown;
-  const room = Math.max(LEAST, LONGEST / some.length);
+  const room = Math.max(LEAST, LONGEST / forms.length);
   return Array.from(
-    List(some).groupBy(({ form, read }) => shortened(onlyRead(form, read), room)),
+    List(forms).groupBy(({ form }) => shortened(form, room)),
     ([text, all]) => `${all.map(({ name }) => name).join(', ')} ${text}`,
   );
 }
 
 /** A record without the fields that were not read; all of it, if none was read by its name. */
 function onlyRead(form: Json, read: ReadonlySet<string> | undefined): Json {
-  if (read === undefined || !isObject(form)) return form;
+  if (read === undefined || read.has(ALL) || !isObject(form)) return form;
   const fields = Object.entries(form).filter(([name]) => read.has(name));
   return fields.length === 0 ? form : Object.fromEntries(fields);
 }
@@ -93,11 +110,14 @@ const isRecord = (value: unknown): value is object =>
   (Object.getPrototypeOf(value) === Object.prototype || Record.isRecord(value));
 
 /** The same object, which notes the names that are read. */
-const noting = (value: unknown, read: Set<string>): unknown =>
-  new Proxy(Object(value), {
+const noting = (value: object, read: Set<string>): unknown =>
+  new Proxy(value, {
     get(target, name) {
-      if (typeof name === 'string') read.add(name);
-      return Reflect.get(target, name);
+      const member: unknown = Reflect.get(target, name);
+      if (name === 'get' && Record.isRecord(target))
+        return (field: string) => Reflect.get(Object(noting(target, read)), field);
+      if (typeof name === 'string') read.add(typeof member === 'function' ? ALL : name);
+      return member;
     },
   });
 

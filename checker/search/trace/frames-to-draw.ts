@@ -1,142 +1,165 @@
-import { FAULTS } from '../../language/spec/faults.ts';
-import type { Part } from '../../language/spec/storyboard.ts';
-import type { Json } from '../../language/values/canonical.ts';
-import { differences, varyingIn } from '../../language/values/differences.ts';
-import { readable } from '../../language/values/readable.ts';
+/** The content of the default storyboard: a table with a column for each field that matters, and a row for each key step. */
+import { type Json, textOf } from '../../language/values/canonical.ts';
+import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
+import { isFault } from '../semantics/system-of.ts';
 import type { StateForm } from '../semantics/transition.ts';
-import { isLong, keySteps } from './key-steps.ts';
 import { membersOf, ownFields, sharedFields } from './members.ts';
-import { CONDITIONS, processOf } from './process-form.ts';
-import { type Scene, storyOf } from './story.ts';
-import type { Frame, Trace } from './trace.ts';
-import { wordsOfReason } from './wording.ts';
+import { processOf } from './process-form.ts';
+import type { Scene } from './story.ts';
+import type { Trace } from './trace.ts';
 
-/** The most values of a process in a frame, and the most characters of one. Of a longer one the frame shows what its step changes. */
-const MOST_PARTS = 4;
-const LONGEST = 40;
+/** One field throughout a trace. */
+export interface Column {
+  /** The process, member or record that has the field. */
+  readonly owner: string;
+  /** Empty for a local state that is not a record. */
+  readonly field: string;
+  /** The position of its owner among all owners. */
+  readonly place: number;
+  /** Whether the property reads it. */
+  readonly isRead: boolean;
+  /** Its value in each state; undefined where there is none, as for a timer that is not running. */
+  readonly values: readonly (Json | undefined)[];
+  /** The numbers of the steps that change it. */
+  readonly changes: ReadonlySet<number>;
+}
 
-/**
- * The frames at the beginning of a picture; undefined for a short trace. What its spec does not choose is chosen here: the steps, and the
- * displayed values, which are those that change in this run.
- */
-export function framesToDraw(trace: Trace): readonly Frame[] | undefined {
-  const { steps, initial } = trace;
-  if (!isLong(steps)) return undefined;
-  const frames: readonly Frame[] =
-    trace.frames ?? importantSteps(trace).map((step) => ({ step, shows: {} }));
-  if (frames.some(({ shows }) => Object.keys(shows).length > 0)) return frames;
-  const states = [initial];
-  for (const { meanwhile, changed } of steps)
+/** The fields that the property reads, followed by the others that change. */
+export function columnsOf(trace: Trace): readonly Column[] {
+  const states = [trace.initial];
+  for (const { meanwhile, changed } of trace.steps)
     states.push({ ...states.at(-1), ...meanwhile, ...changed });
-  const all = rowsOf(trace).map(({ name, fieldsIn }) => {
-    const fields = states.map(fieldsIn);
-    return { name, fields, changing: varyingIn(fields) };
+  const all = sourcesOf(trace).flatMap(({ owner, fieldsIn, isRead }, place) => {
+    const records = states.map(fieldsIn);
+    return [...new Set(records.flatMap(Object.keys))].map((field) => {
+      const values = records.map((fields) => fields[field]);
+      const changes = values.flatMap((now, at) =>
+        at === 0 || isSame(values[at - 1], now) ? [] : at,
+      );
+      return { owner, field, place, isRead: isRead(field), values, changes: new Set(changes) };
+    });
   });
-  const words = wordsOfReason(trace);
-  const telling = new Set([...words, ...all.flatMap(({ changing }) => changing)]);
-  const rows = all.map((row) => ({
-    ...row,
-    displayed: words.has(row.name) ? toldOf(row.fields, telling) : row.changing,
-  }));
-  return frames.map((frame) => ({
-    ...frame,
-    shows: Object.fromEntries(
-      rows.map(({ name, fields, displayed }) => [name, partsOf(fields, frame.step, displayed)]),
-    ),
-  }));
-}
-
-/** The numbers of the key steps of a trace whose spec has no storyboard. Milestones are the faults, and the changes that lead to the last step. */
-function importantSteps(trace: Trace): readonly number[] {
-  const story = storyOf(trace);
-  const last = lastChanges(trace, story);
-  // A variant may differ from the model in the same way again and again, and only the last time matters.
-  const lastWith = new Map(
-    story.flatMap(({ number, overruled }) => overruled.map((line) => [line, number] as const)),
-  );
-  const all = story.map(({ number, transition, overruled }) => ({
-    step: number,
-    isOverruled: overruled.some((line) => lastWith.get(line) === number),
-    isMilestone: last.has(number) || FAULTS.some((fault) => fault === transition.kind),
-  }));
-  return keySteps(all).map(({ step }) => step);
-}
-
-/** The numbers of the steps that change for the last time, before the last step, the process of this step or what the reason names. */
-function lastChanges(trace: Trace, story: readonly Scene[]): ReadonlySet<number> {
-  const { steps, processes } = trace;
-  const named = [story.at(-1)?.lane, ...wordsOfReason(trace)];
-  const last = new Map<string, number>();
-  for (const { number, lane, changes } of story.slice(0, -1)) {
-    const fields = processes.length > 0 ? [] : Object.keys(steps[number - 1]!.changed);
-    for (const name of lane !== undefined && changes.length > 0 ? [lane, ...fields] : fields)
-      if (named.includes(name)) last.set(name, number);
-  }
-  return new Set(last.values());
-}
-
-/** A process, a member of a plain system, or its shared fields. */
-interface Row {
-  readonly name: string;
-  readonly fieldsIn: (state: StateForm) => JsonObject;
-}
-
-function rowsOf(trace: Trace): readonly Row[] {
-  if (trace.processes.length > 0)
-    return trace.processes.map((name) => ({
-      name,
-      fieldsIn: (state) => fieldsOfProcess(state[name]),
-    }));
-  const members = membersOf(trace);
   return [
-    {
-      name: members.names.length === 0 ? 'state' : 'shared',
-      fieldsIn: (state) => sharedFields(state, members),
-    },
-    ...members.names.map((name) => ({
-      name,
-      fieldsIn: (state: StateForm) => ownFields(state, name, members),
-    })),
+    ...all.filter(({ isRead }) => isRead),
+    ...all.filter(({ isRead, changes }) => !isRead && changes.size > 0),
   ];
 }
 
-/** The fields of a process's local state, and its conditions. A local state that is no record is a field without a name. */
-function fieldsOfProcess(form: Json | undefined): JsonObject {
-  const { local, condition } = processOf(form);
-  const shape = shapeOf(local);
+const isSame = (one: Json = null, other: Json = null): boolean =>
+  one === other || textOf(one) === textOf(other);
+
+/** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
+export const changesIn = (columns: readonly Column[], { number, lane }: Scene): readonly string[] =>
+  columns
+    .filter(({ changes }) => changes.has(number))
+    .flatMap(({ owner, field, values }) =>
+      differences(
+        values[number - 1] ?? null,
+        values[number] ?? null,
+        owner === lane || owner === SHARED ? field : `${owner}.${field}`.replace(/\.$/, ''),
+      ),
+    );
+
+const SHARED = 'state';
+
+/** A part of the state that has fields. */
+interface Source {
+  readonly owner: string;
+  readonly fieldsIn: (state: StateForm) => JsonObject;
+  readonly isRead: (field: string) => boolean;
+}
+
+function sourcesOf(trace: Trace): readonly Source[] {
+  const { processes, initial, property } = trace;
+  const reads = new Set(property.reads);
+  const isRead = (owner: string, field: string) =>
+    [owner, `${owner}.${field}`, `${field}.${owner}`, field].some((path) => reads.has(path));
+  const source = (owner: string, fieldsIn: Source['fieldsIn']): Source => ({
+    owner,
+    fieldsIn,
+    isRead: (field) => isRead(owner, field),
+  });
+  if (processes.length > 0)
+    return [
+      ...processes.flatMap((owner) => [
+        { owner, fieldsIn: (state: StateForm) => runtimeFields(state[owner]), isRead: () => false },
+        source(owner, (state) => fieldsOf(processOf(state[owner]).local)),
+      ]),
+      // The history variable repeats what the processes did, so only the part that the property reads matters.
+      source('history', (state) =>
+        Object.fromEntries(
+          Object.entries(fieldsOf(state['history'] ?? null)).filter(([field]) =>
+            isRead('history', field),
+          ),
+        ),
+      ),
+    ];
+  const members = membersOf(trace);
+  const shared = Object.keys(sharedFields(initial, members));
+  const records = shared.filter((name) => shapeOf(initial[name] ?? null).is === 'record');
+  const others = shared.filter((name) => !records.includes(name));
+  return [
+    source(SHARED, (state) =>
+      Object.fromEntries(others.map((name) => [name, state[name] ?? null])),
+    ),
+    ...records.map((name) => source(name, (state) => fieldsOf(state[name] ?? null))),
+    ...members.names.map((name) => source(name, (state) => ownFields(state, name, members))),
+  ];
+}
+
+function fieldsOf(form: Json): JsonObject {
+  const shape = shapeOf(form);
+  return shape.is === 'record' ? shape.fields : { '': form };
+}
+
+/** What the environment keeps of a process: whether it is up, its timers and its clock. */
+function runtimeFields(form: Json | undefined): JsonObject {
+  const { condition = 'up', timers, ahead, clock } = processOf(form);
+  const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);
   return {
-    ...Object.fromEntries(CONDITIONS.map((one) => [one, one === condition])),
-    ...(shape.is === 'record' ? shape.fields : { '': local }),
+    '(status)': condition,
+    ...Object.fromEntries(running),
+    'clock ahead': ahead,
+    '(clock)': clock,
   };
 }
 
 /**
- * The fields of what the reason names, even if they never change: an old primary may do nothing in a failover.
- * @param telling the names of fields in the reason, and of those that change anywhere. If none is here, all fields are returned
+ * The steps that have an effect, the most important first: the last step and the first wrong result of a variant's rule; then faults,
+ * milestones, the last wrong result, and the last change of each field that the property reads; then the causes of those, the nearest first.
  */
-function toldOf(all: readonly JsonObject[], telling: ReadonlySet<string>): readonly string[] {
-  const names = [...new Set(all.flatMap(Object.keys))];
-  const told = names.filter((name) => telling.has(name));
-  return told.every((name) => CONDITIONS.includes(name)) ? names : told;
+export function stepsByImportance(
+  { loop = Infinity, frames = [] }: Trace,
+  story: readonly Scene[],
+  columns: readonly Column[],
+): readonly Scene[] {
+  const read = columns.filter(({ isRead }) => isRead).map(({ changes }) => changes);
+  const wrong = story.filter(({ overruled }) => overruled.length > 0).map(({ number }) => number);
+  const decisive = new Set([
+    wrong.at(-1),
+    ...frames.map(({ step }) => step),
+    ...read.map((changes) => [...changes].at(-1)),
+  ]);
+  const ranks = story.map(({ number, transition }) => {
+    if (number === story.length || number === wrong[0]) return 0;
+    if (decisive.has(number) || isFault(transition)) return 1;
+    return number > loop || read.some((changes) => changes.has(number)) ? 3 : story.length + 3;
+  });
+  // A step is caused by the step that sent its message and, less directly, by the previous step of its process.
+  const later = new Map<string | undefined, number>();
+  for (const { number, lane, received } of story.toReversed()) {
+    const rank = Math.min(ranks[number - 1]!, (later.get(lane) ?? Infinity) + 2);
+    ranks[number - 1] = rank;
+    later.set(lane, Math.max(rank, 1));
+    const sender = (received?.start ?? 0) - 1;
+    if (sender >= 0 && sender < number)
+      ranks[sender] = Math.min(ranks[sender]!, Math.max(rank, 1) + 1);
+  }
+  return story
+    .filter(({ isIdle }) => !isIdle)
+    .sort(
+      (one, other) =>
+        ranks[one.number - 1]! - ranks[other.number - 1]! || other.number - one.number,
+    );
 }
-
-/** @param all the fields after each step */
-const partsOf = (
-  all: readonly JsonObject[],
-  step: number,
-  displayed: readonly string[],
-): readonly Part[] =>
-  displayed
-    .flatMap((name): readonly Part[] => {
-      const value = all[step]?.[name];
-      if (value === undefined || value === null || value === false) return [];
-      if (value === true) return [{ badge: name }];
-      const text = readable(value);
-      const texts =
-        text.length <= LONGEST ? [text] : differences(all[step - 1]?.[name] ?? null, value);
-      return texts
-        .filter(({ length }) => length <= LONGEST)
-        .map((one) => (name === '' ? { badge: one } : { name, value: one }));
-    })
-    .slice(0, MOST_PARTS);

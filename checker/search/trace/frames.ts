@@ -8,13 +8,14 @@ import { isLong, keySteps } from './key-steps.ts';
 import { type Run, statesOf } from './run.ts';
 import type { Frame } from './trace.ts';
 
-/** The storyboard of a run; undefined if it is short, or its spec has none. */
+/** The storyboard of a run; empty if it is short, and undefined if its spec has none. */
 export function framesOf(
   { storyboard, model }: Configuration,
   run: Run,
 ): readonly Frame[] | undefined {
   const { steps } = run;
-  if (storyboard === undefined || !isLong(steps)) return undefined;
+  if (storyboard === undefined) return undefined;
+  if (!isLong(steps)) return [];
   const reached = storyboard.milestones.map(([name, predicate]) => reachedIn(run, name, predicate));
   const chosen = keySteps(
     steps.map(({ overruled }, index) => {

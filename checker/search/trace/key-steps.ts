@@ -10,10 +10,11 @@ interface Candidate {
   readonly isOverruled: boolean;
 }
 
-/** The steps of a long trace that get a frame: the last one, then those in which a variant decides otherwise than the model, then milestones. */
+/** The steps of a long trace that get a frame: the last one and the first wrong result of a variant's rule, then other wrong results, then milestones. */
 export function keySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
+  const firstWrong = steps.find(({ isOverruled }) => isOverruled)?.step;
   const weightOf = ({ step, isOverruled, isMilestone }: Step) =>
-    step === steps.length ? 3 : isOverruled ? 2 : Number(isMilestone);
+    step === steps.length || step === firstWrong ? 3 : isOverruled ? 2 : Number(isMilestone);
   return steps
     .filter((one) => weightOf(one) > 0)
     .toSorted((one, other) => weightOf(other) - weightOf(one) || other.step - one.step)

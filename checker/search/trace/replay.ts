@@ -3,8 +3,9 @@ import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type Json, textOf } from '../../language/values/canonical.ts';
+import { prunedFinding } from '../liveness/pruned-execution.ts';
 import { type Moment, reasonOf } from '../semantics/judge.ts';
-import { isDeadlock } from '../semantics/system-of.ts';
+import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { isEarlierAsyncTrace, matchesOf } from './earlier-async-trace.ts';
@@ -152,6 +153,7 @@ function replayProperty(trace: Trace, configuration: Configuration, run: Run): R
   }
   const property = configuration.properties.find((one) => one.name === name);
   if (property === undefined) return differsBy('property', `there is no property named "${name}"`);
+  if (trace.property.shows === 'pruned') return replayPruned(trace, configuration, run, property);
   if (isLiveness(property.kind)) return replayLiveness(trace, configuration, run, property);
   const reason =
     property.kind === 'deadlock-free' && !isDeadlock(run.system.successors(endOf(run)))
@@ -162,6 +164,20 @@ function replayProperty(trace: Trace, configuration: Configuration, run: Run): R
     return differsBy('property', `the last state does not show ${shown} "${name}"`);
   }
   return compare(trace, traceOfRun(configuration, run, { name, kind: property.kind, reason }));
+}
+
+function replayPruned(
+  trace: Trace,
+  configuration: Configuration,
+  run: Run,
+  property: Property<Subject>,
+): ReplayResult {
+  for (const next of run.system.successors(endOf(run))) {
+    const bound = brokenBound(configuration, next.target, run.system.view(next.target));
+    if (bound)
+      return compare(trace, traceOfRun(configuration, run, prunedFinding(property, next, bound)));
+  }
+  return differsBy('property', 'no bound prunes a step from the last state');
 }
 
 /** Checks that the infinite run is possible, is fair and violates the property, and compares the rest of the trace. */

@@ -15,6 +15,7 @@ import { shapeOf } from '../../language/values/shape.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { abstractForm, abstractStep, changedSlots } from '../semantics/abstract-step.ts';
 import { isWitness } from '../semantics/judge.ts';
+import { readsOf } from '../semantics/property-reads.ts';
 import { formOfMessage } from '../semantics/protocol-state.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import type { StateForm } from '../semantics/transition.ts';
@@ -33,6 +34,8 @@ export interface Finding {
   /** Why the property is violated, or what the witness satisfies. */
   readonly reason: string;
   readonly stack?: Trace['property']['stack'];
+  /** Whether the path decides nothing, because a bound prunes its next step. */
+  readonly isPruned?: true;
   /** Of a liveness property: as in `Trace`. */
   readonly loop?: number | undefined;
   readonly rises?: Trace['rises'] | undefined;
@@ -120,8 +123,14 @@ export function traceOfRun(configuration: Configuration, run: Run, finding: Find
   const calls = isWitness(kind) ? undefined : callsOf(configuration, name, run);
   const frames = framesOf(configuration, run);
   const starts = variedStarts(system);
+  const property = configuration.properties.find((one) => one.name === name);
+  const viewAt = (at: number) => system.view(steps.at(at)?.target ?? start);
+  const reads =
+    property && finding.reason !== ''
+      ? readsOf(property, { state: viewAt(-1), before: viewAt(-2), step: steps.at(-1)?.step })
+      : [];
   return {
-    ...headingOf(configuration, finding),
+    ...headingOf(configuration, finding, reads),
     ...(calls && { calls }),
     initial: system.form(start),
     ...(starts.length > 0 && { starts }),
@@ -142,10 +151,11 @@ export function traceOfRun(configuration: Configuration, run: Run, finding: Find
 /** The members of a trace that do not depend on its steps. */
 export function headingOf(
   { spec, variant, parameters, replaced, model, labels = {} }: Configuration,
-  { name, kind, reason, stack = [] }: Finding,
+  { name, kind, reason, stack = [], isPruned }: Finding,
+  reads: readonly string[] = [],
 ): Omit<Trace, 'initial' | 'steps'> {
   const label = Object.hasOwn(labels, name) ? labels[name] : undefined;
-  const shows = isWitness(kind) ? 'witness' : 'violation';
+  const shows = isPruned ? 'pruned' : isWitness(kind) ? 'witness' : 'violation';
   return {
     format: model.kind === 'system' && model.isAsync ? 'holds-trace/2' : 'holds-trace/1',
     ...{ spec, variant: variant ?? null, parameters },
@@ -156,6 +166,7 @@ export function headingOf(
       kind,
       shows,
       reason,
+      ...(reads.length > 0 && { reads }),
       ...(stack.length > 0 && { stack }),
     },
     processes: model.processes.map(({ id }) => String(id)),

@@ -85,8 +85,11 @@ export interface Trace {
     /** Its standard name, if the spec gives one. */
     readonly label?: string;
     readonly kind: string;
-    readonly shows: 'violation' | 'witness';
+    /** `pruned`: a bound prunes the next step, and so leaves the property undecided. */
+    readonly shows: 'violation' | 'witness' | 'pruned';
     readonly reason: string;
+    /** The parts of the state that the property read: see `readsOf`. */
+    readonly reads?: readonly string[];
     /** For an exception, the frames of the user's code. Trace files omit them, because lines move and `replay` finds them again. */
     readonly stack?: readonly StackFrame[];
   };
@@ -108,7 +111,7 @@ export interface Trace {
   /** The tables and keys whose changes are shown even for folded steps. */
   readonly focus?: readonly string[];
   readonly steps: readonly TraceStep[];
-  /** Of a long trace, if its spec has a storyboard. */
+  /** Present if its spec has a storyboard, and empty if the trace is short. */
   readonly frames?: readonly Frame[];
   /**
    * Of an infinite run: the number of steps before its cycle, which has all other steps. If there are no others, the run stops there for

@@ -4,7 +4,7 @@ import { isObject, isUnshown } from '../../language/values/shape.ts';
 import type { MessageForm, Transition } from '../semantics/transition.ts';
 import { messageText } from '../semantics/transition-text.ts';
 import { processOf } from './process-form.ts';
-import type { OverruledForm, Trace } from './trace.ts';
+import type { OverruledForm, Trace, TraceStep } from './trace.ts';
 
 /** A reason without the chart that may follow it after an empty line. */
 export const inShort = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
@@ -54,6 +54,10 @@ export function fairnessText(trace: Trace): string | undefined {
     ? `${stays}Fairness requires no further step.`
     : `${stays}The execution is fair: ${fairness.join('; ')}.`;
 }
+
+/** The names of the rules that return a wrong result in a step, without their arguments. In a crash, `overruled` names fields instead. */
+export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly string[] =>
+  transition.kind === 'crash' ? [] : overruled.map(({ rule }) => rule.replace(/\(.*/s, ''));
 
 /** Both answers to a decision: `mayCommit returns true instead of false`, or what a crash took: `votedFor server-1 is lost, but should be durable`. */
 export function overruledText(

@@ -17,7 +17,7 @@ test('a variant that breaks its property: 1, as expected, and a counterexample',
   const { code, out, files } = await checked('room --variant unlocked');
   expect(code).toBe(1);
   expect(out).toContain('VIOLATED  room, variant unlocked  as expected');
-  expect(out).toContain('Violated: at most one guest is inside');
+  expect(out).toContain('"at most one guest is inside" fails after');
   expect([...files.keys()]).toEqual([
     'counterexamples/room/unlocked.json',
     'counterexamples/room/unlocked.dot',

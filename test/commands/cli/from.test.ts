@@ -31,7 +31,7 @@ test('a trace that the explorer has saved replays', async () => {
   const files = new Map([['saved.json', inside]]);
   const { code, out } = await run(['replay', 'saved.json'], specs, { files });
   expect(code).toBe(0);
-  expect(out).not.toContain('Violated');
+  expect(out).not.toContain('VIOLATED');
 });
 
 test('a search of all continuations is inconclusive, and warns of nothing', async () => {
@@ -53,7 +53,7 @@ test.each(['bfs', 'dfs', 'random', 'guided'])(
       traceToJson(oneInside('unlocked')),
     );
     expect(code).toBe(1);
-    expect(out).toContain('Violated after 2 steps, of which 1 comes from the trace');
+    expect(out).toContain('fails after 2 steps, of which 1 comes from the trace');
     const path = 'counterexamples/room/continued/unlocked-at-most-one-guest-is-inside';
     expect([...files.keys()]).toEqual(['saved.json', `${path}.json`, `${path}.dot`, `${path}.svg`]);
     expect(await run(['replay', `${path}.json`], specs, { files })).toMatchObject({ code: 0 });

@@ -43,7 +43,7 @@ test('a violation is reported although a later scope would never return', async 
   const args = [stuckAfter('violated', 2), '--workers', '2'];
   const { code, out } = await started(args, 'check', {}, folder);
   expect(code).toBe(1);
-  expect(out).toContain('Violated: is small');
+  expect(out).toContain('"is small" fails after');
 });
 
 test('a function that never returns in a child process is named, and an interruption ends it: 130', {

@@ -189,7 +189,7 @@ test('--for continues if a variant has only violated other properties in its sco
     [1, { check: outOfMemoryAbove(0, 'guided', 3) }],
   ] as const) {
     const { out, files } = await widened(strict(safe), '--variant tall', outside);
-    expect(out).toContain('Violated: nobody falls');
+    expect(out).toContain('"nobody falls" fails after');
     expect(out).not.toContain('NOT as expected');
     expect(files.get('counterexamples/stairs/tall.json')).toContain('nobody falls');
   }

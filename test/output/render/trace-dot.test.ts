@@ -87,8 +87,9 @@ describe('for random traces', () => {
   test('no boxes overlap', () => {
     fc.assert(
       fc.property(traces, (trace) => {
-        // A frame contains the boxes of its values.
-        const isInFrame = ({ name }: Box) => /^frame_\d+_/.test(name);
+        // A frame, or a row of a table, contains the boxes of its values.
+        const isInFrame = ({ name }: Box) =>
+          /^(frame_\d+|owners|fields|legend|frames_loop|frames_end)_/.test(name);
         const boxes = traceToPicture(trace)
           .boxes.filter((box) => !isInFrame(box))
           .map(tight);

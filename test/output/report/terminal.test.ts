@@ -116,7 +116,7 @@ test('a violation as expected, with its counterexample', () => {
 
       VIOLATED  register, variant stale-reads  as expected
 
-      Violated after 7 steps (a shortest counterexample).
+      "reads see the last write" fails after 7 steps (a shortest counterexample).
       The search stopped at this violation. To check the other properties too, add --keep-going.
 
     "

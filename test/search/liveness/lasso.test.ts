@@ -257,6 +257,7 @@ test('a replay refuses a run that stops where a bound cuts a transition', async 
     property: {
       ...{ name: 'gets to two', kind: 'eventually', shows: 'violation' },
       reason: 'the condition is never true (at the end: at 0)',
+      reads: ['at'],
     },
     ...{ processes: [], initial: { at: 0 }, steps: [], loop: 0, fairness: [] },
   };

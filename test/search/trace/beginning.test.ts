@@ -81,7 +81,7 @@ test('a trace says how a process began, though the property does not read it', (
   expect(trace.starts).toEqual(['disk']);
   expect(traceToText(trace)).toContain('\n   0  disk    begins with {barrier false}\n   1  writer');
   expect(traceToMermaid(trace)).toContain('  Note over p0: begins with {barrier false}\n');
-  expect(traceToDot(trace)).toContain('label="begins with {barrier false}\\n"');
+  expect(traceToDot(trace)).toMatch(/barrier = false.*one of several/s);
 });
 
 test('messages that only some initial states send are part of the beginning', () => {

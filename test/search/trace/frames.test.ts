@@ -85,6 +85,6 @@ test('a long trace has a frame for each milestone, and for its end', () => {
 
 test('a short one has none', () => {
   const { trace, isConfirmed } = runOf(8);
-  expect(trace.frames).toBeUndefined();
+  expect(trace.frames).toEqual([]);
   expect(isConfirmed).toBe(true);
 });

@@ -1,4 +1,5 @@
 import type { Trace } from '../../../search/trace/trace.ts';
+import { brokenRules } from '../../../search/trace/wording.ts';
 import { type Read, sourcesOf } from './places.ts';
 
 /**
@@ -6,13 +7,7 @@ import { type Read, sourcesOf } from './places.ts';
  * @param file the file of the spec, if known
  */
 export function withRuleComments(trace: Trace, file: string | undefined, read: Read): Trace {
-  const overruled = new Set(
-    trace.steps
-      // In a crash `overruled` names fields, not rules.
-      .flatMap(({ transition, overruled = [] }) => (transition.kind === 'crash' ? [] : overruled))
-      // Without the arguments in `mayBeCounted(1, 3)`.
-      .map(({ rule }) => rule.split('(', 1)[0]),
-  );
+  const overruled = new Set(trace.steps.flatMap(brokenRules));
   if (file === undefined || overruled.size === 0) return trace;
   const found = sourcesOf(file, read)
     .flatMap(({ text }) => ruleComments(text))

@@ -66,7 +66,7 @@ test('the summary of a job', () => {
       Note over p0: queue + client-2<br/>token 1 → 2
       p0->>p2: 6. granted {token 2}
       Note over p2: at waiting → inside<br/>token 0 → 2
-      Note over p0,p2: Violated: two clients are never inside at once<br/>client-1 {at inside, token 1} and client-2 {at inside, token 2}
+      Note over p0,p2: Violated: two clients are never inside at once<br/>client-1 {at inside} and client-2 {at inside}
     \`\`\`
 
     <details><summary>Steps</summary>
@@ -83,7 +83,7 @@ test('the summary of a job', () => {
        6  client-2  receives granted {token 2} from server: at waiting → inside, token 0 → 2
 
     Violated: two clients are never inside at once
-      client-1 {at inside, token 1} and client-2 {at inside, token 2}
+      client-1 {at inside} and client-2 {at inside}
     \`\`\`
 
     </details>

@@ -25,7 +25,8 @@ test('a counterexample quotes the rules that its variant overrules, and replays'
   ]);
   const { out } = await run('check tickets --variant sells-twice'.split(' '), specs, { files });
   expect(out).toContain(`tickets, variant sells-twice: 6 steps
-  This variant replaces isFree(sold, ticket): The office has one ticket.
+  This variant breaks the rule isFree in step 5. Correct rule: isFree(sold, ticket): The office has
+  one ticket.
 `);
   const file = 'counterexamples/tickets/sells-twice.json';
   expect((await run(['replay', file], specs, { files })).out).toContain('confirmed');

@@ -57,7 +57,7 @@ test('a counterexample is saved, replayed, and compared by --all', async () => {
   files.set(TRACE, JSON.stringify({ ...trace, schedule: ['ann', 'ann', 'ann', 'bob', 'bob'] }));
   const { out } = await run(['replay', TRACE], specs, { files });
   expect(out).toContain('"both count" is not violated');
-  expect(out).not.toContain('Violated:');
+  expect(out).not.toMatch(/Violated:|fails after/);
   expect(await run(['check', '--all'], specs, { files })).toMatchObject({ code: 1 });
 });
 

@@ -213,10 +213,10 @@ test('shortening leaves the counts of the search alone', async () => {
 test('the report says from how many steps a trace was shortened', async () => {
   const line = ['check', 'climber', '--strategy', 'dfs'];
   expect((await run(line, [climbing(20)])).out).toContain(
-    'Violated after 3 steps (shortened from 23, but may not be the shortest).',
+    'fails after 3 steps (shortened from 23, but may not be the shortest).',
   );
   expect((await run(line, [climbing(0)])).out).toContain(
-    'Violated after 3 steps (may not be the shortest).',
+    'fails after 3 steps (may not be the shortest).',
   );
   const { out } = await run([...line, '--format', 'json'], [climbing(20)]);
   expect(JSON.parse(out).properties).toMatchObject([{ mayNotBeShortest: true, shortenedFrom: 23 }]);

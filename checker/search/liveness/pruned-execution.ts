@@ -1,0 +1,101 @@
+import type { Subject } from '../../language/model/subject.ts';
+import type { Predicate, Property } from '../../language/property/property.ts';
+import type { Configuration, Limit } from '../../language/spec/configuration.ts';
+import { checkDeadline } from '../engine/limits/deadline.ts';
+import { casesOf } from '../semantics/judge.ts';
+import type { StateView } from '../semantics/state-view.ts';
+import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
+import type { Successor } from '../semantics/transition-system.ts';
+import { descriptionOf } from '../semantics/transition-text.ts';
+import { type Arrival, runTo } from '../trace/run.ts';
+import type { Trace } from '../trace/trace.ts';
+import { type Finding, traceOfRun } from '../trace/trace-of.ts';
+
+/** The reference semantics is slow. After this many transitions the search continues depth-first, and after twice as many it gives up. */
+const EFFORT = 20_000;
+
+/** An execution whose next step a bound prunes. */
+export interface Pruned {
+  readonly trace: Trace;
+  readonly bound: Limit;
+  readonly isShortest: boolean;
+}
+
+/** A state, and for each process or pair whether the property still waits for something there. */
+interface Node extends Arrival {
+  readonly open: readonly boolean[];
+}
+
+/**
+ * An execution that a bound prunes before a liveness property is settled. If there is none, because nothing within the bounds triggers the
+ * property, any pruned execution. Undefined if the search gives up.
+ */
+export function prunedExecution(
+  configuration: Configuration,
+  property: Property<Subject>,
+): Pruned | undefined {
+  const system = transitionSystemOf(configuration);
+  const seen = new Set<string>();
+  const queue: Node[] = [];
+  const add = (arrival: Arrival, before?: Node) => {
+    const open = openIn(property, arrival.view, before?.open);
+    const key = `${open} ${system.key(arrival.state)}`;
+    if (!seen.has(key)) queue.push({ ...arrival, open });
+    seen.add(key);
+  };
+  for (const state of system.initial) add({ state, view: system.view(state) });
+  let found: Pruned | undefined;
+  let effort = 0;
+  /** Returns whether a bound prunes a step here while the property is open. */
+  const expand = (from: Node): boolean => {
+    const isShortest = effort < EFFORT;
+    const isOpen = from.open.includes(true);
+    return system.successors(from.state).some((successor) => {
+      effort++;
+      const view = system.view(successor.target);
+      const bound = brokenBound(configuration, successor.target, view);
+      if (bound === undefined)
+        add({ state: successor.target, view, incoming: { from, successor } }, from);
+      else if (isOpen || found === undefined) {
+        const finding = prunedFinding(property, successor, bound);
+        found = {
+          trace: traceOfRun(configuration, runTo(system, from), finding),
+          bound,
+          isShortest,
+        };
+      }
+      return bound !== undefined && isOpen;
+    });
+  };
+  for (let next = 0; next < queue.length && effort < 2 * EFFORT; checkDeadline())
+    if (expand(effort < EFFORT ? queue[next++]! : queue.pop()!)) break;
+  return found;
+}
+
+/** The ending of a trace whose next step a bound prunes. */
+export const prunedFinding = (
+  { name, kind }: Property<Subject>,
+  { transition }: Successor,
+  bound: Limit,
+): Finding => ({
+  name,
+  kind,
+  isPruned: true,
+  reason: `the bound ${bound.name} ≤ ${bound.limit} prunes the next step (${descriptionOf(transition)})`,
+});
+
+/** Only `eventually` and `leadsTo` can be settled by a finite execution. */
+function openIn(
+  { kind, predicate, trigger }: Property<Subject>,
+  state: StateView,
+  before: readonly boolean[] | undefined,
+): readonly boolean[] {
+  if (kind !== 'eventually' && kind !== 'leads-to') return [true];
+  const truthOf = (one: Predicate) =>
+    Array.from(casesOf(one, { state }), ({ verdict }) => verdict === true);
+  const [met, raised] = [truthOf(predicate), trigger ? truthOf(trigger) : [before === undefined]];
+  return Array.from(
+    { length: Math.max(met.length, raised.length) },
+    (_, at) => Boolean(before?.[at] || (raised[at] ?? raised[0])) && !(met[at] ?? met[0]),
+  );
+}
