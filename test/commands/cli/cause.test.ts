@@ -29,22 +29,24 @@ const { role, protocol, step, sendAll, start } = vocabulary<
   'alarm'
 >();
 
+const single = vocabulary<never, 'node', 'alarm'>();
+
 const checked = (line: string, one: Spec, outside?: Outside) =>
   run(`check ${line}`.split(' '), [one], outside);
 
 const rules = rulebook({ isEarly: (count: number) => count < 2 });
 const Counter = Record({ a: 0, b: 0, c: 0, d: 0, isEarly: true, count: 0 });
-const counter = role<ReturnType<typeof Counter>>({
-  initial: () => step(Counter(), start('alarm', 3)),
+const counter = single.role<ReturnType<typeof Counter>>({
+  initial: () => single.step(Counter(), single.start('alarm', 3)),
   actions: {
     add: (own) =>
       own.count < 50 &&
-      step(own.merge({ count: own.count + 1, isEarly: rules.isEarly(own.count) })),
+      single.step(own.merge({ count: own.count + 1, isEarly: rules.isEarly(own.count) })),
   },
-  timers: { alarm: (own) => step(own) },
+  timers: { alarm: (own) => single.step(own) },
 });
 const counting = spec(
-  protocol({
+  single.protocol({
     name: 'counting',
     rules,
     parameters: { limit: integer(45, { from: 1, to: 50 }) },
@@ -124,12 +126,18 @@ test('--set leaves the committed files alone, and a short diagram has no storybo
 });
 
 test('a violation shows the fields that were read, or a whole record that was compared', async () => {
-  const pair = protocol({ name: 'pair', roles: () => ({ node: { count: 2, role: counter } }) });
+  const pair = single.protocol({
+    name: 'pair',
+    roles: () => ({ node: { count: 2, role: counter } }),
+  });
   const reasonOf = async (
     holds: (one: ReturnType<typeof Counter>, other: ReturnType<typeof Counter>) => boolean,
   ) => {
-    const properties = [invariant('they agree', eachPair('node', holds))];
-    const { out } = await checked('pair --format json', spec(pair, { about: '', properties }));
+    const agreeing = spec(pair, {
+      about: '',
+      properties: [invariant('they agree', eachPair('node', holds))],
+    });
+    const { out } = await checked('pair --format json', agreeing);
     return JSON.parse(out).properties[0].reason;
   };
   expect(await reasonOf((one, other) => one.count === other.count)).toBe(
@@ -191,15 +199,15 @@ test('an undecided property comes with a pruned execution that replays, and with
 });
 
 test('the pruned execution is one in which the property is still open', async () => {
-  const walker = role<{ isWaiting: boolean; count: number }>({
+  const walker = single.role<{ isWaiting: boolean; count: number }>({
     initial: () => ({ isWaiting: false, count: 0 }),
     actions: {
-      add: (own) => step({ ...own, count: own.count + 1 }),
-      wait: (own) => !own.isWaiting && step({ ...own, isWaiting: true }),
+      add: (own) => single.step({ ...own, count: own.count + 1 }),
+      wait: (own) => !own.isWaiting && single.step({ ...own, isWaiting: true }),
     },
   });
   const walking = spec(
-    protocol({ name: 'walking', roles: () => ({ node: { count: 1, role: walker } }) }),
+    single.protocol({ name: 'walking', roles: () => ({ node: { count: 1, role: walker } }) }),
     {
       about: '',
       bounds: {

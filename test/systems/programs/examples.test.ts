@@ -65,7 +65,7 @@ test('a worker crashes between a charge and its record', async () => {
        5  worker  bank.charge(30): bank.charged 30 → 60
 
     Violated: the customer pays once
-      the condition is false with bank {charged 60, keys []}
+      the condition is false with bank {charged 60}
     "
   `);
   await expect(workerWithKeysSpec).toHold();

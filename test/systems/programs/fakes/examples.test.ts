@@ -83,7 +83,7 @@ test('a transaction reads what others have committed, as databases do by default
                prisma.seat.rows[0].by ann → bob, prisma.ticket.rows + {id 2, seat 1, by bob}
 
     Violated: one ticket
-      the condition is false with prisma {seat {rows [{id 1, by bob}], lastId 1}, ticket {rows [{id 1, seat 1, by ann}, {id 2, seat 1, by bob}], lastId 2, unique []}}
+      the condition is false with prisma {ticket {rows [{id 1, seat 1, by ann}, {id 2, seat 1, by bob}], lastId 2, unique []}}
     "
   `);
   await expect(seats(lookThenTake, { isolationLevel: 'Serializable' })).toHold();

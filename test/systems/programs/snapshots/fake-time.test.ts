@@ -68,7 +68,7 @@ describe('a timer that outlives its call', () => {
          2       a 1000 ms timer of cache fires: cache.value a → expired
 
       Violated: kept
-        the condition is false with cache {value expired, timer {}}
+        the condition is false with cache {value expired}
       "
     `);
   });
