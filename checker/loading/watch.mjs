@@ -15,12 +15,16 @@ const SAVING = 20;
 
 const INTERRUPTED = 130;
 
+/** The explorer stays open for hours, so it does not poll the hundreds of modules of Holds itself. */
+const HOLDS = fileURLToPath(new URL('../', import.meta.url));
+
 /**
  * Runs a program in TypeScript, and again whenever one of its files has changed. A run that has not ended is stopped.
  * @param programOf writes the program, and returns its path. Another path stands for another list of modules
  * @param places returns the paths of other files and folders on which the program depends, such as those where new modules may appear
+ * @param isServer whether the program is the explorer. If it fails before it has a port, the watching ends with its exit code
  */
-export async function watch(programOf, args, places) {
+export async function watch(programOf, args, places, isServer) {
   /** The script of the last run, or the errors that were shown. */
   let last;
   const update = async () => {
@@ -32,7 +36,7 @@ export async function watch(programOf, args, places) {
     const sources = files
       .filter((file) => !file.startsWith(BUILT_IN))
       .map((file) => resolve(file))
-      .filter((file) => file !== program);
+      .filter((file) => file !== program && !(isServer && file.startsWith(HOLDS)));
     for (const path of sources.flatMap((file) => [file, dirname(file), ...tsconfigPlaces(file)]))
       watchOver(path);
     // A file may have changed after it was read, and before it was watched.
@@ -44,7 +48,8 @@ export async function watch(programOf, args, places) {
     running?.kill('SIGKILL');
     running = undefined;
     if (script === undefined) process.stderr.write(text);
-    else begin({ file: program, script, args });
+    else begin({ file: program, script, args: [...args, ...restartArgs] }, isServer);
+    if (script === undefined && isServer && restartArgs.length === 0) process.exit(2);
   };
 
   let saving;
@@ -74,13 +79,20 @@ export async function watch(programOf, args, places) {
 /** The process of the program; undefined if none runs. */
 let running;
 
-function begin(program) {
+/** The further arguments of a server that has already had a port. */
+let restartArgs = [];
+
+function begin(program, isServer) {
   // Only on a terminal.
-  console.clear();
+  if (!isServer) console.clear();
   const child = fork(fileURLToPath(new URL('child.mjs', import.meta.url)), { stdio: 'inherit' });
   child.send(program);
-  child.once('exit', () => {
+  child.on('message', ({ answer }) => {
+    if (isServer && answer !== undefined) restartArgs = ['--port', answer, '--restarted'];
+  });
+  child.once('exit', (code) => {
     if (running !== child) return;
+    if (isServer && restartArgs.length === 0) process.exit(code ?? INTERRUPTED);
     running = undefined;
     process.stderr.write('Waiting for a change. Press Ctrl-C to stop.\n');
   });
@@ -90,7 +102,7 @@ function begin(program) {
 /** Ends the watching, when a search has reported what it found so far. */
 function end(signal) {
   if (running === undefined) process.exit(INTERRUPTED);
-  running.once('exit', () => process.exit(INTERRUPTED));
+  running.prependOnceListener('exit', () => process.exit(INTERRUPTED));
   // The callback takes the error of a run that is just ending.
   running.send(signal, () => {});
 }

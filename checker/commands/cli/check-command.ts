@@ -92,7 +92,7 @@ export async function runCheck(
     request,
     {
       report,
-      page: () => reportPage(all, faults, report('text', true), io.bundle),
+      page: () => reportPage(all, faults, report('text', true), io.bundle, io.files.read),
       traces: all.flatMap((one) => one.traces),
       suites: () => [...faults.map(suiteOfFault), ...done.flatMap((one) => suitesOf(one, io))],
       results: done.map(({ answer }) => answer.result),

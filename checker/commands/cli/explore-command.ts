@@ -1,48 +1,73 @@
 import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
+import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { visibleLines } from '../../language/values/visible.ts';
 import { pageOf } from '../../output/explorer/html.ts';
 import type { Found } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
+import { sourcesOf } from '../../output/explorer/sources.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { needsStates } from '../../search/semantics/system-of.ts';
 import { isEarlierAsyncTrace } from '../../search/trace/earlier-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
-import type { Files } from '../outside/files.ts';
-import type { ExitCode } from './exit-code.ts';
+import { hashOf } from '../../systems/programs/snapshots/snapshot.ts';
+import type { Io } from '../outside/io.ts';
+import { type ExitCode, faultOf } from './exit-code.ts';
 import { type Loaded, specNamed, specsFor } from './load-specs.ts';
 import { traceIn } from './replay-command.ts';
 import type { ExploreRequest } from './request.ts';
 import { searchScopes, stoppable, type Tools } from './search-scopes.ts';
 
-/** `explore`: serves the page of the explorer, and runs the searches that it requests, until the program is interrupted. */
+/**
+ * `explore`: serves the page of the explorer, and runs the searches that it requests, until the program is interrupted.
+ * `loading/watch.mjs` restarts it when a file is saved. From then on, the page shows a loading error and the command keeps running.
+ */
 export async function runExplore(
   request: ExploreRequest,
   all: Loaded,
   tools: Tools,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const isTrace = request.spec.endsWith('.json');
-  const start = isTrace
-    ? await betweenEvents(() => traceStart(request.spec, all.specs, io.files))
-    : chosenStart(request, all);
-  if (specNamed(all.specs, start.spec).model.isReexecuted)
-    throw needsStates(start.spec, 'The explorer');
-  const chosen = specsFor(all, isTrace ? start.spec : request.spec).specs;
-  const page = pageOf(await io.bundle(modulesOf(chosen)), { start, found: [], canSearch: true });
+  const { specs, bundle, data, error } = await contentOf(request, all, io).catch(async (thrown) => {
+    if (!request.restarted) throw thrown;
+    // A spec is missing if its module is faulty, and that fault has already been printed.
+    const faults = thrown instanceof UsageError ? all.faults : [];
+    const error = faults.map(({ message }) => message).join('\n') || faultOf(thrown).message;
+    if (faults.length === 0) io.err.write(`${visibleLines(error)}\n`);
+    const data = { start: beginningOf(request), found: [], sources: { handlers: {}, files: {} } };
+    return { specs: [], bundle: await io.bundle([]), data, error };
+  });
+  const subject = JSON.stringify(selectionOf(request));
+  const served = { subject, version: hashOf(pageOf(bundle, data)), error };
+  const page = pageOf(bundle, { ...data, served });
   let searches: Promise<unknown> = Promise.resolve();
   const address = await io.serve(async (path, query) => {
     if (path === '/') return page;
+    if (path === '/status') return JSON.stringify(served);
     if (path !== '/find') return undefined;
-    const answer = searches.then(() => find(walkFromText(query), chosen, request, tools));
+    const answer = searches.then(() => find(walkFromText(query), specs, request, tools));
     searches = answer.catch(() => {});
     return JSON.stringify(await answer);
-  });
-  io.out.write(`Exploring ${start.spec} at ${address}\nPress Ctrl-C to stop.\n`);
+  }, request.port);
+  if (!request.restarted)
+    io.out.write(`Exploring ${data.start.spec} at ${address}\nPress Ctrl-C to stop.\n`);
+  else if (error === undefined) io.out.write(`Reloaded ${data.start.spec}.\n`);
   return new Promise(() => {});
+}
+
+async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
+  const isTrace = request.spec.endsWith('.json');
+  const start = await betweenEvents(() => (isTrace ? traceStart : chosenStart)(request, all, io));
+  if (specNamed(all.specs, start.spec).model.isReexecuted)
+    throw needsStates(start.spec, 'The explorer');
+  const { specs } = specsFor(all, isTrace ? start.spec : request.spec);
+  const sources = await betweenEvents(() => sourcesOf(specs, io.files.read));
+  const data = { start, found: [], sources };
+  return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
 }
 
 /** A walk without steps in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
@@ -54,8 +79,8 @@ function chosenStart(request: ExploreRequest, all: Loaded): Walk {
 }
 
 /** The walk of a counterexample file. @throws UsageError if the model does not allow this run any more */
-function traceStart(file: string, specs: readonly Spec[], files: Files): Walk {
-  const trace = traceIn(file, files);
+function traceStart({ spec: file, restarted }: ExploreRequest, { specs }: Loaded, io: Io): Walk {
+  const trace = traceIn(file, io.files);
   const spec = specNamed(specs, trace.spec);
   const variant = trace.variant ?? undefined;
   const declared = configure(spec, { variant }).parameters;
@@ -67,6 +92,8 @@ function traceStart(file: string, specs: readonly Spec[], files: Files): Walk {
   const replayed = isEarlierAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
   const walk = walkOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
   if (walk !== undefined) return walk;
+  // The open page replays what is left of the trace.
+  if (restarted) return beginningOf(configuration);
   throw new UsageError(
     `The trace in ${file} no longer matches the model. To see the differences, run npm run replay ${file}`,
   );

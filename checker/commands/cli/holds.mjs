@@ -39,11 +39,11 @@ else {
   const program = () => programOf(command, named === undefined ? specFiles() : [resolve(named)]);
   const words = args.map((word, at) => names[at] ?? word);
   if (named === undefined && isBuiltInClone()) await import(SOURCE);
-  else if (command === 'check' && words.includes(WATCH)) {
+  else if (command === 'explore' || (command === 'check' && words.includes(WATCH))) {
     const { watch } = await import('../../loading/watch.mjs');
     const others = words.filter((word) => word !== WATCH);
     const folders = () => (named === undefined ? [...specFolders(), 'models'] : [dirname(named)]);
-    await watch(program, others, () => [...folders(), 'tsconfig.json']);
+    await watch(program, others, () => [...folders(), 'tsconfig.json'], command === 'explore');
   } else await start(program(), words, { catchesFaults: true });
 }
 

@@ -181,8 +181,10 @@ const runsRequest = (options: Options<'runs'>, spec = ''): RunsRequest => {
 /** What each command is asked to do, from its options and arguments. */
 export const REQUESTS = {
   check: checkRequest,
-  explore: ({ maxSeconds = EXPLORER_SECONDS, ...options }: Options<'explore'>, spec = '') =>
-    ({ command: 'explore', ...chosen(spec, { ...options, maxSeconds }) }) as const,
+  explore: ({ port, restarted, ...options }: Options<'explore'>, spec = '') => {
+    const selected = chosen(spec, { maxSeconds: EXPLORER_SECONDS, ...options });
+    return { command: 'explore', ...selected, port, restarted } as const;
+  },
   replay: (_: Options<'replay'>, file = '') => ({ command: 'replay', file }) as const,
   log: logRequest,
   runs: runsRequest,

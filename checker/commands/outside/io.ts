@@ -38,7 +38,7 @@ export interface Io {
   /** Makes the program of the explorer's page, with these modules of models and specs in it. */
   bundle(modules: readonly string[]): Promise<Bundle>;
   /** Serves pages to browsers on this machine until the program ends. Returns the address. */
-  serve(respond: Respond): Promise<string>;
+  serve(respond: Respond, port?: number): Promise<string>;
   /** The options that npm took because they do not follow `--`, see `optionsTakenByNpm`. */
   readonly takenByNpm: readonly string[];
 }

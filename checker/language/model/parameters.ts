@@ -70,6 +70,10 @@ export const choice = <const Words extends readonly [string, ...string[]]>(
 export const parameterOf = (declaration: ParameterDeclaration): Parameter =>
   typeof declaration === 'boolean' ? { type: 'flag', default: declaration } : declaration;
 
+/** The fixed choices of a parameter; none for a number. */
+export const wordsOf = (parameter: Parameter): readonly string[] =>
+  parameter.type === 'flag' ? ['false', 'true'] : 'words' in parameter ? parameter.words : [];
+
 /** The values that a parameter accepts, in words. */
 export function rangeOf(parameter: Parameter): string {
   switch (parameter.type) {

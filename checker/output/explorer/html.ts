@@ -15,7 +15,7 @@ export const pageOf = ({ script, style }: Bundle, data: PageData): string => `<!
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:; connect-src 'self'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data:; connect-src 'self'">
 <title>${escaped(data.start.spec)} · Holds</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>

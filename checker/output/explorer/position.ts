@@ -155,7 +155,7 @@ function effectsOf(
 }
 
 /** The result; or the message, if a function of the model or a property throws an exception. */
-function unlessThrown<Result>(compute: () => Result): Result | string {
+export function unlessThrown<Result>(compute: () => Result): Result | string {
   try {
     return compute();
   } catch (error) {

@@ -1,10 +1,12 @@
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import type { Read } from '../render/formats/places.ts';
 import type { Fault } from '../report/fault.ts';
 import { type Answer, failureToShow } from '../report/outcome.ts';
 import { remarks, verdictOf, WORDS, withWarnings } from '../report/verdict.ts';
 import { type Bundle, pageOf, textPage } from './html.ts';
+import { sourcesOf } from './sources.ts';
 import { beginningOf, type Walk } from './walk.ts';
 import { walkOfTrace } from './walk-of-trace.ts';
 
@@ -25,6 +27,7 @@ export async function reportPage(
   faults: readonly Fault[],
   text: string,
   bundle: (modules: readonly string[]) => Promise<Bundle>,
+  read: Read,
 ): Promise<string> {
   const [first] = checks;
   if (first === undefined) return textPage(faults.map((fault) => fault.spec).join(', '), text);
@@ -34,10 +37,11 @@ export async function reportPage(
   const walkTo = (property: string | undefined) => found.find(({ shows }) => shows === property);
   const left = faults.length === 0 ? [] : [`${faults.length} not checked`];
   const nothing = beginningOf({ ...result, scope: undefined });
-  return pageOf(await bundle(modulesOf(checks.map((one) => one.spec))), {
+  const specs = checks.map((one) => one.spec);
+  return pageOf(await bundle(modulesOf(specs)), {
     start: walkTo(failureToShow(answer)?.name) ?? walkTo(spec.normalRun) ?? nothing,
     found,
-    canSearch: false,
+    sources: await betweenEvents(() => sourcesOf(specs, read)),
     report: {
       headline: [
         WORDS[verdictOf(answer)],

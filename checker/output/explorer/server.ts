@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { UsageError } from '../../language/errors.ts';
 
 /** The port that is tried first, so that the address of a page stays the same after a restart. */
 const USUAL_PORT = 8265;
@@ -9,8 +10,8 @@ export type Respond = (path: string, query: string) => Promise<string | undefine
 /** The accepted host names. A page of another site whose name resolves to this machine sends its own name, and is refused. */
 const OWN_NAME = /^(127\.0\.0\.1|localhost)(:|$)/;
 
-/** Serves pages only to browsers on this machine. Returns the address. */
-export async function serve(respond: Respond): Promise<string> {
+/** Serves pages only to browsers on this machine. Returns the address. @throws UsageError if the given port cannot be used */
+export async function serve(respond: Respond, port?: number): Promise<string> {
   // Other commands need not wait for this module.
   const { createServer } = await import('node:http');
   const server = createServer(async (request, response) => {
@@ -27,11 +28,14 @@ export async function serve(respond: Respond): Promise<string> {
       response.writeHead(500).end(String(error));
     }
   });
-  const listening = async (port: number) => {
-    server.listen(port, '127.0.0.1');
-    await once(server, 'listening');
-  };
-  await listening(USUAL_PORT).catch(() => listening(0));
+  const listening = (on: number) => once(server.listen(on, '127.0.0.1'), 'listening');
+  await listening(port ?? USUAL_PORT).catch(({ code }) => {
+    if (port === undefined) return listening(0);
+    const why = code === 'EADDRINUSE' ? 'is already in use' : `cannot be opened (${code})`;
+    throw new UsageError(
+      `Port ${port} ${why}. Choose another --port, or omit it to get a free one.`,
+    );
+  });
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('the server has no port');
   return `http://127.0.0.1:${address.port}/`;

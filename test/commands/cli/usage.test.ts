@@ -122,6 +122,14 @@ test.each([
   ],
   ['check rom --all', 'There is no spec named "rom". Did you mean room?'],
   ['explore', "Missing required argument 'name'."],
+  [
+    'explore room --port http',
+    '--port http is invalid: expected an integer of at least 1024. Try --port 1024.',
+  ],
+  [
+    'explore room --port 70000',
+    '--port 70000 is invalid: expected an integer of at most 65535. Try --port 65535.',
+  ],
   ['explore rom', 'There is no spec named "rom". Did you mean room?'],
   ['explore room --scope nosuch', 'There is no scope of room named "nosuch". None are available.'],
   ['replay', "Missing required argument 'file'."],

@@ -1,5 +1,7 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 
 /** The path of the browser for tests: from the environment variable CHROMIUM, or a browser on the path. */
@@ -40,7 +42,7 @@ export async function secondsToOpen(browser: Browser, address: string): Promise<
 }
 
 export async function watched(browser: Browser, address: string): Promise<Watched> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   const faults: string[] = [];
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) faults.push(message.text());
@@ -51,4 +53,45 @@ export async function watched(browser: Browser, address: string): Promise<Watche
   });
   await page.goto(address);
   return { page, faults };
+}
+
+/** Waits until the page shows this number of steps. */
+export const isAt = (page: Page, steps: string): Promise<void> =>
+  page.locator('header output').getByText(steps, { exact: true }).waitFor({ timeout: 60_000 });
+
+/** Whether a part of a page that scrolls shows an element. */
+export async function isVisible(page: Page, element: string, inside: string): Promise<boolean> {
+  const [one, all] = [await rangeOf(page, element), await rangeOf(page, inside)];
+  return one.top >= all.top && one.bottom <= all.bottom;
+}
+
+export async function rangeOf(
+  page: Page,
+  element: string,
+): Promise<{ top: number; bottom: number }> {
+  const box = await page.locator(element).first().boundingBox();
+  return { top: box?.y ?? NaN, bottom: (box?.y ?? NaN) + (box?.height ?? NaN) };
+}
+
+/** Starts the explorer as a user does. */
+export async function served(args: readonly string[], cwd = process.cwd()) {
+  const child = spawn(
+    process.execPath,
+    [resolve('checker/commands/cli/holds.mjs'), 'explore', ...args],
+    { cwd, stdio: ['ignore', 'pipe', 'inherit'] },
+  );
+  let said = '';
+  const address = await new Promise<string>((found, failed) => {
+    child.stdout?.on('data', (data) => {
+      said += data;
+      const [url] = /http:\S+/.exec(said) ?? [];
+      if (url !== undefined) found(url);
+    });
+    child.on('exit', () => failed(new Error(`The explorer has ended: ${said}`)));
+  });
+  const end = async () => {
+    child.kill();
+    await once(child, 'exit');
+  };
+  return { address, end };
 }

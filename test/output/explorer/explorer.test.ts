@@ -1,5 +1,3 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -8,11 +6,17 @@ import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts'
 import { beginningOf, walkToText } from '../../../checker/output/explorer/walk.ts';
 import { allSpecs } from '../../all-specs.ts';
 import { folder, folderWithSpecs, started } from '../../commands/cli/started.ts';
-import { chromiumPath, launched, secondsToOpen, type Watched, watched } from './browser.ts';
-
-/** Waits until the page shows this number of steps. */
-const isAt = (page: Page, steps: string) =>
-  page.locator('header output').getByText(steps, { exact: true }).waitFor({ timeout: 60_000 });
+import {
+  chromiumPath,
+  isAt,
+  isVisible,
+  launched,
+  rangeOf,
+  secondsToOpen,
+  served,
+  type Watched,
+  watched,
+} from './browser.ts';
 
 const goTo = (page: Page, property: string) =>
   page.locator('.judgements').getByText(property).first().click();
@@ -67,8 +71,10 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     const file = join(here, 'violated.html');
     await started(['raft', '--variant', 'vote-not-durable', '--report', file], 'check', {}, here);
     const { page, faults } = await watched(browser, `file://${file}`);
-    expect(await isVisible(page, '.chart .current', '.chart')).toBe(true);
+    await inspect(page);
     await walkThrough(page);
+    // A report is a saved file, so it has forgotten the expression.
+    expect(await page.locator('.watches code').count()).toBe(0);
     expect(faults).toEqual([]);
     await readOnPhone(browser, `file://${file}`);
     // As CI may show it.
@@ -106,6 +112,18 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
   });
 });
 
+/** Reads the counterexample of Raft, the source of its last step, and a watch expression. */
+async function inspect(page: Page): Promise<void> {
+  // On a laptop all eight steps are in view.
+  expect(await isVisible(page, '.chart .steps', '.chart')).toBe(true);
+  await page.getByRole('button', { name: /models\/raft\.ts:\d+$/ }).click();
+  expect(await page.locator('#source mark').textContent()).toMatch(/^ +voteReply\(/);
+  await page.keyboard.press('Escape');
+  await page.getByLabel('Watch expression').fill("server.count((one) => one.role === 'leader')");
+  await page.keyboard.press('Enter');
+  await page.locator('.watches [aria-current=true]').getByRole('cell', { name: '2' }).click();
+}
+
 /** Checks a spec, and opens the report. */
 async function reportOn(browser: Browser, spec: string): Promise<Watched> {
   const here = folderWithSpecs();
@@ -137,17 +155,6 @@ async function readOnPhone(browser: Browser, address: string): Promise<void> {
   expect(choices.top).toBeGreaterThan(violation.bottom);
 }
 
-/** Whether a part of a page that scrolls shows an element. */
-async function isVisible(page: Page, element: string, inside: string): Promise<boolean> {
-  const [one, all] = [await rangeOf(page, element), await rangeOf(page, inside)];
-  return one.top >= all.top && one.bottom <= all.bottom;
-}
-
-async function rangeOf(page: Page, element: string): Promise<{ top: number; bottom: number }> {
-  const box = await page.locator(element).first().boundingBox();
-  return { top: box?.y ?? NaN, bottom: (box?.y ?? NaN) + (box?.height ?? NaN) };
-}
-
 /** The address of a walk of Raft that takes the last possible transition in each step. */
 function longWalk(steps: number): string {
   const walk = { ...beginningOf({ spec: 'raft' }), set: { maxTerm: '900', maxLog: '900' } };
@@ -160,27 +167,4 @@ function longWalk(steps: number): string {
     at = at.after(choice);
   }
   return walkToText({ ...walk, choices, taken: steps });
-}
-
-/** Starts the explorer as a user does. */
-async function served(args: readonly string[]) {
-  const child: ChildProcess = spawn(
-    process.execPath,
-    [resolve('checker/commands/cli/holds.mjs'), 'explore', ...args],
-    { stdio: ['ignore', 'pipe', 'inherit'] },
-  );
-  let said = '';
-  const address = await new Promise<string>((found, failed) => {
-    child.stdout?.on('data', (data) => {
-      said += data;
-      const [url] = /http:\S+/.exec(said) ?? [];
-      if (url !== undefined) found(url);
-    });
-    child.on('exit', () => failed(new Error(`The explorer has ended: ${said}`)));
-  });
-  const end = async () => {
-    child.kill();
-    await once(child, 'exit');
-  };
-  return { address, end };
 }

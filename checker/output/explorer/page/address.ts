@@ -12,15 +12,21 @@ export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
     addEventListener('hashchange', heard);
     return () => removeEventListener('hashchange', heard);
   }, []);
-  const said = walkFromText(address.slice(1));
-  const walk = said.spec === '' ? start : said;
+  const walk = walkIn(address, start);
   const go = (next: Walk) => {
     const text = `#${walkToText(next)}`;
     // Steps back and forth on the same walk do not get entries in the browser's history.
-    const isSameWalk = walkToText({ ...next, taken: 0 }) === walkToText({ ...walk, taken: 0 });
-    if (isSameWalk) location.replace(text);
+    if (isSameWalk(next, walk)) location.replace(text);
     else location.hash = text;
     setAddress(location.hash);
   };
   return [walk, go];
 }
+
+export function walkIn(address: string, start: Walk): Walk {
+  const given = walkFromText(address.slice(1));
+  return given.spec === '' ? start : given;
+}
+
+export const isSameWalk = (one: Walk, other: Walk): boolean =>
+  walkToText({ ...one, taken: 0 }) === walkToText({ ...other, taken: 0 });

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Trace } from '../../../search/trace/trace.ts';
 import type { Box, Picture } from '../../render/picture.ts';
 import { drawingOf } from '../../render/picture-svg.ts';
-import { type Drawing, spaceTimeChart } from '../../render/space-time.ts';
-
-/** The greatest size of a point, in pixels; the smallest is 1. */
-const LARGEST = 1.25;
+import { spaceTimeChart } from '../../render/space-time.ts';
+import { stepTo } from '../walk.ts';
+import { useSession } from './session.ts';
+import { LastStep } from './source.tsx';
+import type { View } from './view.ts';
 
 /** The chart shares the window with other things, so its texts are narrower than in a picture. */
 const WIDTHS = { box: 145, arrow: 78 };
@@ -24,67 +24,78 @@ interface Row {
 }
 
 /** The chart of a walk. Its steps can be clicked; steps that were taken back are pale. */
-export function Chart({
-  trace,
-  taken,
-  onStep,
-}: {
-  readonly trace: Trace;
-  readonly taken: number;
-  readonly onStep: (taken: number) => void;
-}): JSX.Element {
+export function Chart(view: View): JSX.Element {
+  const { trace, walk, go } = view;
+  const { taken } = walk;
   const { drawing, names, rest, rows } = useMemo(() => {
     const drawing = spaceTimeChart(trace, 0, WIDTHS);
     return { drawing, ...apart(drawing), rows: rowsOf(drawing) };
   }, [trace]);
   const picture = useMemo(() => <Drawn {...rest} />, [rest]);
   const current = useRef<SVGRectElement>(null);
+  const [zoom, setZoom] = useSession('zoom');
   const isOpen = useRef(false);
   useEffect(() => {
     current.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     // On a narrow screen this also scrolls the page, which opens with the violation at its top.
     if (!isOpen.current) scrollTo(0, 0);
     isOpen.current = true;
-  }, [trace, taken]);
+  }, [trace, taken, zoom]);
   const header = Math.max(0, ...names.boxes.map(({ centre, height }) => centre.y + height / 2));
   const last = rows.find(({ number }) => number === taken);
   const from = last?.bottom ?? header;
+  const [width, height] = [drawing.right + 2 * MARGIN, drawing.bottom + 16];
+  const fitted = `min(100cqw, ${(100 * width) / height}cqh, ${1.25 * width}px)`;
+  const shown = { fit: fitted, legible: `max(${0.8 * width}px, ${fitted})` };
+  const size = typeof zoom === 'number' ? `${zoom * width}px` : shown[zoom];
+  const zoomBy = (factor: number) => () =>
+    setZoom((factor * document.querySelector('.chart .steps')!.clientWidth) / width);
+  const between = (top: number, bottom: number) => `${-MARGIN} ${top} ${width} ${bottom - top}`;
+  const toggleFit = () => setZoom(zoom === 'fit' ? 'legible' : 'fit');
   return (
-    <div class="chart" tabIndex={-1}>
-      {header > 0 && (
-        <Sheet drawing={drawing} top={-2} bottom={header + 2} kind="names">
-          <Drawn {...names} />
-        </Sheet>
-      )}
-      <Sheet drawing={drawing} top={header} bottom={drawing.bottom + 8} kind="steps">
-        {picture}
-        {taken < trace.steps.length && (
-          <rect class="later" x={-MARGIN} y={from + 5} width="100%" height={drawing.bottom} />
+    <>
+      <nav class="toolbar">
+        <LastStep {...view} />
+        <input type="button" title="Zoom out" value="−" onClick={zoomBy(0.8)} />
+        <input type="button" title="Zoom in" value="+" onClick={zoomBy(1.25)} />
+        <input type="button" aria-pressed={zoom === 'fit'} value="Fit" onClick={toggleFit} />
+      </nav>
+      <div class="chart" tabIndex={-1} style={{ '--width': size }}>
+        {header > 0 && (
+          <svg class="names" role="img" aria-label="names" viewBox={between(-2, header + 2)}>
+            <Drawn {...names} />
+          </svg>
         )}
-        {last && (
-          <rect
-            ref={current}
-            class="current"
-            x={last.left - 5}
-            y={last.top - 5}
-            width={last.right - last.left + 10}
-            height={last.bottom - last.top + 10}
-          />
-        )}
-        {rows.map(({ number, top, bottom }) => (
-          // biome-ignore lint/a11y/noStaticElementInteractions: as above.
-          <rect
-            key={number}
-            class="row"
-            x={-MARGIN + 2}
-            y={top - 5}
-            width={drawing.right + 2 * MARGIN - 4}
-            height={bottom - top + 10}
-            onClick={() => onStep(number)}
-          />
-        ))}
-      </Sheet>
-    </div>
+        <svg class="steps" role="img" aria-label="steps" viewBox={between(header, height - 8)}>
+          {picture}
+          {taken < trace.steps.length && (
+            <rect class="later" x={-MARGIN} y={from + 5} width="100%" height={drawing.bottom} />
+          )}
+          {last && (
+            <rect
+              ref={current}
+              class="current"
+              x={last.left - 5}
+              y={last.top - 5}
+              width={last.right - last.left + 10}
+              height={last.bottom - last.top + 10}
+            />
+          )}
+          {rows.map(({ number, top, bottom }) => (
+            // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard has the arrow keys instead.
+            <rect
+              key={number}
+              class="row"
+              x={-MARGIN + 2}
+              y={top - 5}
+              width={width - 4}
+              height={bottom - top + 10}
+              onClick={() => go(stepTo(walk, number))}
+            />
+          ))}
+        </svg>
+      </div>
+    </>
   );
 }
 
@@ -92,34 +103,6 @@ export function Chart({
 const Drawn = (picture: Picture): JSX.Element => (
   <g dangerouslySetInnerHTML={{ __html: drawingOf(picture) }} />
 );
-
-/** A horizontal part of the drawing. */
-const Sheet = ({
-  drawing: { right },
-  top,
-  bottom,
-  kind,
-  children,
-}: {
-  readonly drawing: Drawing;
-  readonly top: number;
-  readonly bottom: number;
-  readonly kind: string;
-  readonly children: preact.ComponentChildren;
-}): JSX.Element => {
-  const [width, height] = [right + 2 * MARGIN, bottom - top];
-  return (
-    <svg
-      class={kind}
-      role="img"
-      aria-label={kind}
-      viewBox={`${-MARGIN} ${top} ${width} ${height}`}
-      style={{ minWidth: `${width}px`, maxWidth: `${width * LARGEST}px` }}
-    >
-      {children}
-    </svg>
-  );
-};
 
 /** The names above the lanes, which stay in view, and the rest. */
 function apart({ boxes, lines }: Picture): { readonly names: Picture; readonly rest: Picture } {

@@ -6,16 +6,12 @@ import {
   fieldsText,
   laneOf,
 } from '../../../search/semantics/transition-text.ts';
-import type { Choice, Position } from '../position.ts';
+import type { Choice } from '../position.ts';
+import { withChoice } from '../walk.ts';
+import type { View } from './view.ts';
 
-/** The possible transitions, by process. */
-export function Choices({
-  position,
-  onChoice,
-}: {
-  readonly position: Position;
-  readonly onChoice: (number: number) => void;
-}): JSX.Element {
+/** The possible transitions, by process. The one that the trace takes next is marked. */
+export function Choices({ position, walk, go }: View): JSX.Element {
   const { choices, possible } = position;
   const faults = possible.filter(({ successor }) => isFault(successor.transition));
   const keyOf = (choice: Choice) => {
@@ -27,7 +23,12 @@ export function Choices({
       <section key={process}>
         {process !== '' && <h3>{process}</h3>}
         {group.map((choice) => (
-          <button key={choice.number} type="button" onClick={() => onChoice(choice.number)}>
+          <button
+            key={choice.number}
+            type="button"
+            aria-current={choice.number === walk.choices[walk.taken]}
+            onClick={() => go(withChoice(walk, choice.number))}
+          >
             <kbd>{keyOf(choice)}</kbd>
             <span>
               <Description transition={choice.successor.transition} />
@@ -40,7 +41,6 @@ export function Choices({
   const cuts = typeof choices === 'string' ? [] : choices.flatMap(({ cut }) => cut ?? []);
   return (
     <nav class="choices" aria-label="Possible next steps">
-      <h2>Possible next steps</h2>
       {typeof choices === 'string' && <p class="message violated">{choices}</p>}
       {possible.length === 0 && <p>None.</p>}
       {list(possible.filter((one) => !faults.includes(one)))}

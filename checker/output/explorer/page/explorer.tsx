@@ -1,87 +1,90 @@
-import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import type { ComponentType, JSX } from 'preact';
+import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
+import { saidBy } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/judge.ts';
 import { storyOf } from '../../../search/trace/story.ts';
-import type { Trace } from '../../../search/trace/trace.ts';
 import { endText, fairnessText, inShort } from '../../../search/trace/wording.ts';
 import { variantTexts, verdictLine } from '../../render/heading.ts';
 import { headingOf } from '../../render/storyboard-picture.ts';
 import type { Found, PageData } from '../page-data.ts';
 import type { ReplayedWalk, WalkReplayer } from '../replayed-walk.ts';
 import { traceOfWalk } from '../trace-of-walk.ts';
-import { stepTo, type Walk, walkToText, withChoice } from '../walk.ts';
+import { stepTo, type Walk, walkToText } from '../walk.ts';
 import { useAddress } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
+import { useFollowing, WAITING } from './following.ts';
 import { Judgements } from './judgements.tsx';
 import { useKeys } from './keyboard.ts';
 import { ModelChoice } from './model-choice.tsx';
 import { SaveTrace } from './save-trace.tsx';
+import { session } from './session.ts';
 import { States } from './states.tsx';
 import { Steps } from './steps.tsx';
+import type { Navigation, View } from './view.ts';
+import { Watches } from './watches.tsx';
 
-/** The explorer. */
-export function Explorer({
-  replayer,
-  specs,
-  data,
-}: {
+interface Props {
   readonly replayer: WalkReplayer;
   readonly specs: readonly Spec[];
   readonly data: PageData;
-}): JSX.Element {
-  const [walk, go] = useAddress(data.start);
+  readonly notice: string | undefined;
+}
+
+/** The explorer. */
+export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
+  const [walk, setWalk] = useAddress(data.start);
+  const [said, say] = useState(notice);
+  // The page must outlive a faulty model, so that it can follow the correction.
+  const [thrown, retry] = useErrorBoundary();
+  const go = (next: Walk) => {
+    say(undefined);
+    retry();
+    setWalk(next);
+  };
+  const outdated = useFollowing(data.served);
   const [isReportOpen, openReport] = useState(false);
-  const replayed = replayer.replay(walk);
+  const result = thrown ? saidBy(thrown) : replayer.replay(walk);
+  const replayed = typeof result === 'string' ? undefined : result;
   return (
     <>
       <header>
         <h1>{walk.spec}</h1>
-        <ModelChoice
-          {...{ walk, specs }}
-          replayed={typeof replayed === 'string' ? undefined : replayed}
-          onWalk={go}
-        />
+        <ModelChoice walk={walk} go={go} specs={specs} replayed={replayed} />
         {data.report && (
           <button type="button" onClick={() => openReport(!isReportOpen)}>
             Report: {data.report.headline}
           </button>
         )}
-        <Steps walk={walk} onWalk={go} />
-        {typeof replayed !== 'string' && <SaveTrace {...{ replayed, walk }} />}
+        <Steps walk={walk} go={go} />
+        {replayed && <SaveTrace {...{ replayed, walk }} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
-      {typeof replayed === 'string' && <p class="message violated">{replayed}</p>}
-      {typeof replayed !== 'string' && !isReportOpen && (
-        <Place {...{ replayed, walk, data }} onWalk={go} />
+      {outdated && <p class={outdated === WAITING ? 'message' : 'message violated'}>{outdated}</p>}
+      {said && <p class="message changed">{said}</p>}
+      {typeof result === 'string' && !outdated && <p class="message violated">{result}</p>}
+      {replayed && !isReportOpen && (
+        <Place {...replayed} walk={walk} go={go} data={data} say={say} />
       )}
     </>
   );
 }
 
+type PlaceProps = Navigation & ReplayedWalk & { data: PageData; say: (text: string) => void };
+
 /** One position of a walk: the possible transitions, the chart of the walk, the state, and the properties. */
-function Place({
-  replayed: { way, problem },
-  walk,
-  data,
-  onWalk,
-}: {
-  readonly replayed: ReplayedWalk;
-  readonly walk: Walk;
-  readonly data: PageData;
-  readonly onWalk: (walk: Walk) => void;
-}): JSX.Element {
-  const [said, say] = useState<string>();
+function Place(props: PlaceProps): JSX.Element {
+  const { way, problem, walk, go, data, say } = props;
   const end = way[way.length - 1]!;
   const position = way[walk.taken] ?? end;
   const { shows, loop } = walk;
   const trace = useMemo(() => traceOfWalk(end, { shows, loop }), [end, shows, loop]);
-  const go = (next: Walk) => {
-    say(undefined);
-    onWalk(next);
-  };
   useKeys(walk, position, go);
+  useEffect(() => {
+    for (const marked of document.querySelectorAll('[aria-current=true]'))
+      if (isScrolling(marked.closest('details')!)) marked.scrollIntoView({ block: 'nearest' });
+  }, [position]);
   const knownWay = (property: string) =>
     data.found.find((one) => one.shows === property && one.variant === walk.variant);
   const find = async (property: string) => {
@@ -95,38 +98,55 @@ function Place({
     if ('found' in answer) go(answer.found);
     else say(answer.none);
   };
-  const canFind = (property: string) => data.canSearch || knownWay(property) !== undefined;
-  const { violates } = position.configuration;
-  const worthSeeing = position.judgements
-    .filter(({ kind, name }) => name === violates || isWitness(kind))
-    .map(({ name }) => name)
-    .filter(canFind);
+  const canFind = (property: string) =>
+    data.served !== undefined || knownWay(property) !== undefined;
+  const view: View = { ...props, position, trace, canFind, find };
   return (
-    <>
+    <div class="panes">
       <div class="run">
-        {(said ?? problem) && <p class="message">{said ?? problem}</p>}
-        {position === end && <Verdict trace={trace} />}
-        <Milestones trace={trace} onStep={(taken) => go(stepTo(walk, taken))} />
-        <Chart {...{ trace }} taken={walk.taken} onStep={(taken) => go(stepTo(walk, taken))} />
-        {way.length === 1 && (
-          <Invitation properties={worthSeeing} onFind={(property) => void find(property)} />
-        )}
+        {problem && <p class="message">{problem}</p>}
+        {position === end && <Verdict {...view} />}
+        <Milestones {...view} />
+        <Chart {...view} />
+        {way.length === 1 && <Invitation {...view} />}
       </div>
-      <Choices position={position} onChoice={(choice) => go(withChoice(walk, choice))} />
-      <div class="state">
-        <States position={position} />
-        <Judgements
-          position={position}
-          canFind={canFind}
-          onFind={(property) => void find(property)}
-        />
-      </div>
-    </>
+      <aside class="left">
+        <Pane title="Possible next steps" Content={Choices} view={view} />
+      </aside>
+      <aside class="right">
+        <Pane title="Watch" Content={Watches} view={view} />
+        <Pane title="State" Content={States} view={view} />
+        <Pane title="Properties" Content={Judgements} view={view} />
+      </aside>
+    </div>
+  );
+}
+
+const isScrolling = (pane: Element): boolean => pane.scrollHeight > pane.clientHeight;
+
+/** A part of the page that can be folded. */
+function Pane({
+  title,
+  Content,
+  view,
+}: {
+  title: string;
+  Content: ComponentType<View>;
+  view: View;
+}) {
+  const toggled = ({ newState }: ToggleEvent) => {
+    session.folded[title] = newState === 'closed';
+  };
+  return (
+    <details open={!session.folded[title]} onToggle={toggled}>
+      <summary>{title}</summary>
+      <Content {...view} />
+    </details>
   );
 }
 
 /** The property that a whole walk decides, if it decides one. */
-function Verdict({ trace }: { readonly trace: Trace }): JSX.Element | null {
+function Verdict({ trace }: View): JSX.Element | null {
   const { property } = trace;
   if (property.reason === '') return null;
   const text = [inShort(property.reason), endText(trace) ?? []].flat().join('; ');
@@ -139,18 +159,12 @@ function Verdict({ trace }: { readonly trace: Trace }): JSX.Element | null {
 }
 
 /** The steps of a long walk that matter, as the storyboard of its spec names them. */
-function Milestones({
-  trace,
-  onStep,
-}: {
-  readonly trace: Trace;
-  readonly onStep: (taken: number) => void;
-}): JSX.Element {
+function Milestones({ trace, walk, go }: View): JSX.Element {
   const story = storyOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
       {(trace.frames ?? []).map((frame) => (
-        <button key={frame.step} type="button" onClick={() => onStep(frame.step)}>
+        <button key={frame.step} type="button" onClick={() => go(stepTo(walk, frame.step))}>
           {headingOf(frame, story[frame.step - 1]!)}
         </button>
       ))}
@@ -159,25 +173,25 @@ function Milestones({
 }
 
 /** What to do at the beginning: choose a step, or one of the runs worth seeing. */
-const Invitation = ({
-  properties,
-  onFind,
-}: {
-  readonly properties: readonly string[];
-  readonly onFind: (property: string) => void;
-}): JSX.Element => (
-  <section class="invitation" aria-label="Invitation">
-    <p>
-      This is the initial state. Choose the next step
-      {properties.length > 0 && ', or jump to a trace for one of these'}:
-    </p>
-    {properties.map((name) => (
-      <button key={name} type="button" onClick={() => onFind(name)}>
-        {name}
-      </button>
-    ))}
-  </section>
-);
+function Invitation({ position, canFind, find }: View): JSX.Element {
+  const properties = position.judgements
+    .filter(({ kind, name }) => name === position.configuration.violates || isWitness(kind))
+    .map(({ name }) => name)
+    .filter(canFind);
+  return (
+    <section class="invitation" aria-label="Invitation">
+      <p>
+        This is the initial state. Choose the next step
+        {properties.length > 0 && ', or jump to a trace for one of these'}:
+      </p>
+      {properties.map((name) => (
+        <button key={name} type="button" onClick={() => find(name)}>
+          {name}
+        </button>
+      ))}
+    </section>
+  );
+}
 
 /** Asks the server to search for the property that a walk shows. */
 async function ask(walk: Walk): Promise<Found> {
@@ -185,6 +199,6 @@ async function ask(walk: Walk): Promise<Found> {
     const response = await fetch(`find?${walkToText(walk)}`);
     return await response.json();
   } catch {
-    return { none: 'The explorer is no longer running. Restart it and reload this page.' };
+    return { none: 'The search has ended without a result, because the explorer has stopped.' };
   }
 }

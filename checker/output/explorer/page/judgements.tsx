@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/judge.ts';
 import { inShort } from '../../../search/trace/wording.ts';
-import type { Judgement, Position } from '../position.ts';
+import type { Judgement } from '../position.ts';
+import type { View } from './view.ts';
 
 const SIGNS: Readonly<Record<Judgement['answer'], string>> = {
   holds: '✓',
@@ -14,16 +15,7 @@ const SIGNS: Readonly<Record<Judgement['answer'], string>> = {
 };
 
 /** The result of each property in a state, with a button that leads to a state that decides it. */
-export function Judgements({
-  position,
-  canFind,
-  onFind,
-}: {
-  readonly position: Position;
-  /** Whether a walk to a violation or a witness is known, or can be searched. */
-  readonly canFind: (property: string) => boolean;
-  readonly onFind: (property: string) => void;
-}): JSX.Element {
+export function Judgements({ position, canFind, find }: View): JSX.Element {
   const { judgements, configuration } = position;
   const list = (heading: string, some: readonly Judgement[]) =>
     some.length > 0 && (
@@ -34,7 +26,7 @@ export function Judgements({
             <li key={name} class={answer.replaceAll(' ', '-')}>
               <span title={answer}>{SIGNS[answer]}</span>
               {canFind(name) ? (
-                <button type="button" onClick={() => onFind(name)}>
+                <button type="button" onClick={() => find(name)}>
                   {name}
                   {name === configuration.violates && answer !== 'violated' && (
                     <small>show this variant's counterexample</small>

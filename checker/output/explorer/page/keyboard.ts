@@ -19,7 +19,7 @@ export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void
   useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent) => {
       const { key, ctrlKey, metaKey, altKey, target } = event;
-      const isField = target instanceof HTMLSelectElement || target instanceof HTMLInputElement;
+      const isField = target instanceof Element && target.matches('select, input:not([type])');
       if (ctrlKey || metaKey || altKey || isField) return;
       const choice = position.possible[Number(key) - 1];
       const [taken, by] = [STEPS[key]?.(walk), MOVES[key]];

@@ -1,10 +1,10 @@
 import { type ComponentChildren, options, render } from 'preact';
-import type { Spec } from '../../../language/spec/spec.ts';
 import { specsIn } from '../../../language/spec/specs-in.ts';
 import { visibleLines } from '../../../language/values/visible.ts';
 import type { PageData } from '../page-data.ts';
 import { WalkReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';
+import { resume } from './following.ts';
 
 /** Names and values of a model are shown by all parts of the page. So their texts are changed where Preact makes the elements. */
 options.vnode = ({ props }) => {
@@ -19,12 +19,14 @@ const shown = (children: ComponentChildren): ComponentChildren => {
 
 /** Shows the explorer for the specs that some modules export. */
 export function open(modules: Readonly<Record<string, object>>): void {
-  const specs: readonly Spec[] = specsIn(modules);
+  const specs = specsIn(modules);
   const data: PageData = JSON.parse(
     document.querySelector('script[type="application/json"]')?.textContent ?? '',
   );
   const main = document.querySelector('main');
   if (main === null) return;
   main.replaceChildren();
-  render(<Explorer replayer={new WalkReplayer(specs)} specs={specs} data={data} />, main);
+  const replayer = new WalkReplayer(specs);
+  const notice = data.served && resume(replayer, data.start, data.served);
+  render(<Explorer replayer={replayer} specs={specs} data={data} notice={notice} />, main);
 }

@@ -1,26 +1,35 @@
 import type { JSX } from 'preact';
+import { type Parameter, wordsOf } from '../../../language/model/parameters.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import type { ReplayedWalk } from '../replayed-walk.ts';
 import { beginningOf, type Walk } from '../walk.ts';
+import type { Navigation } from './view.ts';
 
-/** Chooses the spec, its variant, scope and settings. Each choice begins a new walk. */
-export function ModelChoice({
-  walk,
-  specs,
-  replayed,
-  onWalk,
-}: {
-  readonly walk: Walk;
+interface Props extends Navigation {
   readonly specs: readonly Spec[];
   /** Undefined if the model cannot be made with the present settings. */
   readonly replayed: ReplayedWalk | undefined;
-  readonly onWalk: (walk: Walk) => void;
-}): JSX.Element {
+}
+
+/** Chooses the spec, its variant, scope and settings. Each choice begins a new walk. */
+export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === walk.spec);
   const { variant, scope, set } = walk;
-  const begin = (chosen: Partial<Walk>) => onWalk({ ...beginningOf(walk), ...chosen });
+  const begin = (chosen: Partial<Walk>) => go({ ...beginningOf(walk), ...chosen });
   const starts = replayed?.starts ?? [];
   const values = { ...replayed?.way[0]?.configuration.parameters, ...set };
+  const setting = (name: string, parameter: Parameter) => {
+    const [value, words] = [String(values[name] ?? parameter.default), wordsOf(parameter)];
+    const change = (word = '') => begin({ set: { ...set, [name]: word } });
+    return words.length > 0 ? (
+      <Choice key={name} label={name} value={value} words={words} onChoice={change} />
+    ) : (
+      <label key={name}>
+        {name}
+        <input value={value} onChange={({ currentTarget }) => change(currentTarget.value)} />
+      </label>
+    );
+  };
   return (
     <>
       {specs.length > 1 && (
@@ -28,7 +37,7 @@ export function ModelChoice({
           label="spec"
           value={walk.spec}
           words={specs.map(({ name }) => name)}
-          onChoice={(name = '') => onWalk(beginningOf({ spec: name }))}
+          onChoice={(name = '') => go(beginningOf({ spec: name }))}
         />
       )}
       <Choice
@@ -55,19 +64,7 @@ export function ModelChoice({
       )}
       <details class="settings">
         <summary>{['settings', ...changed(set)].join(' ')}</summary>
-        <div>
-          {Object.entries(spec?.parameters ?? {}).map(([name, parameter]) => (
-            <label key={name}>
-              {name}
-              <input
-                value={String(values[name] ?? parameter.default)}
-                onChange={({ currentTarget: { value } }) =>
-                  begin({ set: { ...set, [name]: value } })
-                }
-              />
-            </label>
-          ))}
-        </div>
+        <div>{Object.entries(spec?.parameters ?? {}).map(([name, one]) => setting(name, one))}</div>
       </details>
     </>
   );

@@ -5,13 +5,7 @@ import { traceToSave } from '../trace-of-walk.ts';
 import type { Walk } from '../walk.ts';
 
 /** A button that downloads the steps taken so far as a trace file. */
-export function SaveTrace({
-  replayed,
-  walk,
-}: {
-  readonly replayed: ReplayedWalk;
-  readonly walk: Walk;
-}): JSX.Element {
+export function SaveTrace({ replayed, walk }: { replayed: ReplayedWalk; walk: Walk }): JSX.Element {
   const save = () => {
     const trace = traceToSave(replayed, walk);
     const link = document.createElement('a');
@@ -23,7 +17,6 @@ export function SaveTrace({
   return (
     <button
       type="button"
-      class="save"
       title="Download the steps up to this state. To search from here, pass the file to check --from."
       onClick={save}
     >

@@ -1,14 +1,9 @@
 import type { JSX } from 'preact';
-import { stepTo, type Walk } from '../walk.ts';
+import { stepTo } from '../walk.ts';
+import type { Navigation } from './view.ts';
 
 /** The number of steps taken in a walk, with buttons to go back and forward. */
-export function Steps({
-  walk,
-  onWalk,
-}: {
-  readonly walk: Walk;
-  readonly onWalk: (walk: Walk) => void;
-}): JSX.Element {
+export function Steps({ walk, go }: Navigation): JSX.Element {
   const { taken, choices } = walk;
   const jump = (sign: string, title: string, to: number) => (
     <button
@@ -16,7 +11,7 @@ export function Steps({
       title={title}
       aria-label={title}
       disabled={stepTo(walk, to).taken === taken}
-      onClick={() => onWalk(stepTo(walk, to))}
+      onClick={() => go(stepTo(walk, to))}
     >
       {sign}
     </button>

@@ -1,0 +1,28 @@
+import { useState } from 'preact/hooks';
+import type { NamedWalk } from '../named-walk.ts';
+
+/** The part of a served page that survives a reload of its tab. None of it is ever in a link or a file. */
+interface Session {
+  watches: readonly string[];
+  folded: Record<string, boolean>;
+  /** The scale of the chart; `legible` fits it as far as its texts can still be read. */
+  zoom: number | 'fit' | 'legible';
+  trace?: (NamedWalk & { address: string }) | undefined;
+}
+
+export const session: Session = { watches: [], folded: {}, zoom: 'legible' };
+
+/** Like `useState`, for a part of the session. */
+export function useSession<Name extends keyof Session>(name: Name) {
+  const [value, setValue] = useState(session[name]);
+  session[name] = value;
+  return [value, setValue] as const;
+}
+
+/** Restores the session. It is stored only when the page is left, so a watch expression that hangs the page does not come back. */
+export function keepSession(key: string, currentTrace: () => Session['trace']): void {
+  Object.assign(session, JSON.parse(sessionStorage.getItem(key) ?? '{}'));
+  sessionStorage.removeItem(key);
+  const text = () => JSON.stringify({ ...session, trace: currentTrace() });
+  addEventListener('pagehide', () => sessionStorage.setItem(key, text()));
+}

@@ -1,0 +1,39 @@
+import type { JSX } from 'preact';
+import { locationText } from '../../../language/findings/source-location.ts';
+import type { Transition } from '../../../search/semantics/transition.ts';
+import { descriptionOf, laneOf } from '../../../search/semantics/transition-text.ts';
+import type { View } from './view.ts';
+
+/** The step to a position, with a link that shows the source of its handler. */
+export function LastStep({
+  position: { configuration, run },
+  data: { sources },
+}: View): JSX.Element {
+  const step = run.steps.at(-1)?.transition;
+  if (step === undefined) return <span>The initial state</span>;
+  const process = configuration.model.processes.find(({ id }) => String(id) === laneOf(step));
+  const at = sources.handlers[`${configuration.spec} ${handlerOf(step, process?.roleName)}`];
+  const title = <span>{`${run.steps.length}. ${descriptionOf(step)}`}</span>;
+  if (!at) return title;
+  const reveal = () => document.querySelector('#source mark')?.scrollIntoView({ block: 'center' });
+  return (
+    <>
+      {title}
+      <button type="button" class="link" popovertarget="source">
+        {locationText(at)}
+      </button>
+      <ol id="source" popover="auto" onToggle={reveal}>
+        {sources.files[at.file]?.split('\n').map((text, index) => (
+          <li key={index}>{index + 1 === at.line ? <mark>{text}</mark> : text}</li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+/** The name that `sourcesOf` gives to the function that a transition runs. */
+function handlerOf(step: Transition, role = ''): string {
+  if ('action' in step) return step.kind === 'act' ? `${role} act ${step.action}` : step.action;
+  if (step.kind === 'timer') return `${role} timer ${step.timer}`;
+  return step.kind === 'deliver' ? `${role} deliver ${step.message.kind}` : `${role} ${step.kind}`;
+}

@@ -1,0 +1,78 @@
+import { Map as ImmutableMap, Set as ImmutableSet, isSeq } from 'immutable';
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { saidBy } from '../../../language/errors.ts';
+import { formOfAnything } from '../../../language/values/canonical.ts';
+import { ProcessId } from '../../../language/values/process-id.ts';
+import { readable } from '../../../language/values/readable.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { Copier } from '../../../language/values/twins.ts';
+import { endOf } from '../../../search/trace/run.ts';
+import type { Position } from '../position.ts';
+import { stepTo } from '../walk.ts';
+import { useSession } from './session.ts';
+import type { View } from './view.ts';
+
+/** The expressions that the user has typed, with their values after each step. Changes are marked. */
+export function Watches({ way, walk, go }: View): JSX.Element {
+  const [watches, setWatches] = useSession('watches');
+  const valuesOf = (expression: string) => way.map((position) => valueAt(position, expression));
+  const columns = useMemo(() => watches.map(valuesOf), [watches, way.at(-1)]);
+  const add = (input: HTMLInputElement) => {
+    if (input.value.trim() !== '') setWatches([...new Set([...watches, input.value.trim()])]);
+    input.value = '';
+  };
+  const remove = (text: string) => () => setWatches(watches.filter((one) => one !== text));
+  const names = Object.keys(scopeAt(way[0]!)).filter((name) => !name.startsWith(UNSHOWN));
+  return (
+    <section class="watches">
+      <input
+        aria-label="Watch expression"
+        placeholder={`An expression over ${names.join(', ')}`}
+        onKeyDown={({ key, currentTarget }) => key === 'Enter' && add(currentTarget)}
+      />
+      <table hidden={watches.length === 0}>
+        <tr>
+          <th>step</th>
+          {watches.map((text) => (
+            <td key={text}>
+              <input type="button" class="link" title="Remove" value="×" onClick={remove(text)} />
+              <code>{text}</code>
+            </td>
+          ))}
+        </tr>
+        {way.map((_, step) => (
+          <tr key={step} aria-current={step === walk.taken} onClick={() => go(stepTo(walk, step))}>
+            <th>{step}</th>
+            {columns.map((values, at) => (
+              <td key={at} class={step > 0 && values[step] !== values[step - 1] ? 'changed' : ''}>
+                {values[step]}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </table>
+    </section>
+  );
+}
+
+/** The variables of an expression: what a property sees, but of a copy, so that the expression cannot change the trace. */
+function scopeAt({ run }: Position): object {
+  const { view, world } = run.system.view(run.system.copy(endOf(run), new Copier()));
+  return { ...Object(view), state: view, ...(world ? { world, id: ProcessId.known } : {}) };
+}
+
+// Copies share the empty collections with the trace, and `votes.size = 1` is a likely typo.
+for (const empty of [ImmutableMap(), ImmutableSet()])
+  Object.defineProperty(empty, 'size', { writable: false });
+
+function valueAt(position: Position, expression: string): string {
+  try {
+    const strict = `(function () { 'use strict'; return (${expression}\n); })()`;
+    const evaluate = new Function(`with (arguments[0]) return ${strict};`);
+    const value: unknown = evaluate(Object.freeze(scopeAt(position)));
+    return readable(formOfAnything(isSeq(value) ? value.toArray() : value));
+  } catch (error) {
+    return saidBy(error);
+  }
+}
