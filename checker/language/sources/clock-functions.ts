@@ -1,5 +1,5 @@
+import { node } from './node-globals.ts';
 import { isReplaced, REPLACED } from './patch.ts';
-import { builtIn } from './shared.ts';
 import {
   currentSources,
   replaceIn,
@@ -25,7 +25,8 @@ function hrtime(sources: Sources, earlier: unknown): readonly [number, number] {
 export function replaceClockFunctions(): void {
   replaceIn(Date, { now: (sources) => sources.now() });
   replaceIn(performance, { now: uptime });
-  if (builtIn === undefined) return;
+  if (node === undefined) return;
+  const { process } = node;
   replaceIn(process.hrtime, { bigint: (sources) => BigInt(uptime(sources)) * 1_000_000n });
   replaceIn(process, { hrtime, uptime: (sources) => uptime(sources) / 1000 });
 }

@@ -6,7 +6,7 @@ export type Replacement<Runtime> = (runtime: Runtime, ...args: readonly unknown[
 /** A replacement that gets the receiver, and can call the original function. */
 type Wrapper<Runtime> = (runtime: Runtime, call: Call) => unknown;
 
-interface Call {
+export interface Call {
   readonly self: unknown;
   readonly args: readonly unknown[];
   readonly original: (...args: readonly unknown[]) => unknown;

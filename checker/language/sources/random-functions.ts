@@ -1,13 +1,14 @@
+import { node } from './node-globals.ts';
 import type { Replacement } from './patch.ts';
-import { builtIn } from './shared.ts';
 import { replaceIn, type Sources } from './sources.ts';
 
 /** Makes the sources of randomness use the fixed sequence of the running code. */
 export function replaceRandomFunctions(): void {
   replaceIn(Math, { random: (sources) => sources.choose('Math.random') });
   replaceIn(crypto, { randomUUID, getRandomValues: (sources, array) => fill(sources, array) });
-  if (builtIn === undefined) return;
-  replaceIn(builtIn('node:crypto'), {
+  if (node === undefined) return;
+  const { process, Buffer } = node;
+  replaceIn(process.getBuiltinModule('node:crypto'), {
     randomUUID,
     randomInt: withCallback(randomInt),
     randomBytes: withCallback((sources, size) => fill(sources, Buffer.alloc(Number(size)))),
@@ -22,7 +23,7 @@ const withCallback =
   (sources, ...args) => {
     const callback = args.at(-1);
     if (typeof callback !== 'function') return compute(sources, ...args);
-    process.nextTick(callback, null, compute(sources, ...args.slice(0, -1)));
+    node?.process.nextTick(callback, null, compute(sources, ...args.slice(0, -1)));
     return undefined;
   };
 

@@ -8,7 +8,3 @@ export function shared<Value>(name: string, make: () => Value): Value {
   }
   return Reflect.get(globalThis, key)();
 }
-
-/** Loads a built-in module of Node.js. It is undefined in a browser. */
-export const builtIn: typeof process.getBuiltinModule | undefined =
-  globalThis.process?.getBuiltinModule;

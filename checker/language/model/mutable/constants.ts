@@ -1,5 +1,6 @@
 import { isImmutable } from 'immutable';
 import { currentInspector } from '../../inspector.ts';
+import { node } from '../../sources/node-globals.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { isAtom, reject } from './form.ts';
 
@@ -19,7 +20,7 @@ export class Constants {
       Set,
       Date,
       Uint8Array,
-      globalThis.Buffer,
+      node?.Buffer,
       ...(definition.constants ?? []),
     ])
       for (const part of [one, Object(one).prototype]) if (part) this.keyOf(part);
