@@ -1,7 +1,8 @@
 import { List } from 'immutable';
-import type { Json } from '../../language/values/canonical.ts';
+import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { readable } from '../../language/values/readable.ts';
+import { isUnshown } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { type Journey, journeysOf } from './journeys.ts';
@@ -208,7 +209,20 @@ function changesOfProcess(
 ): readonly string[] {
   const [old, now] = [processOf(before), processOf(after)];
   const local = (transition.kind === 'crash' ? differences : localChanges)(old.local, now.local);
+  // A mutable role may change what its view omits, and such a step must not be omitted as having no effect.
+  if (
+    transition.kind === 'deliver' &&
+    local.length === 0 &&
+    !hasSameHiddenFields(old.local, now.local)
+  )
+    return ['changes state that is not shown', ...timerChanges(old, now, transition)];
   return [...local, ...timerChanges(old, now, transition)];
+}
+
+function hasSameHiddenFields(one: Json | undefined, other: Json | undefined): boolean {
+  const hiddenIn = (form: Json | undefined): Json =>
+    Object.fromEntries(Object.entries(form ?? {}).filter(([name]) => isUnshown(name)));
+  return areEqualForms(hiddenIn(one), hiddenIn(other));
 }
 
 const NOT_LOCAL: ReadonlySet<string> = new Set(['network', 'faults', 'partition', 'history']);

@@ -140,6 +140,25 @@ withServers('marks a read from a snapshot that was taken before the switch', asy
   ]);
 });
 
+withServers('prefers conflicts in the tables that the property reads', async () => {
+  const leave = (_: string, at: number) =>
+    setup.transaction(async (query) => {
+      await query('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+      await query('SELECT balance FROM accounts WHERE id = $1', at + 1);
+      await query('SELECT id FROM accounts');
+      const open = await query('SELECT id FROM jobs WHERE done = 0');
+      if (open.length > 1) await query('UPDATE jobs SET done = 1 WHERE id = $1', at + 1);
+      await query('UPDATE accounts SET balance = 0 WHERE id = $1', at + 1);
+    });
+  const { text } = await counterexampleOf({
+    world: { db: setup.db },
+    runs: each('ann bob', leave),
+    end: ({ db }) => db.jobs.some(({ done }) => done === 0),
+  });
+  expect(text).toContain('^ reads db.jobs, which bob writes');
+  expect(text).not.toContain('^ writes db.accounts');
+});
+
 withServers('has parameters, columns and lines with postgres.js', async () => {
   await setup.rows(
     'ALTER TABLE accounts ADD a text, ADD b text, ADD c text, ADD points int DEFAULT 5',

@@ -322,6 +322,28 @@ describe('with a view', () => {
   });
 });
 
+test('a trace keeps a step that changes only what the view omits', async () => {
+  const { mutableRole, protocol } = vocabulary<{ kind: 'write' }, 'register'>();
+  const role = mutableRole({
+    initial: ({ self, sendAll }) => {
+      sendAll([self, self], { kind: 'write' });
+      return { writes: 0 };
+    },
+    view: ({ writes }) => ({ isFull: writes === 2 }),
+    on: { write: (register) => register.writes++ },
+  });
+  const model = protocol({ name: 'hidden', roles: () => ({ register: { count: 1, role } }) });
+  const { counterexample } = await check(
+    spec(model, {
+      about: 'a narrow view',
+      properties: [
+        invariant('never full', ({ register }) => !register.some(({ isFull }) => isFull)),
+      ],
+    }),
+  );
+  expect(counterexample?.text).toContain('changes state that is not shown');
+});
+
 test('types are inferred', () => {
   const { mutableRole, protocol } = vocabulary<{ kind: 'ping'; n: number }, 'node', 'retry'>();
   class Node {

@@ -28,7 +28,7 @@ export function explain(
   const columns = new Set(
     changes.flat().flatMap((change) => /\]\.([^.[ ]+)/.exec(change)?.[1] ?? []),
   );
-  const { marks, focus } = marksOf(lines, changes);
+  const { marks, focus } = marksOf(lines, changes, tables);
   const sources = sourcesOf(lines);
   const read = rowChanges(first, states.at(-1) ?? first, tasks).filter((one) =>
     tables.includes(tableOf(one)),

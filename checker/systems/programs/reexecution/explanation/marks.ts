@@ -19,15 +19,20 @@ const [FEWEST, MOST] = [6, 10];
 /**
  * Returns the reason for each marked step by its number, and the tables that the marks are about. Without a switch, a wait or a fault
  * nothing is marked, because any statement could be to blame.
+ * @param checked the tables that the property has read. Conflicts in those come before all others
  */
-export function marksOf(lines: readonly Line[], changes: readonly (readonly string[])[]) {
+export function marksOf(
+  lines: readonly Line[],
+  changes: readonly (readonly string[])[],
+  checked: readonly string[],
+) {
   const steps = lines.map((line, at): Step => {
     const actor = line.call ? `${line.lane}.${line.call}` : line.lane;
     return { ...line, number: at + 1, actor, rows: [...new Set(changes[at]?.map(rowOf))] };
   });
   const switches = steps.filter((step) => isInterrupted(step, steps[step.number]));
   const causes = [...steps.filter(({ incident }) => incident), ...switches];
-  const races = switches.map((step) => raceAfter(step, steps));
+  const races = switches.map((step) => raceAfter(step, steps, checked));
   const related = [
     ...causes.flatMap((step) => (step.incident === WAITS ? lockHolder(step, steps) : [])),
     ...races.flatMap(({ conflicts }) => conflicts),
@@ -52,7 +57,7 @@ const writesOf = (step?: Step) => step?.statement?.footprint?.writes ?? [];
 const markIf = (step: Step | undefined, reason: string): Mark[] => (step ? [[step, reason]] : []);
 
 /** The conflicts between the task that a switch interrupts and those that run meanwhile. */
-function raceAfter(last: Step, steps: readonly Step[]) {
+function raceAfter(last: Step, steps: readonly Step[], checked: readonly string[]) {
   const { actor, number, statement } = last;
   const own = steps.filter((one) => one.actor === actor);
   const next = own.find((one) => one.number > number);
@@ -60,11 +65,13 @@ function raceAfter(last: Step, steps: readonly Step[]) {
   const isWritten = (table: string) => others.some((one) => writesOf(one).includes(table));
   const writeAfter = (read: Step, table: string) =>
     own.find((one) => one.number > read.number && writesOf(one).includes(table));
-  const reads = own.flatMap((read) =>
+  const conflicting = own.flatMap((read) =>
     readsOf(read)
       .filter(isWritten)
       .map((table) => ({ read, table })),
   );
+  const relevant = conflicting.filter(({ table }) => checked.includes(table));
+  const reads = relevant.length > 0 ? relevant : conflicting;
   // The last read before the switch may be out of date, and so may a later one from a snapshot.
   const stale = [
     reads.findLast(({ read }) => read.number <= number) ?? [],
