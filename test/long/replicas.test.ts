@@ -60,17 +60,17 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 /** This search takes as long as most others together. */
 const STALLED: [string, string] = [
   'automerge-2.mts --set edits=2 --set values=7',
-  ': 10 steps.*Violated: the documents agree',
+  ': 10 steps.*"the documents agree when the network is quiet" fails',
 ];
 
 test.each<[string, string]>([
   ['yjs.mts', '134 distinct states.*HOLDS  yjs\n'],
-  ['yjs.mts --variant reordered', ': 5 steps.*Violated: no key disappears'],
+  ['yjs.mts --variant reordered', ': 5 steps.*"no key disappears" fails'],
   ['automerge.mts', '41 distinct states.*HOLDS  automerge\n'],
-  ['automerge.mts --variant lost-message', 'Violated: the exchange ends'],
+  ['automerge.mts --variant lost-message', '"the exchange ends" fails'],
   ...(process.env['HOLDS_THOROUGH'] ? [STALLED] : []),
   ['ot.mts --set edits=1', '313 distinct states.*HOLDS  ot'],
-  ['ot.mts --variant reconnects --set edits=1', ': 4 steps.*Violated: no letter appears twice'],
+  ['ot.mts --variant reconnects --set edits=1', ': 4 steps.*"no letter appears twice" fails'],
 ])('%s', async (line, report) => {
   const { out, err } = await started(line.split(' '), 'check', {}, folder);
   expect(out + err).toMatch(new RegExp(report, 's'));
