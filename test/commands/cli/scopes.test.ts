@@ -70,7 +70,7 @@ test('a reason of the author comes together with the state', async () => {
   const { out } = await checked('stairs', spec(stairs, { about: 'stairs', properties: [isLow] }));
   expect(out).toContain('somebody may fall');
   expect(out).toContain(
-    'fails after 2 steps (a shortest counterexample). somebody may fall In the last state: step 2.',
+    'fails after 2 steps (a shortest counterexample).\n    somebody may fall\n  In the last state: step 2.',
   );
 });
 
