@@ -3,6 +3,8 @@
  * declarations can only export what has a type with an exported name.
  */
 
+export type { LiveView, ParametersAndBounds, View } from './async/definition.ts';
+export type { FakePrisma } from './async/fakes/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
 export type * from './language/model/mutable/definition.ts';
@@ -33,5 +35,3 @@ export type { CallHistory } from './search/linearizability/call-history.ts';
 export type { ProtocolWithCalls } from './search/linearizability/calls.ts';
 export type { PossibleLinearizations } from './search/linearizability/possible-linearizations.ts';
 export type { LogMapping } from './systems/log/mapping.ts';
-export type { LiveView, ParametersAndBounds, View } from './systems/programs/definition.ts';
-export type { FakePrisma } from './systems/programs/fakes/prisma/prisma.ts';

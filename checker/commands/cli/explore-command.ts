@@ -1,3 +1,4 @@
+import { hashOf } from '../../async/snapshots/snapshot.ts';
 import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
@@ -14,7 +15,6 @@ import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { needsStates } from '../../search/semantics/system-of.ts';
 import { isEarlierAsyncTrace } from '../../search/trace/earlier-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
-import { hashOf } from '../../systems/programs/snapshots/snapshot.ts';
 import type { Io } from '../outside/io.ts';
 import { type ExitCode, faultOf } from './exit-code.ts';
 import { type Loaded, specNamed, specsFor } from './load-specs.ts';

@@ -1,3 +1,4 @@
+import { replaceSavedFunctions } from '../../async/runtime/globals.ts';
 import { UsageError } from '../../language/errors.ts';
 import {
   a,
@@ -47,7 +48,6 @@ import {
 } from '../../search/engine/result.ts';
 import { STRATEGIES, type StrategyName } from '../../search/engine/strategies.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { replaceSavedFunctions } from '../../systems/programs/runtime/globals.ts';
 import { files } from '../outside/files.ts';
 
 export type { RecordedCall } from '../../systems/histories/called-object.ts';

@@ -1,4 +1,6 @@
 import { inspect } from 'node:util';
+import { LIVE_BOUNDS } from '../../async/reexecution/model.ts';
+import { LIVE_FAULTS } from '../../async/reexecution/program.ts';
 import { UsageError } from '../../language/errors.ts';
 import { a, aBoolean, isObject, refuseUnlike } from '../../language/expected.ts';
 import { NO_HANG, NO_OPEN_TRANSACTION, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
@@ -31,8 +33,6 @@ import { LINE_END } from '../../systems/log/entries.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping, type LogMapping } from '../../systems/log/mapping.ts';
 import { differenceTrace, isRun, logReport } from '../../systems/log/report/report.ts';
-import { LIVE_BOUNDS } from '../../systems/programs/reexecution/model.ts';
-import { LIVE_FAULTS } from '../../systems/programs/reexecution/program.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import type { Level } from '../../systems/transactions/levels.ts';
 import type { RecordedTransaction } from '../../systems/transactions/transaction.ts';

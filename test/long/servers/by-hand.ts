@@ -1,11 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate } from 'node:timers/promises';
-import type {
-  Actor,
-  Connection,
-  Servers,
-} from '../../../checker/systems/programs/servers/contract.ts';
-import { openServers, type Server } from '../../../checker/systems/programs/servers/server.ts';
+import type { Actor, Connection, Servers } from '../../../checker/async/servers/contract.ts';
+import { openServers, type Server } from '../../../checker/async/servers/server.ts';
 
 export type World = Readonly<Record<string, Server>>;
 

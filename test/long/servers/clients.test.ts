@@ -1,9 +1,9 @@
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { Server } from '../../../checker/async/servers/server.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, postgres, redis, spec } from '../../../checker/index.ts';
-import type { Server } from '../../../checker/systems/programs/servers/server.ts';
 import { endServers, missingPostgres, missingRedis, redisServer } from '../../servers.ts';
 import { SCHEMA, SHOPS } from './shops.ts';
 import { type TestPostgres, testPostgres } from './test-postgres.ts';

@@ -1,7 +1,7 @@
 // A check that sends one request, and then sends itself a signal.
 import { Redis } from 'ioredis';
 import pg from 'pg';
-import { postgres, redis } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres, redis } from '../../../checker/async/servers/server.ts';
 import { ByHand } from './by-hand.ts';
 
 const [url = '', request = '', signal] = process.argv.slice(2);

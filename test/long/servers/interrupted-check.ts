@@ -1,7 +1,7 @@
 // A program that changes both servers in a check, leaves a transaction open, and then waits for a signal or exits.
 import { Redis } from 'ioredis';
 import pg from 'pg';
-import { postgres, redis } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres, redis } from '../../../checker/async/servers/server.ts';
 import { ByHand } from './by-hand.ts';
 
 const [postgresUrl = '', redisUrl = '', ending] = process.argv.slice(2);

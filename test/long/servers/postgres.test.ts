@@ -2,7 +2,7 @@ import { pipeline } from 'node:stream/promises';
 import pg from 'pg';
 import postgresJs from 'postgres';
 import { afterAll, test as anyTest, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
-import { postgres } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres } from '../../../checker/async/servers/server.ts';
 import { missingPostgres } from '../../servers.ts';
 import { ByHand } from './by-hand.ts';
 import { type TestPostgres, testPostgres } from './test-postgres.ts';

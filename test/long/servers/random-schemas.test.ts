@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import pg from 'pg';
 import { afterAll, test as anyTest, beforeAll, expect } from 'vitest';
-import { postgres } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres } from '../../../checker/async/servers/server.ts';
 import { missingPostgres } from '../../servers.ts';
 import { backupFolder } from './backup-folder.ts';
 import { ByHand } from './by-hand.ts';

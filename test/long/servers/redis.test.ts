@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis';
 import { afterAll, test as anyTest, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
-import { redis } from '../../../checker/systems/programs/servers/server.ts';
+import { redis } from '../../../checker/async/servers/server.ts';
 import { endServers, missingRedis, type RedisServer, redisServer } from '../../servers.ts';
 import { ByHand } from './by-hand.ts';
 

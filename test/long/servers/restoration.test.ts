@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, test as anyTest, beforeAll, expect, vi } from 'vitest';
-import { postgres } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres } from '../../../checker/async/servers/server.ts';
 import { missingPostgres } from '../../servers.ts';
 import { backupFolder } from './backup-folder.ts';
 import { refusalOf } from './by-hand.ts';

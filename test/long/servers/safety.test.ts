@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { afterAll, test as anyTest, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
-import { postgres, redis } from '../../../checker/systems/programs/servers/server.ts';
+import { postgres, redis } from '../../../checker/async/servers/server.ts';
 import {
   endServers,
   freePort,

@@ -91,7 +91,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
   });
 
   test('async code of the user runs in the page', async () => {
-    const { page, faults } = await reportOn(browser, 'test/systems/programs/examples/worker.ts');
+    const { page, faults } = await reportOn(browser, 'test/async/examples/worker.ts');
     await crashLater(page);
     expect(faults).toEqual([]);
   });

@@ -1,0 +1,92 @@
+import type {
+  IntegerParameter,
+  ParameterDeclarations,
+  ValuesOf,
+} from '../language/model/parameters.ts';
+import type { Fault } from './scheduler/state.ts';
+import type { RunOf } from './scheduler/task.ts';
+import type { Server } from './servers/server.ts';
+import type { Data } from './snapshots/snapshot.ts';
+
+/** What a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
+export type Client<Own> = {
+  readonly [Name in keyof Own as Own[Name] extends Method
+    ? Name
+    : [PartOf<Own[Name]>] extends [never]
+      ? never
+      : Name]: Own[Name] extends (...given: readonly never[]) => infer Answer
+    ? Answer extends Promise<unknown>
+      ? Own[Name]
+      : [PartOf<Answer>] extends [never]
+        ? (...given: ArgumentsOf<Own[Name]>) => Promise<Answer>
+        : Own[Name]
+    : Client<Own[Name]>;
+};
+
+type Method = (...given: never[]) => unknown;
+type ArgumentsOf<Own> = Own extends (...given: infer Given extends readonly unknown[]) => unknown
+  ? Given
+  : readonly never[];
+type BuiltIn = readonly unknown[] | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | Date;
+
+/** The names of a field's methods, or `never` if the field is data. */
+type PartOf<Field> = Field extends object
+  ? Field extends BuiltIn
+    ? never
+    : { [Name in keyof Field]: Field[Name] extends Method ? Name : never }[keyof Field]
+  : never;
+
+type Clients<World> = { readonly [Name in keyof World]: Client<World[Name]> };
+
+/** Tasks reach a real server with their own client library, and a live fake may be a single function. */
+type LiveClients<World> = {
+  readonly [Name in keyof World as World[Name] extends Server ? never : Name]: World[Name] extends (
+    ...given: readonly never[]
+  ) => infer Answer
+    ? (...given: ArgumentsOf<World[Name]>) => Promise<Awaited<Answer>>
+    : Client<World[Name]>;
+};
+
+/** What properties see: the data of each fake and the status of each task, by name. */
+export type View<World, Results> = { readonly [Name in keyof World]: Data<World[Name]> } & {
+  readonly [Name in keyof Results]: RunOf<Results[Name]>;
+};
+
+/** What properties see if the code is re-executed: the data of each server, each fake itself, and the status of each task. */
+export type LiveView<World, Results> = {
+  readonly [Name in keyof World]: World[Name] extends Server<infer Seen> ? Seen : World[Name];
+} & { readonly [Name in keyof Results]: RunOf<Results[Name]> };
+
+export type FaultParameters = Readonly<Record<Fault, IntegerParameter>>;
+export type ParametersAndBounds<D extends ParameterDeclarations> = ValuesOf<D & FaultParameters> &
+  Readonly<Record<'interruptions' | 'answers', number>>;
+
+export interface Definition<World, Results, D extends ParameterDeclarations> {
+  readonly name: string;
+  /** The settings that variants, scopes and `--set` may change. Each task receives their values. */
+  readonly parameters?: D;
+  /** The fakes, by name: objects that keep their state in fields and expose methods. */
+  readonly world: World;
+  /** The concurrent tasks, by name. A task is an async function, or a server: a function that returns requests that share its memory. */
+  readonly runs: {
+    readonly [Name in keyof Results]: (
+      clients: Clients<World>,
+      values: ValuesOf<D>,
+    ) => Results[Name];
+  };
+  /** Objects that the code imports, such as a database client. Calls on them go to the fake with the same name. */
+  readonly replaces?: { readonly [Name in keyof World]?: object };
+}
+
+export interface LiveDefinition<World, Results, D extends ParameterDeclarations>
+  extends Omit<Definition<World, Results, D>, 'world' | 'runs'> {
+  /** Real servers by name, or a function that creates servers and live fakes for each execution. */
+  readonly world: (() => World) | (World & Readonly<Record<string, Server>>);
+  /** The concurrent tasks, by name. A task is an async function, or a server: a function that returns requests that share its memory. */
+  readonly runs: {
+    readonly [Name in keyof Results]: (
+      clients: LiveClients<World>,
+      values: ValuesOf<D>,
+    ) => Results[Name];
+  };
+}

@@ -1,0 +1,63 @@
+import { isObject } from '../../language/expected.ts';
+import type { Request } from '../replay/event-log.ts';
+
+/** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */
+export type Send = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;
+
+/** What a driver works with in one process. */
+export interface Link {
+  /** The fake as it was declared. Its data is that of the initial state. */
+  readonly fake: object;
+  /** Sends a request as it is. */
+  readonly send: Send;
+  /** Makes another client of the same fake, which sends its requests in another way. */
+  readonly clientWith: (send: Send) => object;
+}
+
+/** The part of a built-in fake that imitates the client library rather than the server. */
+export interface Driver {
+  /** Returns the function that handles the calls of one process. */
+  connect(link: Link): Send;
+  /** Whether the driver handles a callback of this method. Otherwise such a method runs as part of the task. */
+  takesCallback?(method: string): boolean;
+  /** Whether each process has one connection, on which requests and responses stay in order. */
+  readonly keepsOrder?: boolean;
+  /** Other arguments, each of which selects another behaviour that the server may show for this request. Objects among them are snapshots. */
+  alternatives?(method: string, args: readonly unknown[]): readonly (readonly unknown[])[];
+}
+
+const DRIVER = Symbol.for('holds.driver');
+
+/** Gives all instances of a class a driver. It stays out of the class's type, which users see. */
+export function setDriver({ prototype }: { readonly prototype: object }, driver: Driver): void {
+  Object.defineProperty(prototype, DRIVER, { value: driver });
+}
+
+export const driverOf = (fake: unknown): Driver | undefined =>
+  isObject(fake) ? Reflect.get(fake, DRIVER) : undefined;
+
+/** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
+export function connectionOf(
+  fake: object | undefined,
+  { of, method }: Request,
+): string | undefined {
+  const path = method.split('.').slice(0, -1);
+  const target = path.reduce((outer: unknown, part) => Reflect.get(Object(outer), part), fake);
+  return driverOf(target)?.keepsOrder ? [of, ...path].join('.') : undefined;
+}
+
+/** The request itself, followed by those that select the other behaviours of its fake. */
+export function variantsOf(fake: object | undefined, request: Request): readonly Request[] {
+  const alternatives = driverOf(fake)?.alternatives?.(request.method, request.given) ?? [];
+  return [request, ...alternatives.map((given) => ({ ...request, given }))];
+}
+
+/** The method through which `fakePrisma` receives all statements. */
+export const EXECUTE = '$execute';
+
+/** A call as the code under test wrote it: `prisma.user.update(…)`, or `tx.user.update(…)` in a transaction. */
+export function asWritten(of: string, method: string, given: readonly unknown[] = []) {
+  if (method !== EXECUTE) return { name: `${of}.${method}`, args: given };
+  const [, , isolation, call, ...args] = given;
+  return { name: `${isolation === null ? of : 'tx'}.${call}`, args };
+}

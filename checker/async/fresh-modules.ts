@@ -1,0 +1,138 @@
+import type { SourceMap } from 'node:module';
+import { ModelError } from '../language/errors.ts';
+import { a, isObject, named, refuseUnlike } from '../language/expected.ts';
+import type { SourceLocation } from '../language/findings/source-location.ts';
+import { useSourceMapOf } from '../language/findings/stack.ts';
+import { FreshClasses } from './fresh-classes.ts';
+import { processGlobals } from './process-globals.ts';
+import { RecentCache } from './recent-cache.ts';
+import { outsideOfCode, refusing } from './runtime/runtime.ts';
+import { builtIn, shared } from './runtime/shared.ts';
+
+type Modules = Readonly<Record<string, object>>;
+
+/** Evaluates a fresh copy of the modules, with the given replacements. */
+type Start = (instead: Modules) => unknown;
+
+/**
+ * Loads a fresh copy of a module and everything it imports. Use it for code that keeps state in its modules or imports its database. Call
+ * it inside a task, so that each process has its own copy:
+ *
+ * ```ts
+ * server: ({ db }) => {
+ *   const url = new URL('../src/booking.ts', import.meta.url);
+ *   const { book } = freshModules<typeof import('../src/booking.ts')>(url, { './db.ts': { db } });
+ *   return { ann: () => book('ann'), bob: () => book('bob') };
+ * }
+ * ```
+ *
+ * @param instead the exports that replace some of the imported modules, by package name or by path relative to `url`
+ */
+export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports {
+  refuseUnlike('freshModules', FRESH_MODULES, { url, instead });
+  const names = Object.keys(instead);
+  const key = [url.href, ...names].join('\n');
+  const start =
+    starts.get(key) ??
+    starts.keep(
+      key,
+      refusing(() => outsideOfCode(() => bundled(url, names))),
+    );
+  // The caller gives the type of the module.
+  return start(instead) as Exports;
+}
+
+const FRESH_MODULES = {
+  url: a(
+    "a URL, such as new URL('../src/booking.ts', import.meta.url)",
+    (value) => isObject(value) && 'href' in value,
+  ),
+  instead: named(a("an object with the module's exports", isObject)),
+};
+
+const starts = shared('holds.modules', () => new RecentCache<Start>());
+
+/** What `loading/modules/fresh-bundle.mjs` prints. */
+interface Bundle {
+  readonly error?: string;
+  /** The body of a function with `PARAMETERS`, which returns the exports. */
+  readonly code: string;
+  readonly map: string;
+  readonly files: readonly string[];
+  /** The replacements that nothing imports. */
+  readonly unused: readonly string[];
+}
+
+const PARAMETERS = [
+  'require',
+  '$holdsModule',
+  '$holdsBundled',
+  '__declared',
+  'globalThis',
+  'global',
+];
+
+/** Begins the name of a replaced module in a bundle. */
+const REPLACED = 'holds-replaced:';
+
+/** Gives each bundle its own name in stacks. */
+let count = 0;
+
+function bundled(url: URL, names: readonly string[]): Start {
+  if (builtIn === undefined) throw new ModelError('freshModules works only in Node.js.');
+  const load = builtIn('node:module').createRequire(import.meta.url);
+  const { moduleContexts } = load('../loading/modules/module-context.cjs');
+  const { resolve } = builtIn('node:path');
+  const path = builtIn('node:url').fileURLToPath(url.href);
+  const { code, map, files } = build(
+    load.resolve('../loading/modules/fresh-bundle.mjs'),
+    path,
+    names,
+  );
+  const filename = `${path} (fresh modules ${++count})`;
+  const run = builtIn('node:vm').compileFunction(code, PARAMETERS, { filename });
+  useSourceMapOf(filename, locatorOf(map));
+  const inputs = new Set(files);
+  const classes = new FreshClasses((file) => inputs.has(resolve(file)));
+  return (instead) => {
+    const required = (name: string) =>
+      name.startsWith(REPLACED)
+        ? { ...instead[name.slice(REPLACED.length)], __esModule: true }
+        : load(name);
+    let listModules = (): object => ({});
+    const contexts = moduleContexts(() => listModules());
+    const useModules = (list: () => object) => {
+      listModules = list;
+    };
+    const declared = classes.collector();
+    return run(required, contexts, useModules, declared, processGlobals, processGlobals) ?? {};
+  };
+}
+
+/** @throws ModelError with the bundler's message, or if a replacement has no effect */
+function build(bundler: string, path: string, names: readonly string[]): Bundle {
+  const { stdout, stderr, status, error } = process
+    .getBuiltinModule('node:child_process')
+    .spawnSync(process.execPath, [bundler, path, ...names], { maxBuffer: Infinity });
+  if (status !== 0) throw new ModelError(`freshModules: the bundler failed. ${error ?? stderr}`);
+  const bundle: Bundle = JSON.parse(String(stdout));
+  if (bundle.error !== undefined) throw new ModelError(`freshModules: ${bundle.error}`);
+  if (bundle.unused.length > 0)
+    throw new ModelError(
+      `freshModules: '${bundle.unused[0]}' is not imported by ${path} or by its dependencies. Give the path relative to that file.`,
+    );
+  return bundle;
+}
+
+/** Maps a position in a bundle to the user's file. The source map is decoded only when a stack needs it. */
+function locatorOf(text: string): (line: number, column: number) => SourceLocation | undefined {
+  let map: SourceMap | undefined;
+  return (line, column) => {
+    map ??= new (process.getBuiltinModule('node:module').SourceMap)(JSON.parse(text));
+    const entry = map.findEntry(line - 1, column - 1);
+    // esbuild's helpers have no source, and the map gives them the last one before.
+    if (!('originalSource' in entry) || entry.generatedLine !== line - 1) return undefined;
+    const file = decodeURIComponent(entry.originalSource);
+    return /(^|\/)node_modules\//.test(file) ? undefined : { file, line: entry.originalLine + 1 };
+  };
+}

@@ -1,0 +1,222 @@
+import { ModelError } from '../language/errors.ts';
+import { a, aText, fields, isObject, named, optional, refuseUnlike } from '../language/expected.ts';
+import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
+import type { System } from '../language/model/system.ts';
+import { UNSHOWN } from '../language/values/shape.ts';
+import { connectTo, type Replaced } from './clients.ts';
+import type {
+  Client,
+  Definition,
+  FaultParameters,
+  LiveDefinition,
+  LiveView,
+  ParametersAndBounds,
+  View,
+} from './definition.ts';
+import { consistsOfServers, LIVE_BOUNDS, reexecutedInstance } from './reexecution/model.ts';
+import type { World as Members, Program } from './reexecution/program.ts';
+import { replaceObject } from './replaced-object.ts';
+import type { Code } from './replay/execution.ts';
+import { Replayer, ReplayGroup } from './replay/replayer.ts';
+import { replaceGlobals } from './runtime/globals.ts';
+import { Process } from './scheduler/process-steps.ts';
+import type { BuiltInBound, Settings, State } from './scheduler/state.ts';
+import { transitionSystem } from './scheduler/transition-system.ts';
+import { type Fake, fakesOf } from './snapshots/fake.ts';
+import { bypassFindings, fakeFindings } from './snapshots/fake-findings.ts';
+import { watchBugClasses } from './tasks/deliberate-errors.ts';
+
+export type { Client };
+
+type NoRules = Record<never, never>;
+
+/**
+ * Creates a model that runs async tasks in every interleaving of their requests to real servers, or of their calls to live fakes. The code
+ * is run again for each schedule:
+ *
+ * ```ts
+ * inEveryOrder({
+ *   name: 'booking',
+ *   world: { db: postgres(process.env.DATABASE_URL) },
+ *   runs: { ann: () => book('10:00', 'ann'), bob: () => book('10:00', 'bob') },
+ * })
+ * ```
+ */
+export function inEveryOrder<
+  World extends Readonly<Record<string, object>>,
+  Results,
+  D extends ParameterDeclarations = Record<never, never>,
+>(
+  definition: LiveDefinition<World, Results, D>,
+): System<LiveView<World, Results>, ParametersAndBounds<D> & { readonly delay: number }, NoRules>;
+/**
+ * Creates a model that runs async tasks in every interleaving of their calls to fakes:
+ *
+ * ```ts
+ * inEveryOrder({
+ *   name: 'booking',
+ *   world: { store: new FakeStore() },
+ *   runs: { ann: ({ store }) => book(store, '10:00'), bob: ({ store }) => book(store, '10:00') },
+ * })
+ * ```
+ */
+export function inEveryOrder<
+  World extends Readonly<Record<string, object>>,
+  Results,
+  D extends ParameterDeclarations = Record<never, never>,
+>(
+  definition: Definition<World, Results, D>,
+): System<View<World, Results>, ParametersAndBounds<D>, NoRules>;
+export function inEveryOrder(definition: Erased): ErasedSystem {
+  refuseUnlike('inEveryOrder', { definition: DEFINITION }, { definition });
+  const { name, world } = definition;
+  const hasServers = typeof world !== 'function' && consistsOfServers(name, world);
+  const isLive = hasServers || typeof world === 'function';
+  rejectNameClashes(definition, { ...FAULTS_AND_BOUNDS, ...(isLive && { delay: budget }) });
+  replaceGlobals();
+  watchBugClasses();
+  if (typeof world === 'function') return reexecuted(definition, world);
+  return hasServers ? reexecuted(definition, () => world) : snapshotted(definition, world);
+}
+
+/** The overloads have checked the tasks against the clients and the parameters. */
+interface Erased {
+  readonly name: string;
+  readonly parameters?: ParameterDeclarations;
+  readonly world: Members | (() => Members);
+  readonly runs: Readonly<Record<string, (clients: never, values: never) => unknown>>;
+  readonly replaces?: Readonly<Record<string, object | undefined>>;
+}
+
+type ErasedSystem = Omit<System<never, never, NoRules>, 'types'>;
+
+function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
+  const { name, replaces = {} } = definition;
+  return {
+    ...{ name, kind: 'system', rules: {}, bounds: LIVE_BOUNDS },
+    ...{ hasFaults: true, isAsync: true, isReexecuted: true },
+    parameters: { ...definition.parameters, ...PARAMETERS, delay: budget },
+    instantiate: (values) => {
+      const tasks = Object.entries(definition.runs).map(
+        ([task, code]) =>
+          [task, (clients: object) => Reflect.apply(code, undefined, [clients, values])] as const,
+      );
+      // The values were validated against these declarations.
+      const settings = values as Program['settings'];
+      return reexecutedInstance(name, { world, tasks: new Map(tasks), replaces, settings });
+    },
+  };
+}
+
+function snapshotted(definition: Erased, world: Members): ErasedSystem {
+  const { name } = definition;
+  const fakes = fakesOf(world);
+  const tasks = Object.entries(definition.runs);
+  const replaced = Object.entries<object | undefined>(definition.replaces ?? {}).flatMap(
+    ([of, object]) => (object === undefined ? [] : replacedBy(of, object, fakes.get(of))),
+  );
+  return {
+    ...{ name, kind: 'system', rules: {}, bounds: BOUNDS, hasFaults: true, isAsync: true },
+    parameters: { ...definition.parameters, ...PARAMETERS },
+    instantiate: (values) => {
+      // The values were validated against these declarations.
+      const settings = { ...DEFAULTS, ...values } as Settings;
+      const group = new ReplayGroup();
+      const processOf = (task: string, original: string, code: (typeof tasks)[number][1]) => {
+        const withValues: Code = (clients) => Reflect.apply(code, undefined, [clients, values]);
+        const replayer = new Replayer(task, withValues, connectTo(fakes, replaced), group);
+        return new Process({ name: task, original }, replayer, fakes, settings);
+      };
+      const suffixes = settings.duplication === 0 ? [''] : ['', ' again'];
+      const processes = suffixes.flatMap((suffix) =>
+        tasks.map(([task, code]) => processOf(task + suffix, task, code)),
+      );
+      const system = transitionSystem(name, processes, [...fakes.values()], settings);
+      return {
+        ...system,
+        findings: (isComplete) => [
+          ...group.findings(),
+          ...(system.findings?.(isComplete) ?? []),
+          ...bypassFindings(fakes, definition.runs),
+          ...fakeFindings(fakes, definition.replaces, processes),
+        ],
+      };
+    },
+  };
+}
+
+function rejectNameClashes({ name, world, runs, parameters = {} }: Erased, settings: object): void {
+  const shared = Object.keys(runs).find(
+    (run) => typeof world !== 'function' && Object.hasOwn(world, run),
+  );
+  if (shared !== undefined)
+    throw new ModelError(
+      `${name}: "${shared}" names both a fake and a task. Properties refer to both by name, so rename one of them.`,
+    );
+  const taken = Object.keys(parameters).find((own) => Object.hasOwn(settings, own));
+  if (taken !== undefined)
+    throw new ModelError(
+      `${name}: "${taken}" is a built-in setting of inEveryOrder. Rename your parameter.`,
+    );
+}
+
+const budget = integer(0, { from: 0, to: 9 });
+const PARAMETERS: FaultParameters = {
+  crash: budget,
+  restart: budget,
+  loss: budget,
+  duplication: budget,
+  pause: budget,
+};
+
+const beyond = (bound: BuiltInBound) => (view: unknown) =>
+  (view as State)[UNSHOWN].beyond === bound ? Infinity : 0;
+
+const BOUNDS = {
+  interruptions: {
+    limit: 2,
+    of: beyond('interruptions'),
+    words: (limit: number) =>
+      `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'} per process`,
+  },
+  answers: {
+    limit: 50,
+    of: beyond('answers'),
+    words: (limit: number) => `the first ${limit} responses and timers of each task`,
+  },
+};
+
+const FAULTS_AND_BOUNDS = { ...PARAMETERS, ...BOUNDS };
+
+const DEFAULTS = { interruptions: BOUNDS.interruptions.limit, answers: BOUNDS.answers.limit };
+
+const MEMBERS = named(
+  a('an object with methods', (value) => typeof value === 'object' && value !== null),
+);
+
+const DEFINITION = fields({
+  name: aText,
+  parameters: optional(named(() => undefined)),
+  world: (value, place) => (typeof value === 'function' ? undefined : MEMBERS(value, place)),
+  runs: named(a('an async function', (value) => typeof value === 'function')),
+  replaces: optional(named(a('an object', (value) => typeof value === 'object'))),
+});
+
+/**
+ * Redirects an imported object to a fake, and its parts to the fake's parts.
+ * @throws ModelError if there is no such fake
+ */
+function replacedBy(of: string, object: object, fake: Fake | undefined): readonly Replaced[] {
+  if (fake === undefined)
+    throw new ModelError(
+      `replaces: world has no fake named ${of}. Use the same name in replaces and in world.`,
+    );
+  const parts = Object.entries(fake.parts).flatMap(([part, methods]): readonly Replaced[] => {
+    const own: unknown = Reflect.get(object, part);
+    if (!isObject(own)) return [];
+    replaceObject(own, `${of}.${part}`, methods);
+    return [[own, [of, part]]];
+  });
+  replaceObject(object, of, fake.methods);
+  return [[object, [of]], ...parts];
+}

@@ -1,0 +1,195 @@
+import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
+import { findingKey } from '../../language/findings/finding.ts';
+import { NO_HANG, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
+import type { Subject } from '../../language/model/subject.ts';
+import type { Property } from '../../language/property/property.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import type { PropertyResult, SearchOptions } from '../../search/engine/result.ts';
+import type { Executed, Executor } from '../../search/executor.ts';
+import { rethrowWithoutPasswords, withoutPasswords } from '../servers/passwords.ts';
+import { WaitLimit } from '../servers/waiting.ts';
+import { taskCutOff } from '../tasks/endings.ts';
+import { exploredByPause } from '../tasks/time.ts';
+import { LIVE_FAULTS, type Program } from './program.ts';
+import { ScheduleSearch } from './search/search.ts';
+import { type Session, withSession } from './session.ts';
+
+/** Checks a program by running it from the beginning for each schedule. */
+export const reexecutorOf = (program: Program): Executor => ({
+  async search(configuration, options) {
+    rejectUnsupported(configuration, options);
+    const { schedule, signal } = options;
+    if (schedule !== undefined) rejectForeignSchedule(schedule, program);
+    const limit = new WaitLimit(options.limits.seconds, signal);
+    const searchIn = async (session: Session): Promise<Executed> => {
+      const search = new ScheduleSearch(session, configuration, program.settings, options);
+      await (schedule === undefined ? search.run() : search.replay(schedule)).catch((error) => {
+        if (error !== limit.signal.reason || !limit.expiry?.cause) throw error;
+        search.stopped = limit.expiry.cause;
+      });
+      const isComplete = !search.isOver && search.stopped === undefined;
+      if (isComplete || (session.hasServers && isViolatedAtEnd(search, configuration)))
+        rejectIdle(search, session.hasServers);
+      const context = { program, configuration, isComplete, hasServers: session.hasServers };
+      return executedBy(search, { ...context, session, isReplay: schedule !== undefined });
+    };
+    const executed = await withSession(program, limit, searchIn)
+      .catch((error) => afterCutoff(error, limit, configuration))
+      .catch(rethrowWithoutPasswords)
+      .finally(limit.stop);
+    const awaited = executed.stopped && limit.expiry?.awaited;
+    return {
+      ...executed,
+      reexecution: executed.reexecution && { ...executed.reexecution, awaited },
+    };
+  },
+});
+
+/** The result of a check that was cut off before its search began. Any other error may be about data that was not restored. */
+function afterCutoff(
+  error: unknown,
+  { expiry, signal }: WaitLimit,
+  { properties }: Configuration,
+): Executed {
+  if (error instanceof ModelError && expiry && error !== signal.reason)
+    throw new (expiry.cause ? LimitReached : ModelError)(
+      `${signal.reason.message}\n${error.message}`,
+    );
+  if (error !== signal.reason || !expiry?.cause) throw error;
+  return {
+    complete: false,
+    stopped: expiry.cause,
+    states: 0,
+    transitions: 0,
+    depth: 0,
+    actions: [],
+    cuts: {},
+    properties: properties.map(({ name, kind }) => ({ name, kind, status: 'undecided' })),
+    reexecution: { completedCost: -1, caveats: [] },
+  };
+}
+
+interface Context {
+  readonly program: Program;
+  readonly session: Session;
+  readonly configuration: Configuration;
+  readonly isComplete: boolean;
+  readonly hasServers: boolean;
+  /** Whether only one schedule was run, so that nothing is known about the others. */
+  readonly isReplay: boolean;
+}
+
+function executedBy(search: ScheduleSearch, context: Context): Executed {
+  const { program, configuration, isComplete, hasServers, isReplay } = context;
+  const { runner, schedules, decided } = search;
+  const { settings } = program;
+  const declared = configuration.properties.filter(
+    ({ name, kind }) => !isReplay || kind !== 'reachable' || decided.has(name),
+  );
+  const builtIn = [...decided.values()].filter(
+    ({ name }) => !declared.some((one) => one.name === name),
+  );
+  const isExhaustive = isComplete && !isReplay;
+  const witnesses = declared.flatMap(({ name, kind }) =>
+    kind === 'reachable' ? decided.has(name) : [],
+  );
+  const paused = settings.pause > 0 ? [...program.tasks.keys()] : [];
+  const faults = isReplay ? [] : LIVE_FAULTS.filter((fault) => settings[fault] > 0);
+  return {
+    ...{ complete: isComplete, stopped: search.stopped, depth: search.depth },
+    ...{ states: search.executions, transitions: search.steps },
+    actions: faults.map((name) => ({ name, taken: search.faults.get(name) ?? 0 })),
+    cuts: { interruptions: schedules.pruned, answers: runner.cuts },
+    properties: [
+      ...builtIn,
+      ...declared.map((one) => decided.get(one.name) ?? undecided(one, isComplete, search)),
+    ],
+    findings: [
+      ...(isExhaustive ? search.judge.endings.findings(witnesses) : []),
+      ...(isExhaustive && settings.pause === 0 ? runner.outrun.values() : []),
+      ...Array.from(runner.cutOff, (task) => taskCutOff(task, settings.answers)),
+      ...runner.findings.values(),
+      ...search.choices.findings(),
+      ...context.session.findings,
+    ].map((finding) => ({ ...finding, seen: withoutPasswords(finding.seen) })),
+    refuted: paused.flatMap(exploredByPause).map(findingKey),
+    reexecution: {
+      completedCost: schedules.completedCost,
+      caveats: [
+        ...(isReplay ? ['Only the given schedule was run.'] : []),
+        ...(hasServers ? [ONE_STEP] : []),
+        ...[...runner.caveats].sort(),
+        ...(search.serial?.caveats ?? []),
+      ],
+    },
+  };
+}
+
+const ONE_STEP = 'A statement or a script is one step, so races inside it were not explored.';
+
+function undecided(
+  { name, kind, atEnd }: Property<Subject>,
+  isComplete: boolean,
+  { judge }: ScheduleSearch,
+): PropertyResult {
+  if (!isComplete) return { name, kind, status: 'undecided' };
+  if (kind === 'reachable') return { name, kind, status: 'unreachable' };
+  if (atEnd === undefined || judge.hasSeenEnd) return { name, kind, status: 'holds' };
+  return { name, kind, status: 'undecided', reason: 'no execution came to its end' };
+}
+
+/** Whether a task hangs or an `atEnd` fails, which also happens if no client can connect. */
+const isViolatedAtEnd = ({ decided }: ScheduleSearch, { properties }: Configuration): boolean =>
+  !decided.has(NO_TASK_FAILURE) &&
+  (decided.has(NO_HANG) || properties.some(({ name, atEnd }) => atEnd && decided.has(name)));
+
+/** Code that bypasses its clients has only one interleaving, whose verdict says nothing about races. */
+function rejectIdle({ runner, judge }: ScheduleSearch, hasServers: boolean): void {
+  if (runner.hasRequests || runner.hasTimers) return;
+  const errors = judge.endings.findings().map(({ seen }) => ` ${seen}`);
+  throw new ModelError(
+    hasServers
+      ? `no task made a request that Holds could see, so nothing was tested.${errors.join('')} Check the URL and the password of the code's client, that the tasks await their queries, and that the driver is neither mocked nor native.`
+      : 'no task called a fake, so nothing was tested. A task must use the clients that it receives, as in ann: ({ store }) => book(store), or replaces must name the object that the code imports.',
+  );
+}
+
+function rejectUnsupported(
+  { properties, bounds }: Configuration,
+  { strategy, engine = 'auto', disk, limits }: SearchOptions,
+): void {
+  const property = properties.find(({ kind }) => kind !== 'invariant' && kind !== 'reachable');
+  if (property !== undefined)
+    throw new ModelError(
+      `property "${property.name}" needs stored states, which real servers and live fakes do not have. Use invariant, reachable or atEnd. A task that never ends is always a violation.`,
+    );
+  const bound = bounds.find(({ words }) => words === undefined);
+  if (bound !== undefined)
+    throw new ModelError(
+      `the bound ${bound.name} needs stored states, which real servers and live fakes do not have. Limit the search with the settings interruptions and answers.`,
+    );
+  const option = [
+    strategy !== 'bfs' && `--strategy ${strategy}`,
+    engine !== 'auto' && `--engine ${engine}`,
+    disk !== undefined && '--disk',
+    limits.depth !== undefined && 'A depth limit',
+  ].find(Boolean);
+  if (option)
+    throw new UsageError(
+      `${option} does not work with real servers or live fakes, because the code is re-executed for each schedule and no states are stored.`,
+    );
+}
+
+/** A schedule with other task names would be skipped entirely, and so would test nothing. */
+function rejectForeignSchedule(schedule: readonly string[], { tasks }: Program): void {
+  const isKnown = (key: string) =>
+    /^(wait|timer|end)\b/.test(key) ||
+    [...tasks.keys()].some(
+      (task) => key.startsWith(task) && /^($|[ .:#])/.test(key.slice(task.length)),
+    );
+  const stray = schedule.find((key) => !isKnown(key));
+  if (stray !== undefined)
+    throw new UsageError(
+      `The schedule has the step "${stray}", which belongs to none of the tasks: ${[...tasks.keys()].join(', ')}.`,
+    );
+}

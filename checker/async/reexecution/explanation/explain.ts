@@ -1,0 +1,48 @@
+import { atMost, keyedRows, rowChanges, tableOf } from '../../../output/render/statements/rows.ts';
+import type { Path, Trace } from '../../../search/trace/trace.ts';
+import type { Evidence } from '../search/evaluation.ts';
+import type { Line } from '../step-log.ts';
+import { marksOf } from './marks.ts';
+import { sourcesOf } from './origins.ts';
+
+/** A longer reason does not list the tables that the property has read, but only their changes. */
+const LONGEST_REASON = 100;
+
+/** What the trace of an execution with real servers has beyond its path, which has a step for each line. */
+export function explain(
+  { initial, steps }: Path,
+  lines: readonly Line[],
+  keys: NonNullable<Trace['primaryKeys']>,
+  { reason, brief, tables = [] }: Evidence,
+) {
+  const tasks = lines.flatMap(({ lane }) => lane ?? []);
+  const [first = {}, ...states] = [initial, ...steps.map(({ state }) => state)].map((state) =>
+    keyedRows(state, keys),
+  );
+  const changes = states.map((state, at) => rowChanges(states[at - 1] ?? first, state, tasks));
+  const columns = new Set(
+    changes.flat().flatMap((change) => /\]\.([^.[ ]+)/.exec(change)?.[1] ?? []),
+  );
+  const { marks, focus } = marksOf(lines, changes, tables);
+  const sources = sourcesOf(lines);
+  const read = rowChanges(first, states.at(-1) ?? first, tasks).filter((one) =>
+    tables.includes(tableOf(one)),
+  );
+  const isLong = brief !== undefined && reason.length > LONGEST_REASON && read.length > 0;
+  return {
+    reason: isLong ? `${brief} after ${atMost(4, read).join(', ')}` : reason,
+    focus: [...new Set([...focus, ...tables])],
+    steps: steps.map(({ transition }, at) => {
+      const { text = '', statement: { rows, footprint } = {} } = lines[at] ?? {};
+      const words = rows
+        ? text.replace(rows.text, () => rows.named(columns, footprint?.columns))
+        : text;
+      const [mark, source] = [marks.get(at + 1), sources[at]];
+      return {
+        transition: { ...transition, words },
+        ...(mark && { mark }),
+        ...(source && { source }),
+      };
+    }),
+  };
+}

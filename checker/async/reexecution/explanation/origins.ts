@@ -1,0 +1,76 @@
+import { locationText, type SourceLocation } from '../../../language/findings/source-location.ts';
+import { userFrames } from '../../../language/findings/stack.ts';
+import { currentOwner } from '../../runtime/live-context.ts';
+import { builtIn } from '../../runtime/shared.ts';
+import type { Origin } from '../../servers/contract.ts';
+import type { Line } from '../step-log.ts';
+import { Task } from '../task.ts';
+
+const hooks = builtIn?.('node:async_hooks');
+
+/** Enough frames to reach the user's code from within an ORM and its driver. */
+const STACK_DEPTH = 50;
+
+/** A stack, and the one that has created the promise or callback in which it runs. */
+interface Capture {
+  readonly error: Error;
+  readonly earlier: Capture | undefined;
+}
+
+/** Finds the user's code behind a request. A driver mostly writes in a later callback, so each one remembers its stack. That is slow. */
+export class Origins {
+  readonly #byResource = new WeakMap<object, Capture>();
+  /** The captures since the last request. */
+  #recent: Capture[] = [];
+  readonly #hook = hooks?.createHook({
+    init: (_id, _type, _trigger, resource) => {
+      if (currentOwner() instanceof Task) this.#byResource.set(resource, this.#capture());
+    },
+  });
+
+  during<Result>(execution: () => Promise<Result>): Promise<Result> {
+    this.#hook?.enable();
+    return execution().finally(() => this.#hook?.disable());
+  }
+
+  /** Is called while a client writes. If that callback was scheduled before the query, as in postgres.js, the code that ran last counts. */
+  ofRequest(): Origin {
+    const [own, recent] = [this.#capture(), this.#recent];
+    this.#recent = [];
+    return () => {
+      const chain: Capture[] = [];
+      for (let one: Capture | undefined = own; one; one = one.earlier) chain.push(one);
+      return userFrames([...chain, ...recent.toReversed()].find(isInUserCode)?.error);
+    };
+  }
+
+  #capture(): Capture {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = STACK_DEPTH;
+    const capture = {
+      error: new Error(),
+      earlier: hooks && this.#byResource.get(hooks.executionAsyncResource()),
+    };
+    Error.stackTraceLimit = stackTraceLimit;
+    this.#recent.push(capture);
+    return capture;
+  }
+}
+
+/** Code that only awaits the running function may be anything, even the test that awaits the check. */
+const isInUserCode = ({ error }: Capture): boolean =>
+  userFrames({ stack: error.stack?.split('    at async ')[0] }).length > 0;
+
+/** The line that has issued each statement. A helper such as `query` issues many, so the frame with the fewest different ones is chosen. */
+export function sourcesOf(lines: readonly Line[]): readonly (SourceLocation | undefined)[] {
+  const stacks = lines.map(({ statement }) => statement?.origin?.() ?? []);
+  const shapes = new Map<string, Set<string | undefined>>();
+  for (const [at, frames] of stacks.entries())
+    for (const place of frames.map(locationText))
+      shapes.set(place, (shapes.get(place) ?? new Set()).add(lines[at]?.statement?.shape));
+  const count = (frame: SourceLocation) => shapes.get(locationText(frame))?.size ?? 0;
+  return stacks.map((frames) => {
+    const [frame] = frames.toSorted((one, other) => count(one) - count(other));
+    return frame && { file: frame.file, line: frame.line };
+  });
+}

@@ -1,0 +1,122 @@
+import { isObject } from '../../language/expected.ts';
+import { isAsyncGenerator, isPart, methodsOf } from '../snapshots/fake-data.ts';
+import { PROBED } from '../tasks/client-findings.ts';
+
+/** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
+export type Submit = (
+  label: string,
+  args: readonly unknown[],
+  invoke: () => unknown,
+) => Promise<unknown>;
+
+/** Runs a callback that a task has passed to a fake, as code of that task. */
+export type RunCallback = (callback: () => unknown) => unknown;
+
+const isAsyncFunction = (value: unknown): boolean =>
+  Reflect.get(Object(value), Symbol.toStringTag) === 'AsyncFunction';
+
+/** Whether an object that a fake hands out leads back into the fake, like a connection or a transaction. */
+const isHandle = (value: object): boolean =>
+  Object.prototype.toString.call(value) === '[object Object]' &&
+  [...methodsOf(value).values()].some(isAsyncFunction);
+
+/** The objects through which one task calls live fakes. Nothing is copied: methods run on the real objects, with the real arguments. */
+export class LiveClients {
+  readonly #submit: Submit;
+  readonly #runCallback: RunCallback;
+  readonly #onMissing: (member: string) => void;
+  readonly #clients = new Map<object, object>();
+  /** What the fake gets in place of an argument. It is always the same, so that `off(listener)` finds the listener. */
+  readonly #arguments = new Map<unknown, unknown>();
+
+  constructor(submit: Submit, runCallback: RunCallback, onMissing: (member: string) => void) {
+    this.#onMissing = onMissing;
+    this.#submit = submit;
+    this.#runCallback = runCallback;
+  }
+
+  /** Every call of a method of the fake, or of one of its parts, is a step. */
+  of(fake: object, label: string): object {
+    return this.#clientOf(fake, () =>
+      typeof fake === 'function'
+        ? this.#step(label, undefined, fake)
+        : viewOf(fake, (name, member) => {
+            if (!(name in fake || PROBED.includes(name))) this.#onMissing(`${label}.${name}`);
+            if (typeof member === 'function') return this.#step(`${label}.${name}`, fake, member);
+            return isObject(member) && isPart(member)
+              ? this.of(member, `${label}.${name}`)
+              : member;
+          }),
+    );
+  }
+
+  /** What a task gets for a value from a fake. Only the async methods of a handle are steps, because it may also be an ordinary record. */
+  #received(value: unknown, label: string): unknown {
+    if (!isObject(value)) return value;
+    if (!this.#clients.has(value) && !isHandle(value)) return value;
+    return this.#clientOf(value, () =>
+      viewOf(value, (name, member) => {
+        if (typeof member !== 'function') return member;
+        return isAsyncFunction(member)
+          ? this.#step(`${label}(…).${name}`, value, member)
+          : member.bind(value);
+      }),
+    );
+  }
+
+  #clientOf(object: object, create: () => object): object {
+    const known = this.#clients.get(object);
+    if (known !== undefined) return known;
+    const client = create();
+    this.#clients.set(object, client);
+    this.#arguments.set(client, object);
+    return client;
+  }
+
+  #step(label: string, self: unknown, method: object): (...args: readonly unknown[]) => unknown {
+    return (...args) => {
+      const passed = args.map((one) => this.#passed(one, label));
+      const invoke = () => Reflect.apply(Object(method), self, passed);
+      if (isAsyncGenerator(method)) return this.#iterator(label, Object(invoke()));
+      return this.#submit(label, args, invoke).then((value) => this.#received(value, label));
+    };
+  }
+
+  /** Each item of an async generator is a step. */
+  #iterator(label: string, generator: object): AsyncIterableIterator<unknown> {
+    const iterator = this.of(generator, `${label}(…)`);
+    const forward = (name: string) => (value: unknown) => Reflect.get(iterator, name)(value);
+    const steps = { next: forward('next'), return: forward('return'), throw: forward('throw') };
+    const iterable = { ...steps, [Symbol.asyncIterator]: () => iterable };
+    return iterable;
+  }
+
+  #passed(argument: unknown, label: string): unknown {
+    if (this.#arguments.has(argument)) return this.#arguments.get(argument);
+    if (typeof argument !== 'function') return argument;
+    const callback = new Proxy(argument, {
+      apply: (_, self, args) => {
+        const received = args.map((one) => this.#received(one, label));
+        return this.#runCallback(() => Reflect.apply(argument, self, received));
+      },
+    });
+    this.#arguments.set(argument, callback);
+    return callback;
+  }
+}
+
+/** An object whose members pass through a function. A proxy of the object itself could not replace frozen members. */
+const viewOf = (object: object, read: (name: string, member: unknown) => unknown): object =>
+  new Proxy(Object.create(Object.getPrototypeOf(object)), {
+    get(_, name) {
+      const member = Reflect.get(object, name);
+      return typeof name === 'symbol' || name in Object.prototype ? member : read(name, member);
+    },
+    set: (_, name, value) => Reflect.set(object, name, value),
+    has: (_, name) => name in object,
+    ownKeys: () => Reflect.ownKeys(object),
+    getOwnPropertyDescriptor(_, name) {
+      const found = Reflect.getOwnPropertyDescriptor(object, name);
+      return found && { ...found, configurable: true };
+    },
+  });

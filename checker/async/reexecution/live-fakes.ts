@@ -1,0 +1,196 @@
+import { ModelError } from '../../language/errors.ts';
+import type { Finding } from '../../language/findings/finding.ts';
+import { onCrash } from '../caller.ts';
+import { runAs } from '../runtime/live-context.ts';
+import { refuse } from '../runtime/runtime.ts';
+import type { VirtualHost } from '../runtime/virtual-host.ts';
+import { missingMember, synchronousMethod } from '../tasks/client-findings.ts';
+import { ConnectionReset, endingOf, failureOf, violationText } from '../tasks/endings.ts';
+import { clipped } from '../tasks/step-text.ts';
+import { valueText } from './forms.ts';
+import { LiveClients } from './live-clients.ts';
+import type { Actor } from './move.ts';
+import type { Program, World } from './program.ts';
+import type { Owner, Stage } from './stage.ts';
+import type { Clients, Task } from './task.ts';
+import { createWorld, isForOwnServer, type Replaced, responderTo } from './world.ts';
+
+export type Outcome = { readonly value: unknown } | { readonly error: unknown };
+
+/** A call of a fake whose response the task has not received. */
+export interface FakeCall extends Actor {
+  readonly shape: string;
+  readonly text: () => string;
+  /** The error for a lost request. */
+  readonly lossError: () => Error;
+  readonly invoke: () => unknown;
+  readonly respond: (outcome: Outcome) => void;
+  isInvoked?: boolean;
+  outcome?: Outcome;
+}
+
+/** A crashed task that tries again forever gets this many errors at a time. */
+const MOST_ERRORS = 20;
+
+/** The fakes of one execution, and the calls that wait for them. */
+export class LiveFakes {
+  readonly byName: World;
+  /** The timers, the clock and the random numbers that all fakes share. */
+  readonly host: VirtualHost;
+  /** Runs the code of fakes that no task has called, and the properties. */
+  readonly observer: Owner;
+  /** Oldest first. */
+  readonly calls = new Set<FakeCall>();
+  /** The ways in which tasks have used the fakes that may hide a bug. */
+  readonly findings: Finding[] = [];
+  readonly #stage: Stage;
+  readonly #replaced: Replaced;
+
+  constructor(program: Program, stage: Stage, replaced: Replaced) {
+    this.#stage = stage;
+    this.#replaced = replaced;
+    this.host = stage.newHost('world', () => '');
+    this.observer = this.#ownerFor(undefined);
+    this.byName = runAs(this.observer, () => createWorld(program)).fakes;
+  }
+
+  get observesCrashes(): boolean {
+    return Object.values(this.byName).some((fake) => onCrash in fake);
+  }
+
+  readonly connect = (task: Task): Clients => {
+    const clients = new LiveClients(
+      (shape, args, invoke) => {
+        const text = () => `${shape}(${args.map((one) => clipped(valueText(one), 70)).join(', ')})`;
+        return this.#submit(task, {
+          shape,
+          text,
+          invoke,
+          lossError: noAnswer,
+        });
+      },
+      (callback) => (task.isDown ? undefined : runAs(task, callback)),
+      (member) => this.findings.push(missingMember(member)),
+    );
+    const byName = Object.fromEntries(
+      Object.entries(this.byName).map(([name, fake]) => [name, clients.of(fake, name)]),
+    );
+    const at = (path: readonly string[] | undefined) =>
+      path?.reduce((outer: object, name): object => Reflect.get(outer, name), byName);
+    return {
+      byName,
+      instead: (object) => at(this.#replaced.get(object)),
+      fetch: (request, send) =>
+        send && isForOwnServer(request.url, this.byName)
+          ? Promise.resolve(Object(send(request)))
+          : this.#fetch(task, request),
+    };
+  };
+
+  /** Calls the method. Its outcome is known once the process is quiescent, unless the call has to wait. */
+  invoke(call: FakeCall): void {
+    call.isInvoked = true;
+    const end = (outcome: Outcome) => {
+      call.outcome = outcome;
+      this.#stage.quiescence.noteEvent();
+    };
+    const run = async () => {
+      const result = call.invoke();
+      const isSynchronous = result !== undefined && !('then' in Object(result));
+      if (
+        isSynchronous &&
+        [...this.#replaced.values()].some(([of]) => call.shape.startsWith(`${of}.`))
+      )
+        this.findings.push(synchronousMethod(call.shape));
+      return result;
+    };
+    runAs(this.#ownerFor(call.task), run).then(
+      (value) => end({ value }),
+      (error) => end({ error }),
+    );
+  }
+
+  respond(call: FakeCall, outcome: Outcome, isFault = false): void {
+    this.calls.delete(call);
+    if ('error' in outcome)
+      call.task.errorSources.set(outcome.error, { isFault, callSite: undefined });
+    call.task.host.beginCallback(true);
+    call.respond(outcome);
+  }
+
+  notifyOfCrash(task: Task): void {
+    const owner = this.#ownerFor(task);
+    for (const fake of Object.values(this.byName)) {
+      const method: unknown = Reflect.get(fake, onCrash);
+      if (typeof method !== 'function') continue;
+      runAs(owner, async () => method.call(fake, task.name)).catch(this.#failed);
+    }
+  }
+
+  /** Returns a function that fails one call of a crashed task, so that its code unwinds and returns what it has borrowed. */
+  unwinder(): () => boolean {
+    let errors = 0;
+    return () => {
+      const call = [...this.calls].find(({ task }) => task.isDown);
+      if (call === undefined || errors++ >= MOST_ERRORS) return false;
+      this.respond(call, { error: call.lossError() }, true);
+      return true;
+    };
+  }
+
+  #submit(task: Task, call: Omit<FakeCall, keyof Actor | 'respond'>): Promise<unknown> {
+    this.#stage.quiescence.noteEvent();
+    return new Promise((resolve, reject) => {
+      const respond = (outcome: Outcome) =>
+        'error' in outcome ? reject(outcome.error) : resolve(outcome.value);
+      this.calls.add({ task, call: task.call, respond, ...call });
+    });
+  }
+
+  async #fetch(task: Task, request: Request): Promise<Response> {
+    const { method, signal } = request;
+    const { origin, pathname } = new URL(request.url);
+    const [target, fake] =
+      responderTo(request.url, this.byName) ??
+      refuse(
+        `${task.name} requests ${origin}${pathname}, but no fake answers it. Add one with a method fetch(request) to the world, and give it the field origin: '${origin}' if there are several. If a server of this process should answer, do not unref() it before the check.`,
+      );
+    signal.throwIfAborted();
+    const response = await Promise.race([
+      this.#submit(task, {
+        shape: `${method} ${origin}`,
+        lossError: () => new TypeError('fetch failed', { cause: new ConnectionReset() }),
+        text: () => `${method} ${origin}${pathname}`,
+        invoke: () => Reflect.apply(Reflect.get(fake, 'fetch'), fake, [request]),
+      }),
+      new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
+    ]);
+    if (response instanceof Response) return response;
+    return refuse(`${target}.fetch returned ${valueText(response)}. Return a Response.`);
+  }
+
+  /** The runtime of a fake's code. It calls other fakes directly. */
+  #ownerFor(task: Task | undefined): Owner {
+    const fetch = () => refuse('a fake calls fetch. Let it compute its response itself.');
+    return {
+      stage: this.#stage,
+      host: this.host,
+      live: this.#stage.hooks(fetch),
+      ask: (of) => refuse(`a fake calls ${of} through a replaced module. Call that fake directly.`),
+      instead: (object) =>
+        this.#replaced
+          .get(object)
+          ?.reduce((outer: object, name): object => Reflect.get(outer, name), this.byName),
+      caller: () => task?.name ?? '',
+      uncaught: this.#failed,
+    };
+  }
+
+  readonly #failed = (error: unknown): void => {
+    const ending = endingOf('a fake', failureOf(error, undefined));
+    const message = `${violationText(ending)} outside a call, where no task can receive the error.`;
+    this.#stage.refuse(new ModelError(message, { cause: error }));
+  };
+}
+
+const noAnswer = (): Error => new Error('no answer');

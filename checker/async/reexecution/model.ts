@@ -1,0 +1,42 @@
+import { ModelError } from '../../language/errors.ts';
+import type { SystemInstance } from '../../language/model/instance.ts';
+import type { OwnBound } from '../../language/model/model.ts';
+import type { Executor } from '../../search/executor.ts';
+import { isServer } from '../servers/server.ts';
+import type { Program, World } from './program.ts';
+
+/** The executor applies these bounds itself. */
+export const LIVE_BOUNDS = {
+  interruptions: {
+    limit: 2,
+    of: () => 0,
+    words: (limit) =>
+      `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'}`,
+  },
+  answers: { limit: 200, of: () => 0, words: (limit) => `the first ${limit} steps of each task` },
+} satisfies Record<string, OwnBound>;
+
+/**
+ * Whether a world that is no function has real servers.
+ * @throws ModelError if a fake beside them would keep its state from one execution to the next
+ */
+export function consistsOfServers(name: string, world: World): boolean {
+  if (!Object.values(world).some(isServer)) return false;
+  const [fake] = Object.entries(world).find(([, member]) => !isServer(member)) ?? [];
+  if (fake === undefined) return true;
+  throw new ModelError(
+    `${name}: beside a real server, the fake ${fake} must be created anew for each execution. Write world: () => ({ … }).`,
+  );
+}
+
+/** Models that are not re-executed need not load the executor. */
+const lazyExecutor = (program: Program): Executor => ({
+  search: async (...args) => (await import('./executor.ts')).reexecutorOf(program).search(...args),
+});
+
+/** A model without states or actions of its own. */
+export const reexecutedInstance = (name: string, program: Program): SystemInstance => ({
+  ...{ kind: 'system', name, isAsync: true, executor: lazyExecutor(program) },
+  ...{ initial: [], actions: [], symmetricValues: [], roles: {}, processes: [] },
+  history: undefined,
+});

@@ -1,0 +1,34 @@
+import { userFrames } from '../../language/findings/stack.ts';
+import { RandomChoices } from '../../language/sources/random-choices.ts';
+import { builtIn } from '../runtime/shared.ts';
+
+/** Captures the direct caller of whichever of these functions is running. The result tells whether that is the user's code, which is slow. */
+export function isCalledByUser(callees: readonly (CallableFunction | undefined)[]): () => boolean {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 1;
+  const callers = callees.map((callee) => {
+    const caller = {};
+    Error.captureStackTrace(caller, callee);
+    return caller;
+  });
+  Error.stackTraceLimit = stackTraceLimit;
+  let isUser: boolean | undefined;
+  return () => (isUser ??= callers.some((caller) => userFrames(caller).length > 0));
+}
+
+/** Reading a stack is slow, and a driver may draw a number for every statement. */
+const MOST_EXAMINED = 2000;
+
+/** Notes only the random numbers that the user's code draws itself. Drivers draw theirs for ids and reconnection delays. */
+export class OwnChoices {
+  readonly #choices = new RandomChoices();
+  #examined = 0;
+
+  readonly note = (source: string): void => {
+    if (this.#examined++ >= MOST_EXAMINED) return;
+    const draw = source === 'Math.random' ? Math.random : builtIn?.('node:crypto').randomInt;
+    if (isCalledByUser([draw])()) this.#choices.note(source);
+  };
+
+  findings = (): ReturnType<RandomChoices['findings']> => this.#choices.findings();
+}

@@ -1,0 +1,102 @@
+import { ModelError } from '../../language/errors.ts';
+import type { Servers } from '../servers/contract.ts';
+import { RealWork } from './real-work.ts';
+
+/** Milliseconds of waiting. They are counted rather than measured, so time in a debugger does not count. */
+const PATIENCE = 3000;
+const BUSY_LIMIT = 15_000;
+
+/** Turns of the event loop before waiting becomes sleeping. */
+const SPINS = 30;
+
+/** After a turn of the event loop, all ticks and promise callbacks have run. */
+export const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+const sleep = (milliseconds: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Polls a condition in real time, and returns whether it came true. */
+export async function comesTrue(isTrue: () => boolean, patience = PATIENCE): Promise<boolean> {
+  for (let turns = 0; turns < SPINS + patience && !isTrue(); turns++)
+    await (turns < SPINS ? turn() : sleep(1));
+  return isTrue();
+}
+
+/** Finds out when the process has done all that it can do without a decision of the scheduler. */
+export class Quiescence {
+  /** Whether the code has started work in this execution whose end Holds cannot see. */
+  hasUnseenWork = false;
+  readonly #work: RealWork;
+  /** Counts what the code does that the scheduler sees: requests, timers and ends of tasks. */
+  #events = 0;
+  /** The count at which the code last started work that it probably waits for. */
+  #unseenAt = -1;
+
+  constructor(refuse: (error: ModelError) => void) {
+    this.#work = new RealWork({
+      onThread: () => refuse(new ModelError(THREAD)),
+      onOperation: this.noteUnseenWork,
+      onTimer: () => {
+        this.hasUnseenWork = true;
+      },
+    });
+  }
+
+  start = (): void => this.#work.start();
+  stop = (): void => this.#work.stop();
+
+  readonly noteEvent = (): void => {
+    this.#events++;
+  };
+
+  readonly noteUnseenWork = (): void => {
+    this.hasUnseenWork = true;
+    this.#unseenAt = this.#events;
+  };
+
+  /**
+   * Lets the code and the servers work until nothing moves.
+   * @param proceed does one thing that needs no decision, and returns whether there was one
+   * @param who names the running task in errors
+   */
+  async reach(
+    servers: Pick<Servers, 'advance' | 'isBusy'>,
+    proceed: () => boolean,
+    who: string,
+  ): Promise<void> {
+    for (let idle = 0; ; ) {
+      const hasMoved = await servers.advance();
+      const events = this.#events;
+      await turn();
+      if (this.#work.isPending || servers.isBusy) await this.#wait(idle++, who);
+      else if (hasMoved || this.#events !== events || proceed()) continue;
+      else if (this.#unseenAt !== events) return;
+      else if (!(await this.#seesEvent())) this.#unseenAt = -1;
+    }
+  }
+
+  /** @throws ModelError if code that seems to hang continues after all, because of something that Holds does not control */
+  async confirmHang(who: string): Promise<void> {
+    if (!this.hasUnseenWork || !(await this.#seesEvent())) return;
+    throw new ModelError(
+      `${who} waits for something that Holds cannot control, such as another thread or a timer function that a module saved before Holds was loaded. Import Holds first, or pass the code a fake instead.`,
+    );
+  }
+
+  #seesEvent(): Promise<boolean> {
+    const events = this.#events;
+    return comesTrue(() => this.#events !== events);
+  }
+
+  async #wait(idle: number, who: string): Promise<void> {
+    if (idle === SPINS + PATIENCE) this.#work.ignoreNative();
+    if (idle > SPINS + BUSY_LIMIT)
+      throw new ModelError(
+        `${who} has been busy with files, sockets or the thread pool for ${BUSY_LIMIT / 1000} seconds without making a request. Look for a loop that never ends.`,
+      );
+    if (idle >= SPINS) await sleep(1);
+  }
+}
+
+const THREAD =
+  'the code starts a worker thread, whose steps Holds cannot order. Pass the code a fake instead, or do that work before the check.';

@@ -1,0 +1,99 @@
+import type { Finding } from '../../../language/findings/finding.ts';
+import type { PropertyTest } from '../../../language/model/monitor.ts';
+import { runAs } from '../../runtime/live-context.ts';
+import {
+  endingOf,
+  type FailureKind,
+  isViolation,
+  noTaskSucceeds,
+  violationText,
+} from '../../tasks/endings.ts';
+import { TaskOutcomes } from '../../tasks/outcomes.ts';
+import { type Reaction, reactionTo, stronger } from '../../tasks/property-reactions.ts';
+import { callName, pathOf } from '../../tasks/status.ts';
+import { shortStatement } from '../../tasks/step-text.ts';
+import type { Execution } from '../execution.ts';
+import { type Actor, nameOf } from '../move.ts';
+import type { Task } from '../task.ts';
+
+/** Records how tasks end in the executions of one search, and applies the rules of `tasks/endings.ts`. */
+export class Endings {
+  readonly #tests: readonly PropertyTest[];
+  readonly #outcomes = new TaskOutcomes();
+
+  constructor(tests: readonly PropertyTest[]) {
+    this.#tests = tests;
+  }
+
+  /**
+   * Notes the tasks of an execution that has ended, and returns the reason if one of them has failed in a way that no property expects.
+   * @param reads the fields of statuses that `atEnd` has read, such as `ann.error`
+   */
+  note({ tasks, fakes }: Execution, view: object, reads: ReadonlySet<string>): string | undefined {
+    const violations = tasks.flatMap((task) => {
+      const { original } = task.definition;
+      for (const [call, { result }] of task.succeeded)
+        this.#outcomes.noteResult(callName(original, call), result);
+      return [...task.failures].flatMap(([call, failure]) => {
+        const { kind } = failure;
+        const name = callName(original, call);
+        const now = runAs(fakes.observer, () =>
+          this.#reactionTo({ task, call }, kind, view, reads),
+        );
+        this.#outcomes.noteFailure(name, kind, now, () => endingOf(name, failure));
+        const isIgnored = this.#outcomes.violates(name, kind);
+        return isIgnored ? endingOf(nameOf({ task, call }), failure) : [];
+      });
+    });
+    return violations[0] && violationText(violations[0]);
+  }
+
+  /** An `atEnd` cannot be evaluated again for another status, so only what it has read counts. */
+  #reactionTo(actor: Actor, kind: FailureKind, view: object, reads: ReadonlySet<string>): Reaction {
+    const path = pathOf(actor.task.name, actor.call);
+    const [others, fields] = isViolation(kind)
+      ? [['running', 'done'], ['error']]
+      : [['running'], ['error', 'at']];
+    const isRead = fields.some((field) => reads.has(`${nameOf(actor)}.${field}`));
+    return stronger(reactionTo(this.#tests, view, path, others), isRead ? 'notices' : 'ignores');
+  }
+
+  /** The findings after a complete search. @param witnesses whether each witness was reached */
+  findings(witnesses: readonly boolean[] = []): readonly Finding[] {
+    const outcomes = this.#outcomes;
+    const failures = outcomes.failures.filter(({ kind }) => kind !== 'fault');
+    return outcomes.hasTested || failures.length === 0
+      ? [...outcomes.errorFindings(), ...outcomes.constantResults(witnesses)]
+      : [noTaskSucceeds(failures.map(({ ending }) => ending))];
+  }
+}
+
+/** Which tasks wait for what, if an execution has ended before they have. */
+export function hangIn(execution: Execution): string | undefined {
+  const waits = execution.tasks
+    .filter(({ isDown }) => !isDown)
+    .flatMap((task) =>
+      task.unfinishedCalls.map(
+        (call) => `${nameOf({ task, call })} waits forever for ${awaited(execution, task, call)}`,
+      ),
+    );
+  return waits.length === 0 ? undefined : waits.join('; ');
+}
+
+function awaited({ servers, fakes }: Execution, task: Task, call: string): string {
+  const blocked = servers.connections.find(({ pending }) => pending?.request.task === task);
+  if (blocked?.pending !== undefined) return shortStatement(blocked.pending.request.text);
+  const ofFake = [...fakes.calls].find((one) => one.task === task && one.call === call);
+  if (ofFake !== undefined) return `${ofFake.text()}, whose promise the fake never settles`;
+  return servers.connections.length === 0
+    ? 'a promise that never settles'
+    : 'a promise that never settles, such as a connection from an exhausted pool';
+}
+
+/** Who has left a transaction open at the end of an execution. */
+export function openTransactionIn({ servers, stage }: Execution): string | undefined {
+  const open = servers.connections.find(
+    ({ isInTransaction, user }) => isInTransaction && user?.stage === stage && !user.isDown,
+  );
+  return open && `${open.user?.name} has ended without COMMIT or ROLLBACK on ${open.server}`;
+}

@@ -1,0 +1,155 @@
+import { ModelError } from '../../../language/errors.ts';
+import type { StackFrame } from '../../../language/findings/source-location.ts';
+import { userFrames } from '../../../language/findings/stack.ts';
+import type { Subject } from '../../../language/model/subject.ts';
+import { Because } from '../../../language/property/because.ts';
+import type { Property } from '../../../language/property/property.ts';
+import { shortened } from '../../../language/values/shortened.ts';
+import type { StateForm } from '../../../search/semantics/transition.ts';
+import { runAs } from '../../runtime/live-context.ts';
+import { abbreviated } from '../../tasks/endings.ts';
+import { isStatus, messageOf } from '../../tasks/status.ts';
+import type { Execution } from '../execution.ts';
+import { formOfLive, formOfServer } from '../forms.ts';
+import { comesTrue, turn } from '../quiescence.ts';
+
+/** Why a property is violated, or why a witness is reached. */
+export interface Evidence {
+  readonly reason: string;
+  readonly stack?: readonly StackFrame[];
+  /** Whether the predicate of a witness has thrown, which is a violation too. */
+  readonly hasThrown?: boolean;
+  /** The tables and keys that the property has read, and the reason without their contents if it has them. */
+  readonly tables?: readonly string[];
+  readonly brief?: string;
+}
+
+/** What properties see at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
+export class Moment {
+  readonly view: Readonly<Record<string, unknown>>;
+  readonly #execution: Execution;
+  readonly #servers: Readonly<Record<string, unknown>>;
+
+  constructor(execution: Execution, servers: Readonly<Record<string, unknown>>) {
+    const statuses = execution.tasks.map(({ name, status }) => [name, status]);
+    this.view = { ...servers, ...execution.fakes.byName, ...Object.fromEntries(statuses) };
+    this.#execution = execution;
+    this.#servers = servers;
+  }
+
+  static async of(execution: Execution): Promise<Moment> {
+    return new Moment(execution, await execution.servers.view());
+  }
+
+  /** @param earlier supplies the rows of tables that a task has locked */
+  form(names: readonly string[] = Object.keys(this.view), earlier?: StateForm): StateForm {
+    const formOf = (name: string) =>
+      name in this.#servers
+        ? formOfServer(this.view[name], earlier?.[name])
+        : formOfLive(this.view[name]);
+    return runAs(this.#execution.fakes.observer, () =>
+      Object.fromEntries(names.map((name) => [name, formOf(name)])),
+    );
+  }
+
+  /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */
+  evaluate({ kind, name, predicate }: Property<Subject>): Evidence | undefined {
+    if (predicate.over !== 'state') return undefined;
+    const reads = new Set<string>();
+    try {
+      const verdict = runAs(this.#execution.fakes.observer, () =>
+        predicate.holds(this.#watched(reads), undefined),
+      );
+      if ((verdict === true) !== (kind === 'reachable')) return undefined;
+      return this.#evidenceFor(verdict, reads);
+    } catch (error) {
+      return evidenceOfError(name, error);
+    }
+  }
+
+  /**
+   * Runs the function of an `atEnd`. With fakes alone it has their virtual clock, and otherwise the real one.
+   * @param reads receives the names and the fields of statuses that it reads
+   */
+  async evaluateAtEnd(
+    { name, atEnd }: Property<Subject>,
+    reads: Set<string>,
+  ): Promise<Evidence | undefined> {
+    const { fakes, servers, timerMoves } = this.#execution;
+    let outcome: { readonly evidence: () => Evidence | undefined } | undefined;
+    const end = (evidence: () => Evidence | undefined) => {
+      outcome = { evidence };
+    };
+    const fireTimer = timerMoves.timersOfAtEnd();
+    const done = runAs(fakes.observer, async () => atEnd?.(this.#watched(reads))).then(
+      (verdict) =>
+        end(() =>
+          verdict === false || verdict instanceof Because
+            ? this.#evidenceFor(verdict, reads)
+            : undefined,
+        ),
+      (error) => end(() => evidenceOfError(name, error)),
+    );
+    const hasEnded = () => {
+      if (outcome === undefined) fireTimer();
+      return outcome !== undefined || servers.refusal !== undefined;
+    };
+    await Promise.race([done, turn().then(() => comesTrue(hasEnded, AT_END_PATIENCE))]);
+    if (outcome !== undefined) return outcome.evidence();
+    if (servers.refusal) throw servers.refusal;
+    throw new ModelError(
+      `atEnd "${name}" has not returned for ${AT_END_PATIENCE / 1000} seconds. Look for a promise that never settles, or a connection that a task has not released.`,
+    );
+  }
+
+  #evidenceFor(verdict: unknown, reads: ReadonlySet<string>): Evidence {
+    const tables = [...reads].filter((read) =>
+      Object.keys(this.#servers).some((name) => read.startsWith(`${name}.`)),
+    );
+    if (verdict instanceof Because) return { reason: verdict.reason, tables };
+    const names = Object.keys(this.view).filter((name) => reads.has(name));
+    const room = LONGEST / names.length;
+    const parts = Object.entries(this.form(names)).map(([name, form]) => {
+      const read = Object.entries(Object(form)).filter(([part]) => reads.has(`${name}.${part}`));
+      const shown = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : form;
+      return `${name} ${shortened(Object(shown), room)}`;
+    });
+    const reasonWith = (shown: readonly string[]) =>
+      `the condition is ${verdict}${shown.length === 0 ? '' : ` with ${shown.join(', ')}`}`;
+    const brief = reasonWith(parts.filter((_, at) => !(String(names[at]) in this.#servers)));
+    return { reason: reasonWith(parts), tables, brief };
+  }
+
+  /** Fakes stay unwrapped, because a proxy would hide their private fields. */
+  #watched(reads: Set<string>): object {
+    const { byName } = this.#execution.fakes;
+    const watch = (object: object, prefix: string): object =>
+      new Proxy(object, {
+        get: (target, key) => {
+          const value: unknown = Reflect.get(target, key);
+          if (typeof key !== 'string') return value;
+          reads.add(prefix + key);
+          const isWatched = prefix === '' ? !(key in byName) : key !== 'result' && isStatus(value);
+          return isWatched && typeof value === 'object' && value !== null
+            ? watch(value, `${prefix}${key}.`)
+            : value;
+        },
+      });
+    return watch(this.view, '');
+  }
+}
+
+const AT_END_PATIENCE = 10_000;
+
+/** The most characters of the state in a reason. */
+const LONGEST = 240;
+
+/** A failed assertion or any other exception violates the property, unless Holds itself has rejected something. */
+function evidenceOfError(property: string, error: unknown): Evidence {
+  if (error instanceof ModelError)
+    throw new ModelError(`property "${property}": ${error.message}`, { cause: error.cause });
+  const { name = 'Error' } = Object(error);
+  const message = abbreviated(messageOf(error));
+  const reason = name === 'AssertionError' ? message : `it throws ${name}: ${message}`;
+  return { reason, stack: userFrames(error), hasThrown: true };
+}

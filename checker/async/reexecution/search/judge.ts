@@ -1,0 +1,99 @@
+import {
+  NO_HANG,
+  NO_OPEN_TRANSACTION,
+  NO_TASK_FAILURE,
+  type PropertyTest,
+} from '../../../language/model/monitor.ts';
+import type { Subject } from '../../../language/model/subject.ts';
+import type { Property } from '../../../language/property/property.ts';
+import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
+import type { Execution } from '../execution.ts';
+import { Endings, hangIn, openTransactionIn } from './endings.ts';
+import { type Evidence, Moment } from './evaluation.ts';
+
+/** A violation, or a witness that is reached. */
+export interface Decision extends Evidence {
+  readonly name: string;
+  readonly kind: 'invariant' | 'reachable';
+}
+
+/** Compares the end of an execution with those of serial executions. */
+interface Comparison {
+  evaluate(execution: Execution, moment: Moment): Evidence | undefined;
+}
+
+/** Evaluates the declared and the built-in properties in the executions of one search. */
+export class Judge {
+  readonly endings: Endings;
+  /** Whether any execution has come to a regular end, where `atEnd` is evaluated. */
+  hasSeenEnd = false;
+  readonly #properties: readonly Property<Subject>[];
+  readonly #serial: Comparison | undefined;
+
+  constructor(properties: readonly Property<Subject>[], serial: Comparison | undefined) {
+    this.#serial = serial;
+    this.#properties = properties;
+    this.endings = new Endings(properties.flatMap(testsOf));
+  }
+
+  /** @param isOpen whether a property is still to be decided */
+  async afterStep(
+    execution: Execution,
+    isOpen: (name: string) => boolean,
+  ): Promise<readonly Decision[]> {
+    const open = this.#properties.filter(({ name, atEnd }) => !atEnd && isOpen(name));
+    if (open.length === 0) return [];
+    const moment = await Moment.of(execution);
+    return open.flatMap((property): readonly Decision[] => {
+      const { name, kind } = property;
+      const evidence = moment.evaluate(property);
+      if (evidence === undefined) return [];
+      if (kind !== 'reachable') return [{ ...evidence, name, kind: 'invariant' }];
+      if (!evidence.hasThrown) return [{ ...evidence, name, kind }];
+      const reason = `property "${name}": ${evidence.reason}`;
+      return [{ ...evidence, reason, name: NO_EXCEPTION, kind: 'invariant' }];
+    });
+  }
+
+  /**
+   * The violations of an execution in which nothing more can happen.
+   * @param release lets the code of `atEnd` use the servers
+   */
+  async atEnd(execution: Execution, release: () => void): Promise<readonly Decision[]> {
+    const hang = hangIn(execution);
+    if (hang !== undefined) await execution.stage.quiescence.confirmHang('a task');
+    const transaction = hang === undefined ? openTransactionIn(execution) : undefined;
+    const moment = await Moment.of(execution);
+    const reads = new Set<string>();
+    const declared: Decision[] = [];
+    if (hang === undefined && transaction === undefined) {
+      this.hasSeenEnd = true;
+      // This comes first, because an `atEnd` may change the fakes.
+      const notSerial = this.#serial?.evaluate(execution, moment);
+      if (execution.stage.hasServers) release();
+      for (const property of this.#properties.filter(({ atEnd }) => atEnd)) {
+        const evaluate = () => moment.evaluateAtEnd(property, reads);
+        const evidence = property.serial
+          ? notSerial
+          : await execution.servers.confine(`atEnd "${property.name}"`, evaluate);
+        if (evidence) declared.push({ ...evidence, name: property.name, kind: 'invariant' });
+      }
+    }
+    // A failed task is the likely cause of whatever else is wrong.
+    return [
+      ...violation(NO_TASK_FAILURE, this.endings.note(execution, moment.view, reads)),
+      ...violation(NO_HANG, hang),
+      ...violation(NO_OPEN_TRANSACTION, transaction),
+      ...declared,
+    ];
+  }
+}
+
+const violation = (name: string, reason: string | undefined): readonly Decision[] =>
+  reason === undefined ? [] : [{ name, kind: 'invariant', reason }];
+
+function testsOf({ kind, predicate, atEnd }: Property<Subject>): readonly PropertyTest[] {
+  if (atEnd !== undefined || predicate.over !== 'state') return [];
+  const holds = (state: object) => predicate.holds(state, undefined) === true;
+  return [{ kind: kind === 'reachable' ? 'witness' : 'safety', holds }];
+}

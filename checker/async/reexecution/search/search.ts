@@ -1,0 +1,221 @@
+import type { ModelError } from '../../../language/errors.ts';
+import { NO_HANG } from '../../../language/model/monitor.ts';
+import { RandomChoices } from '../../../language/sources/random-choices.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { isInterrupted, noteProgress } from '../../../search/engine/limits/running-call.ts';
+import { secondsFromNow } from '../../../search/engine/limits/stopwatch.ts';
+import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
+import type { NamedMove } from '../move.ts';
+import { OwnChoices } from '../own-choices.ts';
+import type { Settings } from '../program.ts';
+import type { Session } from '../session.ts';
+import { Divergence, PrefixGuide, SavedGuide } from './guides.ts';
+import { type Decision, Judge } from './judge.ts';
+import { type Recording, resultOf } from './recording.ts';
+import { ATTEMPTS, notRepeatable, Runner } from './runner.ts';
+import { type Choice, Schedules } from './schedules.ts';
+import { SerialOutcomes } from './serial.ts';
+
+/** A decision whose execution has not been repeated yet. */
+interface Found {
+  readonly decision: Decision;
+  readonly last: Choice | undefined;
+  readonly recording: Recording;
+}
+
+/** The seconds between two reports of progress. */
+const PROGRESS_INTERVAL = 0.2;
+
+/** A server that chooses among waiting statements may rarely repeat its choice. */
+const ATTEMPTS_WITH_SERVER = 100;
+
+/** One search over the schedules of a program. */
+export class ScheduleSearch {
+  readonly judge: Judge;
+  readonly serial: SerialOutcomes | undefined;
+  readonly runner: Runner;
+  schedules: Schedules;
+  readonly choices: RandomChoices | OwnChoices;
+  /** The violations and the reached witnesses, each with its trace. */
+  readonly decided = new Map<string, PropertyResult>();
+  /** How often each budget was spent. */
+  readonly faults = new Map<string, number>();
+  executions = 0;
+  steps = 0;
+  depth = 0;
+  stopped: Stop | undefined;
+  readonly #configuration: Configuration;
+  readonly #options: SearchOptions;
+  readonly #hasServers: boolean;
+  readonly #preemptions: number;
+
+  constructor(
+    session: Session,
+    configuration: Configuration,
+    settings: Settings,
+    options: SearchOptions,
+  ) {
+    const { interruptions, answers } = settings;
+    const ignore = configuration.properties.find(({ serial }) => serial)?.serial?.ignore;
+    this.serial = ignore && new SerialOutcomes(session, settings, ignore);
+    this.judge = new Judge(configuration.properties, this.serial);
+    this.runner = new Runner(session, this.judge, answers);
+    this.schedules = new Schedules(interruptions);
+    this.#preemptions = interruptions;
+    this.choices = session.hasServers ? new OwnChoices() : new RandomChoices();
+    this.#configuration = configuration;
+    this.#options = options;
+    this.#hasServers = session.hasServers;
+  }
+
+  /** Whether a violation has ended the search. A variant is searched until it violates the property that it names. */
+  get isOver(): boolean {
+    const { violates } = this.#configuration;
+    return [...this.decided.values()].some(
+      ({ name, status }) =>
+        status === 'violated' &&
+        (this.#endsAll(name) || (!this.#options.keepGoing && (violates ?? name) === name)),
+    );
+  }
+
+  /** Tasks that hang keep the connections that they have borrowed, so nothing can be repeated after them. */
+  #endsAll = (property: string): boolean => this.#hasServers && property === NO_HANG;
+
+  async run(): Promise<void> {
+    const seconds = secondsFromNow();
+    if (this.#hasServers) await this.#warmUp();
+    await this.#collectSerialOutcomes(seconds);
+    if (this.stopped !== undefined) return;
+    for (let shown = 0; this.schedules.size > 0 && !this.isOver; ) {
+      this.stopped = this.#limitAfter(seconds());
+      if (this.stopped !== undefined) return;
+      await this.#explore(this.schedules.take());
+      if (!this.isOver && this.runner.sharing.update())
+        this.schedules = new Schedules(this.#preemptions);
+      if (seconds() - shown < PROGRESS_INTERVAL) continue;
+      shown = seconds();
+      this.#showProgress(shown);
+    }
+  }
+
+  /** Runs only one schedule, with the code's own output. If it shows nothing at first, cold connections may have changed its steps. */
+  async replay(schedule: readonly string[]): Promise<void> {
+    await this.#collectSerialOutcomes(secondsFromNow());
+    if (this.stopped !== undefined) return;
+    for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {
+      const moves = await this.runner.run({
+        ...{ guide: new SavedGuide(schedule), isRecorded: true, isOpen: this.#isOpen },
+        mode: { isLogged: true, isSilent: attempt > 0 },
+        isExplained: true,
+        onDecision: (decision, recording) => {
+          this.#decide(decision, recording);
+          return this.#endsAll(decision.name);
+        },
+      });
+      if (attempt === 0 && !(moves instanceof Divergence)) this.#count(moves);
+    }
+  }
+
+  async #collectSerialOutcomes(seconds: () => number): Promise<void> {
+    if (this.isOver) return;
+    await this.serial?.collect(() => {
+      this.stopped = this.#limitAfter(seconds());
+      return this.stopped !== undefined;
+    });
+  }
+
+  /** Modules load, pools connect and drivers fill their caches in an execution that does not count. */
+  async #warmUp(): Promise<void> {
+    await this.runner.run({
+      ...{ guide: new SavedGuide([]), isRecorded: true, isOpen: this.#endsAll },
+      mode: { isLogged: true, isSilent: true },
+      onDecision: (decision, recording) => {
+        this.executions++;
+        this.#decide(decision, recording);
+        return true;
+      },
+    });
+  }
+
+  async #explore(prefix: Choice | undefined): Promise<void> {
+    for (let attempt = 1; !this.isOver; attempt++) {
+      const guide = new PrefixGuide(prefix, this.schedules);
+      const found = new Map<string, Found>();
+      const moves = await this.runner.run({
+        ...{ guide, isRecorded: false, isOpen: (name) => this.#isOpen(name) && !found.has(name) },
+        mode: { isLogged: this.#hasServers, isSilent: true, choices: this.choices },
+        onDecision: (decision, recording) => {
+          found.set(decision.name, { decision, recording, last: guide.last });
+          const isWanted = (this.#configuration.violates ?? decision.name) === decision.name;
+          return decision.kind === 'invariant' && isWanted && !this.#options.keepGoing;
+        },
+      });
+      for (const one of found.values()) await this.#confirm(one, found);
+      if (moves instanceof Divergence) {
+        if (attempt < ATTEMPTS) continue;
+        if (moves.isByServer) return;
+        throw notRepeatable(moves.message);
+      }
+      this.#count(moves);
+      if (!guide.hasStrayed) return;
+    }
+  }
+
+  /** Repeats the execution that has decided a property, and this time records its states. */
+  async #confirm({ decision, last, recording }: Found, all: ReadonlyMap<string, Found>) {
+    const { name } = decision;
+    if ([...all.keys()].some(this.#endsAll)) return this.#decide(decision, recording);
+    for (let attempt = 1; !this.decided.has(name); attempt++) {
+      const moves = await this.runner.run({
+        ...{ guide: new PrefixGuide(last), isRecorded: true },
+        mode: { isLogged: true, isSilent: true },
+        isExplained: decision.kind !== 'reachable',
+        isOpen: (other) => other === name || (decision.hasThrown === true && this.#isOpen(other)),
+        onDecision: (again, recorded) => {
+          if (again.name === name) this.#decide(again, recorded);
+          return again.name === name;
+        },
+      });
+      const isByServer = moves instanceof Divergence && moves.isByServer;
+      if (this.decided.has(name) || attempt < (isByServer ? ATTEMPTS_WITH_SERVER : ATTEMPTS))
+        continue;
+      if (isByServer) return this.#decide(decision, recording);
+      throw moves instanceof Divergence ? notRepeatable(moves.message) : notConfirmed(decision);
+    }
+  }
+
+  readonly #isOpen = (name: string): boolean => !this.decided.has(name);
+
+  #decide(decision: Decision, recording: Recording): void {
+    this.decided.set(decision.name, resultOf(this.#configuration, decision, recording));
+  }
+
+  #count(moves: readonly NamedMove[]): void {
+    this.executions++;
+    this.steps += moves.length;
+    this.depth = Math.max(this.depth, moves.length);
+    for (const { budget } of moves)
+      if (budget !== undefined) this.faults.set(budget, (this.faults.get(budget) ?? 0) + 1);
+  }
+
+  #limitAfter(seconds: number): Stop | undefined {
+    const { limits, signal } = this.#options;
+    noteProgress();
+    if (signal !== undefined && (signal.aborted || isInterrupted())) return 'interrupted';
+    if (seconds >= (limits.seconds ?? Infinity)) return 'time';
+    return this.executions >= (limits.states ?? Infinity) ? 'states' : undefined;
+  }
+
+  #showProgress(seconds: number): void {
+    const { executions, steps, depth, schedules } = this;
+    this.#options.onProgress?.({
+      ...{ seconds, states: executions, transitions: steps, depth, megabytes: 0 },
+      ...{ frontier: schedules.size, completedCost: schedules.completedCost },
+    });
+  }
+}
+
+const notConfirmed = ({ name, kind, reason }: Decision): ModelError =>
+  notRepeatable(
+    `"${name}" was ${kind === 'reachable' ? 'reached' : 'violated'} (${reason}), but not in the repetition.`,
+  );

@@ -1,0 +1,350 @@
+import { ModelError } from '../../language/errors.ts';
+import type { Connection, Request, Response } from '../servers/contract.ts';
+import { abandonedRequest } from '../servers/sessions/findings.ts';
+import { clipped, inCall, shortStatement } from '../tasks/step-text.ts';
+import { type Actor, FATE_TEXTS, FATES, type Fate, fatefulMoves, type Move } from './move.ts';
+import { findRecipient } from './recipient.ts';
+import type { Scene } from './scene.ts';
+import { type Line, WAITS } from './step-log.ts';
+import type { Task } from './task.ts';
+
+/** Drivers reconnect within this many milliseconds, during which the other tasks would not stand still. */
+const RECONNECT = 250;
+
+/** The moves in which requests reach real servers, and responses and messages reach their clients. */
+export class ServerMoves {
+  /** Whether the last step has released a lock for which several statements waited, so that the server has chosen among them. */
+  hasServerChosen = false;
+  readonly #scene: Scene;
+  readonly #actors = new WeakMap<Request<Task>, Actor>();
+  /** Cancels the timeout of each blocking command. */
+  readonly #timeouts = new Map<Connection<Task>, () => void>();
+  readonly #expired: Connection<Task>[] = [];
+  #waiters: readonly Connection<Task>[] = [];
+  /** The connection whose commit or response the last step has delayed as a detour. */
+  #justDeferred: Connection<Task> | undefined;
+  /** The requests whose responses are late only so that a message can overtake them. */
+  readonly #awaitingMessage = new Set<Request<Task>>();
+  /** The abandoned statements that the server goes on with. */
+  readonly #lingering = new Map<Connection<Task>, () => void>();
+  /** The lines about each connection's present statement. */
+  readonly #lines = new Map<Connection<Task>, readonly Line[]>();
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  beginStep(): void {
+    this.#justDeferred = undefined;
+    this.#waiters = this.#scene.servers.connections.filter(
+      ({ pending }) => pending?.response === undefined && pending?.blockers.length,
+    );
+  }
+
+  endStep(): void {
+    const waiters = this.#waiters;
+    this.hasServerChosen = waiters.length > 1 && waiters.some(({ pending }) => pending?.response);
+    if (this.hasServerChosen) this.#scene.caveats.add(SERVER_CHOOSES);
+    for (const [connection, logEnd] of this.#lingering)
+      if (!connection.isAbandoned && this.#lingering.delete(connection)) logEnd();
+    for (const [connection, cancel] of this.#timeouts) {
+      if (connection.pending !== undefined && connection.pending.response === undefined) continue;
+      cancel();
+      this.#timeouts.delete(connection);
+    }
+  }
+
+  /** Ends the blocking commands whose timers have fired, and returns whether there were any. */
+  async endExpiredWaits(): Promise<boolean> {
+    const expired = this.#expired.splice(0);
+    for (const connection of expired)
+      if (connection.pending && !connection.pending.response) await connection.timeOut();
+    return expired.length > 0;
+  }
+
+  /** Attributes new requests to the running calls. @throws ModelError if tasks that may crash turn out to share a client */
+  noteRequests(): void {
+    const { servers, current } = this.#scene;
+    for (const connection of servers.connections) {
+      const { queue, server } = connection;
+      const names = new Set(queue.flatMap(({ task }) => (task && !task.isDown ? task.name : [])));
+      if (names.size > 1) {
+        this.#noteSharing(`share a connection to ${server}`);
+        this.#noteQueue(connection);
+      }
+      for (const request of queue) {
+        const { task } = request;
+        if (task === undefined || this.#actors.has(request)) continue;
+        this.#actors.set(request, { task, call: task.call });
+        if (current === undefined || current.task === task || task.isDown) continue;
+        this.#noteSharing('wait for each other in memory, for example in a pool');
+        this.#scene.stage.mode.sharing?.note(server, false);
+      }
+    }
+  }
+
+  #noteQueue(shared: Connection<Task>): void {
+    const { servers, stage } = this.#scene;
+    const isOther = (one: Connection<Task>) =>
+      one !== shared && one.server === shared.server && one.user?.stage === stage;
+    stage.mode.sharing?.note(shared.server, servers.connections.some(isOther));
+  }
+
+  /** A crash keeps the task's connections for its next incarnation, so their statements cannot go on. */
+  noteCrash(task: Task): void {
+    if (!this.#scene.hasBudget('restart')) return;
+    for (const connection of this.#scene.servers.connections) {
+      const request = connection.pending?.request;
+      if (request?.task === task && connection.waitsToCommit && !connection.isAbandoned)
+        connection.warn(abandonedRequest(request, 'crashed while it waited for a lock in'));
+    }
+  }
+
+  #noteSharing(how: string): void {
+    if (this.#scene.hasBudget('crash'))
+      throw new ModelError(
+        `a task cannot crash alone, because the tasks ${how}. Give each task its own clients, or make the tasks requests of one server.`,
+      );
+    this.#scene.caveats.add(`The tasks ${how}, so the verdict is about a single process.`);
+  }
+
+  /** What a server must decide before anything else happens. */
+  choices(): readonly Move[] {
+    const abandoned = this.#scene.servers.connections.filter(
+      (one) => one.isAbandoned && !this.#lingering.has(one),
+    );
+    if (abandoned.length === 0) return this.#victims();
+    return abandoned.flatMap((one) => this.#fatesOfAbandoned(one)).toSorted(byShape);
+  }
+
+  /** PostgreSQL notices that the client of a waiting statement has gone only if it is configured to check. */
+  #fatesOfAbandoned(connection: Connection<Task>): readonly Move[] {
+    const request = connection.pending?.request;
+    const actor = request && this.#actorOf(request);
+    if (request === undefined || actor === undefined) return [];
+    const text = shortStatement(request.text);
+    const linger = () => {
+      this.#log(actor, `has no connection any more, but ${text} still waits`);
+      this.#lingering.set(connection, () => this.#log(actor, `the abandoned ${text} ends`));
+    };
+    const choice = (variant: string, decide: () => unknown): Move => {
+      const take = () => {
+        this.#waiters = [];
+        this.#scene.switchTo(undefined);
+        return decide();
+      };
+      return { actor, kind: 'choice', variant, shape: request.shape, take };
+    };
+    return [
+      { ...choice('aborted', () => connection.abort()), isImplied: true },
+      choice('still-waiting', linger),
+    ];
+  }
+
+  /** PostgreSQL would abort the transaction whose timer runs out first. Here each member of the cycle is tried. */
+  #victims(): readonly Move[] {
+    const moves = this.#scene.servers.deadlocked().flatMap((connection): readonly Move[] => {
+      const request = connection.pending?.request;
+      const actor = request && this.#actorOf(request);
+      if (request === undefined || actor === undefined) return [];
+      const take = async () => {
+        this.#waiters = [];
+        await connection.abortAsVictim();
+        await this.#scene.settle();
+        await this.#arrive(connection, actor, 'is the victim of a deadlock');
+      };
+      return [{ actor, kind: 'choice', variant: 'victim', shape: request.shape, take }];
+    });
+    return moves.toSorted(byShape);
+  }
+
+  /** Which connection of a pool a task gets varies, so the moves are ordered by their statements. */
+  moves(): readonly Move[] {
+    return this.#scene.servers.connections
+      .flatMap((one) => [...this.#sends(one), ...this.#returns(one), ...this.#messages(one)])
+      .toSorted(byShape);
+  }
+
+  #sends(connection: Connection<Task>): readonly Move[] {
+    const { next: request, canDeferCommit, hasDeferredCommit } = connection;
+    const actor = request && this.#actorOf(request);
+    if (request === undefined || actor === undefined) return [];
+    const { shape } = request;
+    const send = async (fate?: Fate, isDeferred = false) => {
+      if (!hasDeferredCommit) this.#lines.delete(connection);
+      await connection.send(isDeferred);
+      await this.#scene.settle();
+      // A driver that prepares a statement first sends its parameters in a second request.
+      const { text } = connection.pending?.request ?? request;
+      await this.#arrive(connection, actor, shortStatement(text), fate, request);
+      if (isDeferred) this.#justDeferred = connection;
+    };
+    const lose = () => {
+      this.#log(actor, `${shortStatement(request.text)} is lost`);
+      return this.#drop(connection, actor.task);
+    };
+    const endsDetour = hasDeferredCommit && connection === this.#justDeferred;
+    const direct: Move = { actor, shape, kind: 'progress', endsDetour, take: send };
+    const moves: Move[] = [
+      direct,
+      ...fatefulMoves(actor, shape, FATES.filter(this.#scene.hasBudget), send),
+      { actor, shape, kind: 'fault', budget: 'loss', variant: 'lost', take: lose },
+    ];
+    const defer = () => send(undefined, true);
+    if (canDeferCommit && this.#hasRivals(actor, connection))
+      moves.push({ actor, shape, kind: 'detour', variant: 'uncommitted', take: defer });
+    const mayBeLate = this.#scene.stage.mode.sharing?.allowsLate(connection.server);
+    const delays = mayBeLate && this.#hasRivals(actor, connection) ? undefined : direct;
+    const delay = async () => {
+      await send('delay');
+      if (!connection.pending?.response) return;
+      if (delays) this.#awaitingMessage.add(request);
+      else this.#justDeferred = connection;
+    };
+    return [...moves, { actor, shape, kind: 'detour', variant: 'overtaken', delays, take: delay }];
+  }
+
+  /** Whether any other statement could run before this one commits. */
+  #hasRivals({ task }: Actor, connection: Connection<Task>): boolean {
+    const { tasks, servers } = this.#scene;
+    return (
+      tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
+      task.idleCalls.length + task.unfinishedCalls.length > 1 ||
+      (this.#scene.hasBudget('duplication') && tasks.some(({ hasBegun }) => !hasBegun)) ||
+      servers.connections.some((other) => other !== connection && (other.next ?? other.pending))
+    );
+  }
+
+  #returns(connection: Connection<Task>): readonly Move[] {
+    const { request, response } = connection.pending ?? {};
+    const actor = request && this.#actorOf(request);
+    if (!request || !actor || !response || actor.task.isDown) return [];
+    const shape = `the response to ${request.shape}`;
+    const endsDetour = connection === this.#justDeferred || this.#awaitingMessage.has(request);
+    const take = (fate?: Fate) => this.#arrive(connection, actor, 'resumes', fate);
+    return [
+      { actor, shape, kind: 'progress', endsDetour, take },
+      ...fatefulMoves(actor, shape, ['crash', 'loss'], take),
+    ];
+  }
+
+  #messages(connection: Connection<Task>): readonly Move[] {
+    const { message, user } = connection;
+    const { tasks, stage } = this.#scene;
+    // A connection that subscribed before the check belongs to no task.
+    const task = user?.stage === stage ? user : tasks.find(({ isDown }) => !isDown);
+    if (message === undefined || task === undefined || task.isDown) return [];
+    const actor = { task, call: task.call };
+    const take = () => {
+      this.#awaitingMessage.clear();
+      this.#log(actor, `receives ${clipped(message.text, 110)}`);
+      task.run(() => connection.deliverMessage(task));
+    };
+    return [{ actor, kind: 'progress', variant: 'message', shape: 'receives a message', take }];
+  }
+
+  async #arrive(
+    connection: Connection<Task>,
+    actor: Actor,
+    text: string,
+    fate?: Fate,
+    sent?: Request<Task>,
+  ) {
+    const { pending, server } = connection;
+    const response = pending?.response;
+    const outcome = pending && !response ? waitText(pending.blockers) : (response?.text ?? '');
+    this.#scene.observe(response?.shape ?? 'waits');
+    const line = `${text} ${response?.rows ? outcome : clipped(outcome, 120)}`.trim();
+    this.#log(actor, line + (fate === undefined ? '' : FATE_TEXTS[fate]));
+    const lines = [
+      ...(this.#lines.get(connection) ?? []),
+      ...this.#scene.stage.log.lines.slice(-1),
+    ];
+    this.#lines.set(connection, lines);
+    const [last, request] = [lines.at(-1), sent ?? pending?.request];
+    if (last && request) {
+      last.statement = { ...request, server, rows: response?.rows };
+      last.incident = incidentOf(pending);
+    }
+    if (fate === 'crash') await this.#scene.crash(actor.task);
+    else if (fate === 'loss') await this.#drop(connection, actor.task);
+    else if (response === undefined) this.#startTimeout(connection, actor.task);
+    else if (fate === undefined) await this.#deliver(connection, actor.task, lines);
+  }
+
+  /** Corrects the trace if another task turns out to have issued the statement. Its moves keep their names. */
+  async #deliver(
+    connection: Connection<Task>,
+    sender: Task,
+    lines: readonly Line[],
+  ): Promise<void> {
+    const deliver = () => sender.run(() => connection.deliver());
+    if (!this.#scene.stage.mode.isTraced && !this.#mayHaveQueued()) return deliver();
+    return findRecipient(deliver, (issuer) => {
+      if (issuer === sender || issuer.stage !== sender.stage) return;
+      for (const line of lines) {
+        line.lane = issuer.name;
+        if (line.statement) line.statement = { ...line.statement, origin: undefined };
+      }
+      this.#noteQueue(connection);
+    });
+  }
+
+  /** Whether an unfinished task seems to have no request. Looking for the recipient of every response would be slow. */
+  #mayHaveQueued(): boolean {
+    const { servers, tasks } = this.#scene;
+    const senders = servers.connections.map(
+      ({ pending, queue }) => (pending?.request ?? queue[0])?.task,
+    );
+    return tasks.some((task) => task.isActive && !senders.includes(task));
+  }
+
+  #startTimeout(connection: Connection<Task>, { host: { timers } }: Task): void {
+    const timeout = connection.pending?.request.timeout ?? Infinity;
+    if (timeout === Infinity) return;
+    const id = timers.start('timeout', () => this.#expired.push(connection), timeout);
+    this.#timeouts.set(connection, () => timers.stop(id));
+  }
+
+  async #drop(connection: Connection<Task>, task: Task): Promise<void> {
+    task.hasLostConnection = true;
+    const { timers } = task.host;
+    const earlier = timers.pending();
+    await connection.drop(task);
+    await this.#scene.settle();
+    for (const [id, { wait }] of timers.pending())
+      if (!earlier.has(id) && wait <= RECONNECT) task.run(() => timers.fire(id));
+  }
+
+  /** Logs a request that passes without a step of its own. */
+  logPassed(request: Request<Task>, response: Response): void {
+    const actor = this.#actorOf(request);
+    if (actor !== undefined && !actor.task.isDown)
+      this.#log(actor, clipped(`${request.text} ${response.text}`, 110));
+  }
+
+  #actorOf(request: Request<Task>): Actor | undefined {
+    const { task } = request;
+    return this.#actors.get(request) ?? (task && { task, call: task.call });
+  }
+
+  #log({ task, call }: Actor, text: string): void {
+    this.#scene.stage.log.add(task.name, () => inCall(call, text));
+  }
+}
+
+const SERVER_CHOOSES =
+  'When several statements waited for one lock, PostgreSQL chose the next one, and only the choices that it made were explored.';
+
+const byShape = (one: Move, other: Move): number =>
+  Number(one.shape > other.shape) - Number(one.shape < other.shape);
+
+function incidentOf(pending: Connection<Task>['pending']): string | undefined {
+  if (pending?.response) return pending.response.text.startsWith('✗') ? 'fails' : undefined;
+  return pending?.blockers.length ? WAITS : undefined;
+}
+
+function waitText(blockers: readonly Connection<Task>[]): string {
+  const names = [...new Set(blockers.flatMap(({ user }) => user?.name ?? []))].sort();
+  return names.length === 0 ? '→ waits' : `→ waits for ${names.join(' and ')}`;
+}

@@ -1,0 +1,199 @@
+import type { Finding } from '../../language/findings/finding.ts';
+import { requireGlobals } from '../runtime/globals.ts';
+import {
+  currentOwner,
+  endLiveContexts,
+  HOLDS,
+  resolveOwnersWith,
+  runAs,
+} from '../runtime/live-context.ts';
+import { builtIn, shared } from '../runtime/shared.ts';
+import type { Scheduler, Servers } from '../servers/contract.ts';
+import { redirectAgents } from '../servers/http/agents.ts';
+import { redirectDispatcher } from '../servers/http/dispatcher.ts';
+import { openServers } from '../servers/server.ts';
+import { sockets } from '../servers/sockets.ts';
+import type { WaitLimit } from '../servers/waiting.ts';
+import { Execution } from './execution.ts';
+import { LiveFakes } from './live-fakes.ts';
+import type { Program, World } from './program.ts';
+import { Quiescence } from './quiescence.ts';
+import { type Mode, type Owner, Stage } from './stage.ts';
+import { Task } from './task.ts';
+import { createWorld, guardAgainstReuse, type Replaced, replaceImports } from './world.ts';
+
+/** Re-execution takes over the sockets and the async contexts of the process, so its checks take turns. */
+const turns = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
+
+/** Opens the servers of a program, and closes them when `use` has ended in any way. */
+export function withSession<Result>(
+  program: Program,
+  limit: WaitLimit,
+  use: (session: Session) => Promise<Result>,
+): Promise<Result> {
+  const result = limit
+    .awaitTurn('another check in this process', turns.last)
+    .then(() => runAs(HOLDS, () => Session.run(program, limit, use)).finally(endLiveContexts));
+  turns.last = Promise.allSettled([turns.last, result]).then(ignore);
+  return result;
+}
+
+const ignore = (): void => {};
+
+/** Runs the executions of one check, one after the other, and tells the runtime and the tap whose code is running. */
+export class Session {
+  readonly hasServers: boolean;
+  readonly #program: Program;
+  readonly #world: Opened;
+  readonly #present: Present;
+
+  private constructor(program: Program, world: Opened, present: Present) {
+    this.#program = program;
+    this.hasServers = world.hasServers;
+    this.#world = world;
+    this.#present = present;
+  }
+
+  static async run<Result>(
+    program: Program,
+    limit: WaitLimit,
+    use: (session: Session) => Promise<Result>,
+  ): Promise<Result> {
+    requireGlobals();
+    redirectAgents();
+    redirectDispatcher();
+    const members = createWorld(program);
+    const replaced = replaceImports(program, members.fakes);
+    const hasServers = Object.keys(members.servers).length > 0;
+    const rejectReused = guardAgainstReuse(members.fakes);
+    const present = new Present();
+    limit.progress = () => `${present.executions} ${present.execution?.schedule.length}`;
+    const servers = await openServers(members.servers, present, limit);
+    const leave = present.enter();
+    try {
+      return await use(
+        new Session(program, { servers, hasServers, replaced, rejectReused }, present),
+      );
+    } finally {
+      leave();
+      await servers.close();
+    }
+  }
+
+  /** What the servers have found in all executions so far. */
+  get findings(): readonly Finding[] {
+    return this.servers.findings;
+  }
+
+  get servers(): Servers<Task> {
+    return this.#world.servers;
+  }
+
+  /** Lets `drive` take the moves of a new execution, and then restores the servers. */
+  execute<Result>(mode: Mode, drive: (execution: Execution) => Promise<Result>): Promise<Result> {
+    return this.#world.servers.watch(() => this.#execute(mode, drive));
+  }
+
+  async #execute<Result>(mode: Mode, drive: (execution: Execution) => Promise<Result>) {
+    const present = this.#present;
+    const stage = new Stage(mode, present.quiescence, this.hasServers);
+    present.quiescence.hasUnseenWork = false;
+    present.executions++;
+    present.stage = stage;
+    try {
+      const fakes = new LiveFakes(this.#program, stage, this.#world.replaced);
+      this.#world.rejectReused(fakes.byName);
+      present.execution = new Execution(this.#program, stage, this.#world.servers, fakes);
+      this.#world.servers.clock.origin = stage.origin + stage.time;
+      this.#world.servers.hold();
+      return await drive(present.execution);
+    } finally {
+      present.stage = stage;
+      try {
+        await present.execution?.abandon();
+      } finally {
+        present.stage = present.execution = undefined;
+        stage.discard();
+        await this.#world.servers.restore();
+      }
+    }
+  }
+
+  /** Lets all code use the servers and the real clock, as `atEnd` does. */
+  release(): void {
+    this.#present.stage = undefined;
+    this.#world.servers.release();
+  }
+}
+
+interface Opened {
+  readonly servers: Servers<Task>;
+  readonly hasServers: boolean;
+  readonly replaced: Replaced;
+  readonly rejectReused: (fakes: World) => void;
+}
+
+/** The execution that is running, as the runtime and the tap see it. */
+class Present implements Scheduler<Task> {
+  /** Undefined while no code is under the scheduler's control. */
+  stage: Stage | undefined;
+  execution: Execution | undefined;
+  executions = 0;
+  readonly quiescence = new Quiescence((error) => this.stage?.refuse(error));
+  readonly onActivity = this.quiescence.noteEvent;
+
+  /** Takes control of the process, and returns the function that gives it back. */
+  enter(): () => void {
+    resolveOwnersWith(this.#resolve);
+    this.quiescence.start();
+    const net = builtIn?.('node:net');
+    const undo = net ? [net.Socket, net.Server].map(({ prototype }) => this.#adopt(prototype)) : [];
+    return () => {
+      for (const restore of undo) restore();
+      this.quiescence.stop();
+      resolveOwnersWith(undefined);
+    };
+  }
+
+  /** Pools outlive executions, so the context of an earlier one may continue. It then works for the task whose step this is. */
+  readonly #resolve = (owner: unknown): Owner | undefined => {
+    if (this.stage === undefined || typeof owner !== 'object' || owner === null) return undefined;
+    return isOwnerIn(owner, this.stage) ? owner : this.execution?.lastTask;
+  };
+
+  /** The events of sockets and HTTP servers that were opened before the check have no owner, but tasks cause those that they can reach. */
+  #adopt(prototype: object): () => void {
+    const own = Reflect.getOwnPropertyDescriptor(prototype, 'emit');
+    const emit = Reflect.get(prototype, 'emit');
+    const taskOfStep = () => (this.stage && !currentOwner() ? this.execution?.lastTask : undefined);
+    const value = function (this: unknown, ...args: readonly unknown[]) {
+      const task = taskOfStep();
+      const run = () => Reflect.apply(emit, this, args);
+      return task === undefined || sockets.interceptor?.isForeign?.(this)
+        ? run()
+        : runAs(task, run);
+    };
+    Reflect.defineProperty(prototype, 'emit', { value, configurable: true, writable: true });
+    return () => {
+      if (own === undefined) Reflect.deleteProperty(prototype, 'emit');
+      else Reflect.defineProperty(prototype, 'emit', own);
+    };
+  }
+
+  acting(): Task | undefined {
+    const owner = this.#resolve(currentOwner());
+    return owner === undefined || owner instanceof Task ? owner : this.execution?.lastTask;
+  }
+
+  origin = () => this.stage?.mode.origins?.ofRequest();
+
+  runAs<Result>(task: Task | undefined, code: () => Result): Result {
+    return runAs(task ?? HOLDS, code);
+  }
+
+  readonly onPassed: Scheduler<Task>['onPassed'] = (request, response) =>
+    this.execution?.serverMoves.logPassed(request, response);
+}
+
+const isOwnerIn = (owner: object, stage: Stage): owner is Owner =>
+  Reflect.get(owner, 'stage') === stage;

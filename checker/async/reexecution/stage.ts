@@ -1,0 +1,117 @@
+import type { ModelError } from '../../language/errors.ts';
+import type { RandomChoices } from '../../language/sources/random-choices.ts';
+import { HOLDS, runAs } from '../runtime/live-context.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import { builtIn } from '../runtime/shared.ts';
+import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
+import type { Origin } from '../servers/contract.ts';
+import { isCalledByUser } from './own-choices.ts';
+import type { Quiescence } from './quiescence.ts';
+import type { Sharing } from './sharing.ts';
+import { StepLog } from './step-log.ts';
+
+/** How one execution is run. */
+export interface Mode {
+  /** Whether the steps are described, for a trace. */
+  readonly isLogged: boolean;
+  /** Whether the code's output is hidden. */
+  readonly isSilent: boolean;
+  /** Whether a task begins only when no other is running. */
+  readonly isSerial?: boolean;
+  /** Whether the code gets other random numbers and a later time than in all other executions. */
+  readonly isVaried?: boolean;
+  /** Whether the log is known to become a trace. */
+  readonly isTraced?: boolean;
+  /** Is set if the statements of the execution are explained, which is slow. */
+  readonly origins?: { ofRequest(): Origin } | undefined;
+  /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
+  readonly sharing?: Sharing;
+  /** Notes the random choices of the code. */
+  readonly choices?: Pick<RandomChoices, 'note'> | undefined;
+}
+
+/** Code that runs in an execution: a task, or a call of a fake. */
+export interface Owner extends Runtime {
+  readonly stage: Stage;
+}
+
+/** Changes timestamps in seconds as well as those in milliseconds. */
+const VARIED_START = 1001;
+
+const timerFunctions = () => [
+  setTimeout,
+  setInterval,
+  AbortSignal.timeout,
+  builtIn?.('node:timers').setTimeout,
+  builtIn?.('node:timers/promises').setTimeout,
+];
+
+/** What the tasks and fakes of one execution share: the clock, the log, and the first reason to reject the code. */
+export class Stage {
+  readonly log: StepLog;
+  readonly mode: Mode;
+  readonly quiescence: Quiescence;
+  readonly hasServers: boolean;
+  /** Beside servers, the clock starts at the real date, because code compares it with theirs. */
+  readonly origin = runAs(HOLDS, Date.now);
+  /** The virtual milliseconds that have passed. */
+  time: number;
+  /** The value of `time` when the execution began. */
+  readonly start: number;
+  refusal: ModelError | undefined;
+  readonly #hosts: VirtualHost[] = [];
+  readonly #isOwn = new Map<number, () => boolean>();
+  #timers = 0;
+
+  constructor(mode: Mode, quiescence: Quiescence, hasServers: boolean) {
+    this.mode = mode;
+    this.quiescence = quiescence;
+    this.hasServers = hasServers;
+    this.log = new StepLog(mode.isLogged);
+    this.time = this.start = mode.isVaried ? VARIED_START : 0;
+  }
+
+  readonly refuse = (error: ModelError): void => {
+    this.refusal ??= error;
+  };
+
+  /**
+   * Creates the timers, the clock and the random numbers of a process.
+   * @param callOf labels each new timer
+   */
+  newHost(seed: string, callOf: () => string): VirtualHost {
+    const { choices, isVaried } = this.mode;
+    const options: HostOptions = {
+      seed: isVaried ? `varied ${seed}` : seed,
+      time: () => this.time,
+      origin: this.hasServers ? this.origin : undefined,
+      identify: (kind) => {
+        this.quiescence.noteEvent();
+        if (this.hasServers && kind !== 'immediate')
+          this.#isOwn.set(this.#timers, isCalledByUser(timerFunctions()));
+        return [this.#timers++, callOf()];
+      },
+      ...(choices && { onChoice: choices.note }),
+    };
+    const host = new VirtualHost(options);
+    this.#hosts.push(host);
+    return host;
+  }
+
+  /** Beside servers: whether the user's code has started this timer itself, and not a driver or another package. */
+  isOwnTimer = (id: number): boolean => this.#isOwn.get(id)?.() === true;
+
+  get hasReadDate(): boolean {
+    return this.#hosts.some(({ hasReadDate }) => hasReadDate);
+  }
+
+  /** The hooks of the runtime, for an owner that answers `fetch` in its own way. */
+  hooks(fetch: (request: Request) => Promise<Response>): NonNullable<Runtime['live']> {
+    const { refuse, mode, quiescence } = this;
+    return { fetch, refuse, isSilent: mode.isSilent, noteMessage: quiescence.noteUnseenWork };
+  }
+
+  discard(): void {
+    for (const host of this.#hosts) host.discard();
+  }
+}

@@ -1,0 +1,50 @@
+import type { StateForm } from '../../search/semantics/transition.ts';
+import type { Footprint, Request, Response } from '../servers/contract.ts';
+
+/** One step of a trace. */
+export interface Line {
+  /** The task in whose lane it is drawn; undefined for the clock. */
+  lane: string | undefined;
+  text: string;
+  /** The state afterwards, if it was recorded. */
+  state?: StateForm;
+  /** The request of the task that takes the step, and whether that has more to do. */
+  call?: string;
+  isUnfinished?: boolean;
+  /** Says that it waits, fails, or suffers a fault. */
+  incident?: string | undefined;
+  statement?: Omit<Request, 'task'> & {
+    readonly server: string;
+    readonly rows: Response['rows'];
+    footprint?: Footprint | undefined;
+  };
+}
+
+export const BEGINS = 'begins';
+export const WAITS = 'waits for a lock';
+
+/** The readable log of one execution. Its lines are formatted only if it is enabled. */
+export class StepLog {
+  readonly lines: Line[] = [];
+  readonly #isEnabled: boolean;
+
+  constructor(isEnabled: boolean) {
+    this.#isEnabled = isEnabled;
+  }
+
+  /** Adds a step. A task's first step replaces the line that only says that it begins. */
+  add(lane: string | undefined, text: () => string): void {
+    if (!this.#isEnabled) return;
+    const last = this.lines.at(-1);
+    if (last?.lane === lane && last?.text === BEGINS) this.lines.pop();
+    this.lines.push({ lane, text: text() });
+  }
+
+  /** Adds a consequence to the last step if that is in the same lane, and otherwise a step. */
+  append(lane: string, text: () => string): void {
+    if (!this.#isEnabled) return;
+    const last = this.lines.at(-1);
+    if (last?.lane === lane) last.text += `, ${text()}`;
+    else this.lines.push({ lane, text: text() });
+  }
+}

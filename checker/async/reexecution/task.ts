@@ -1,0 +1,213 @@
+import { ModelError } from '../../language/errors.ts';
+import { runAs } from '../runtime/live-context.ts';
+import { raise } from '../runtime/process-events.ts';
+import type { LiveHooks } from '../runtime/runtime.ts';
+import type { VirtualHost } from '../runtime/virtual-host.ts';
+import { keepsAlive } from '../runtime/virtual-timers.ts';
+import { type ErrorSource, type Failure, failureOf } from '../tasks/endings.ts';
+import { isServer, refuseServerInstance, type Server } from '../tasks/server.ts';
+import {
+  type Calls,
+  doneWith,
+  failedWith,
+  IDLE,
+  liveStatus,
+  type Run,
+  visibleResults,
+} from '../tasks/status.ts';
+import { clipped } from '../tasks/step-text.ts';
+import { dataOrName, valueText } from './forms.ts';
+import type { Code } from './program.ts';
+import type { Owner, Stage } from './stage.ts';
+import { BEGINS } from './step-log.ts';
+
+/** How a task reaches the live fakes. */
+export interface Clients {
+  readonly byName: object;
+  instead(object: object): object | undefined;
+  readonly fetch: LiveHooks['fetch'];
+}
+
+export interface TaskDefinition {
+  readonly name: string;
+  /** The name in `runs`, which a duplicate shares with its original. */
+  readonly original: string;
+  readonly code: Code;
+  readonly connect: (task: Task) => Clients;
+}
+
+/** One incarnation of a task, from its start to its end or crash. It is also the runtime of its code. Its own call has the empty name. */
+export class Task implements Owner {
+  readonly definition: TaskDefinition;
+  readonly name: string;
+  readonly stage: Stage;
+  readonly host: VirtualHost;
+  readonly live: LiveHooks;
+  readonly failures = new Map<string, Failure>();
+  /** The errors that the code has received from fakes and faults. */
+  readonly errorSources = new Map<unknown, ErrorSource>();
+  /** The call that received the last event. */
+  call = '';
+  /** Whether it has crashed or died. Its code may still unwind, but has no effect. */
+  isDown = false;
+  /** Whether a fault has reset one of its connections, which explains the errors of its driver. */
+  hasLostConnection = false;
+  /** The steps that it has taken. */
+  steps = 0;
+  readonly #life: number;
+  readonly #clients: Clients;
+  readonly #begun = new Set<string>();
+  /** The calls whose functions have not returned or thrown, even after a crash. */
+  readonly #unfinished = new Set<string>();
+  readonly #ended = new Map<string, Run>();
+  /** How calls ended in earlier incarnations. Their callers have seen that. */
+  readonly #earlier: Calls;
+  #server: Server | undefined;
+
+  constructor(definition: TaskDefinition, stage: Stage, previous?: Task) {
+    this.definition = definition;
+    this.name = definition.name;
+    this.stage = stage;
+    this.#life = previous === undefined ? 0 : previous.#life + 1;
+    this.#earlier = previous
+      ? { ...previous.#earlier, ...Object.fromEntries(previous.#ended) }
+      : {};
+    this.host = stage.newHost(`${this.name} ${this.#life}`, () => this.call);
+    this.#clients = definition.connect(this);
+    this.live = stage.hooks(this.#clients.fetch);
+  }
+
+  get hasBegun(): boolean {
+    return this.#begun.has('');
+  }
+
+  get isServer(): boolean {
+    return this.#server !== undefined;
+  }
+
+  get unfinishedCalls(): readonly string[] {
+    return [...this.#unfinished];
+  }
+
+  /** The calls that have succeeded, with their statuses. */
+  get succeeded(): readonly (readonly [call: string, status: Run])[] {
+    return [...this.#ended].filter(([, { at }]) => at === 'done');
+  }
+
+  /** The requests of a server that can begin. */
+  get idleCalls(): readonly string[] {
+    if (this.#server === undefined || this.isDown) return [];
+    return Object.entries(Object.getOwnPropertyDescriptors(this.#server)).flatMap(
+      ([name, { value }]) => (typeof value === 'function' && !this.#begun.has(name) ? name : []),
+    );
+  }
+
+  /** Whether its code has more to do. Beside real servers, timers alone do not count, because drivers keep some forever. */
+  get isActive(): boolean {
+    if (this.isDown || !this.hasBegun) return false;
+    if (this.#unfinished.size > 0 || this.idleCalls.length > 0) return true;
+    return !this.stage.hasServers && keepsAlive(this.host.timers.pending());
+  }
+
+  get status(): Run {
+    const ended = Object.fromEntries(this.#ended);
+    const death = this.failures.get('');
+    const end: Run = death?.kind === 'uncaught' ? failedWith(death.error) : { at: 'down' };
+    if (this.isDown) return { ...visibleResults({ ...this.#earlier, ...ended }), ...end };
+    if (!this.hasBegun && this.#life === 0 && this.name !== this.definition.original) return IDLE;
+    return liveStatus(this.#earlier, ended, this.#server && this.#statusOfServer(this.#server));
+  }
+
+  #statusOfServer(server: Server) {
+    const fields = runAs(this, () => Object.entries(server)).flatMap(([name, value]) =>
+      typeof value === 'function' ? [] : [[name, dataOrName(value)]],
+    );
+    const begun = [...this.#begun].filter((call) => call !== '');
+    return {
+      isOver: !this.isActive,
+      shown: Object.fromEntries(fields),
+      idle: this.idleCalls,
+      begun,
+    };
+  }
+
+  /** Starts the task's function, or a request if it is a server. */
+  begin(call: string, text = call === '' ? BEGINS : `${call} begins`): void {
+    this.#begun.add(call);
+    this.#unfinished.add(call);
+    this.stage.log.add(this.name, () => text);
+    this.host.beginCallback(false);
+    const server = this.#server;
+    const run = async () =>
+      server === undefined
+        ? this.definition.code(this.#clients.byName)
+        : Reflect.apply(Object(server[call]), server, []);
+    runAs(this, run).then(
+      (value) => this.#returned(call, value),
+      (error) => this.#threw(call, error),
+    );
+  }
+
+  /** Runs a callback of the task, and treats an exception as Node.js would. */
+  run(callback: () => void): void {
+    runAs(this, () => {
+      try {
+        callback();
+      } catch (error) {
+        if (error instanceof ModelError) this.stage.refuse(error);
+        else raise(this, error);
+      }
+    });
+  }
+
+  #returned(call: string, value: unknown): void {
+    if (!this.#finish(call)) return;
+    if (call === '' && isServer(value)) {
+      this.#server = value;
+      return;
+    }
+    // Drivers and ORMs return instances of their own classes.
+    if (call === '' && !this.stage.hasServers)
+      this.run(() => refuseServerInstance(this.name, value, this.steps > 1));
+    this.#ended.set(call, doneWith(dataOrName(value)));
+    this.#logEnd(call, () => (value === undefined ? 'returns' : `returns ${shown(value)}`));
+  }
+
+  #threw(call: string, error: unknown): void {
+    if (!this.#finish(call)) return;
+    const failure = failureOf(error, this.errorSources.get(error));
+    const isFault = this.hasLostConnection && failure.kind === 'error';
+    this.failures.set(call, isFault ? { ...failure, kind: 'fault' } : failure);
+    this.#ended.set(call, failedWith(error));
+    this.#logEnd(call, () => `throws ${shown(error)}`);
+  }
+
+  /** Returns whether the end of the call counts. */
+  #finish(call: string): boolean {
+    this.#unfinished.delete(call);
+    this.stage.quiescence.noteEvent();
+    return !this.isDown;
+  }
+
+  #logEnd(call: string, text: () => string): void {
+    this.stage.log.append(this.name, () => (call === this.call ? text() : `${call} ${text()}`));
+  }
+
+  instead = (object: object): object | undefined => this.#clients.instead(object);
+
+  ask(of: string, method: string, args: readonly unknown[]): unknown {
+    const client = Reflect.get(this.#clients.byName, of);
+    return Reflect.apply(Reflect.get(client, method), client, args);
+  }
+
+  caller = (): string => this.name;
+
+  uncaught(error: unknown): void {
+    if (this.isDown) return;
+    this.isDown = true;
+    this.failures.set('', { kind: 'uncaught', error, source: this.errorSources.get(error) });
+    this.stage.log.append(this.name, () => `fails with an uncaught ${shown(error)}`);
+  }
+}
+
+const shown = (value: unknown): string => clipped(valueText(value), 100);

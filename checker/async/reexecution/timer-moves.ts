@@ -1,0 +1,230 @@
+import type { Finding } from '../../language/findings/finding.ts';
+import { runAs } from '../runtime/live-context.ts';
+import { raise } from '../runtime/process-events.ts';
+import type { VirtualHost } from '../runtime/virtual-host.ts';
+import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
+import { inCall } from '../tasks/step-text.ts';
+import { HOUR, outrunTimers, pauseText } from '../tasks/time.ts';
+import type { Actor, Move } from './move.ts';
+import type { Scene } from './scene.ts';
+import type { Task } from './task.ts';
+
+/** A pending timer of a task, or of the fakes. */
+interface Timer extends PendingTimer {
+  readonly id: number;
+  readonly host: VirtualHost;
+  readonly task: Task | undefined;
+}
+
+/** Code that polls with immediates gets this many in one step. */
+const MOST_IN_A_STEP = 500;
+
+/**
+ * The moves in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
+ * timers for their own plumbing, in ways that vary with the state of their pools. Beside a server, the shortest timers therefore fire by
+ * themselves, and all timers that become due together fire in one step.
+ */
+export class TimerMoves {
+  readonly #scene: Scene;
+  /** The time that the shortest timers of the user's code have reached. They fire without moving the stage's clock. */
+  #reached = 0;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  /**
+   * Returns a function that fires one timer that needs no decision, if there is one.
+   * @param ofTasks whether the shortest timers of tasks count as such, besides those of fakes
+   */
+  plumbing(ofTasks: boolean): () => boolean {
+    const { fakes, tasks } = this.#scene;
+    let count = 0;
+    return () => {
+      const owners = ofTasks ? tasks : [];
+      const timer = [...owners.flatMap(timersOf), ...timersIn(fakes.host)].find(
+        ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
+      );
+      if (timer === undefined || count++ >= MOST_IN_A_STEP) return false;
+      if (this.#scene.stage.isOwnTimer(timer.id))
+        this.#reached = Math.max(this.#reached, timer.due);
+      this.#fire(timer);
+      return true;
+    };
+  }
+
+  /** Moves the servers' clock to the time that the code has reached, and returns whether it was behind. */
+  async updateServers(): Promise<boolean> {
+    const { servers, stage } = this.#scene;
+    const lag = Math.max(stage.time, this.#reached) - stage.start - servers.clock.elapsed;
+    if (!stage.hasServers || lag <= 0) return false;
+    await servers.passTime(lag);
+    return true;
+  }
+
+  /** The timers that are due now. */
+  moves(): readonly Move[] {
+    return this.#scene.stage.hasServers ? [] : this.#movesAt(this.#scene.stage.time);
+  }
+
+  /** The moves for which time must pass, because nothing else can happen. */
+  afterWaiting(): readonly Move[] {
+    const { tasks, stage, fakes, servers } = this.#scene;
+    const isAwaited = (task: Task) =>
+      task.isActive ||
+      (!task.isDown && task.isServer && !stage.hasServers) ||
+      (!task.isDown && [...fakes.calls].some((call) => call.task === task));
+    const next = Math.min(
+      stage.start + servers.nextDeadline,
+      ...this.#pending().map(({ due }) => due),
+    );
+    if (next === Infinity || !tasks.some(isAwaited)) return [];
+    const time = Math.max(stage.time, next);
+    if (!stage.hasServers) return this.#movesAt(time);
+    const take = () => {
+      stage.log.add(undefined, () => `${Math.round(time - stage.time)} ms pass`);
+      return this.#passTo(time);
+    };
+    return [{ actor: undefined, kind: 'progress', variant: 'wait', shape: 'time passes', take }];
+  }
+
+  /** The findings about timers that a pending request outruns. */
+  outrun(): readonly Finding[] {
+    const { tasks, stage, fakes, servers } = this.#scene;
+    const calls = [
+      ...[...fakes.calls].filter(({ isInvoked }) => !isInvoked),
+      ...servers.connections
+        .flatMap(({ next }) => next?.task ?? [])
+        .map((task) => ({ task, call: task.call })),
+    ].filter(({ task }) => !task.isDown);
+    if (calls.length === 0) return [];
+    return tasks
+      .filter(({ isDown }) => !isDown)
+      .flatMap((task) => {
+        const own = calls.filter((call) => call.task === task);
+        return outrunTimers(
+          task.definition.original,
+          stage.hasServers ? this.#ownTimers(task) : task.host.timers.pending(),
+          () => stage.time,
+          own,
+        );
+      });
+  }
+
+  /** The timers of a task without those of its drivers, and the timeouts of its waiting statements. */
+  #ownTimers(task: Task): ReadonlyMap<number, PendingTimer> {
+    const { stage, servers } = this.#scene;
+    const own = task.isActive ? timersOf(task).filter(({ id }) => stage.isOwnTimer(id)) : [];
+    const waits = servers.connections.flatMap(({ pending, timeout }) =>
+      pending?.request.task === task && timeout && timeout.due < Infinity ? timeout : [],
+    );
+    const common = { kind: 'timeout', call: task.call, hasRef: true } as const;
+    return new Map(
+      [...own, ...waits].map((timer, id) => [id, { ...common, ...timer, isNext: true }]),
+    );
+  }
+
+  /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
+  pauses(actor: Actor): readonly Move[] {
+    const { stage } = this.#scene;
+    const waits = stage.hasServers ? [] : this.#pending().map(({ due }) => due - stage.time);
+    const shorter = waits
+      .filter((wait) => wait > 0 && wait < HOUR)
+      .sort((one, other) => one - other);
+    return [HOUR, ...new Set(shorter)].map((length) => {
+      const text = `is paused for ${pauseText(length)}`;
+      const take = async () => {
+        stage.log.add(actor.task.name, () => inCall(actor.call, text));
+        if (stage.hasServers) await this.#passTo(stage.time + length);
+        else stage.time += length;
+        this.#scene.switchTo(undefined);
+      };
+      return { actor, kind: 'fault', budget: 'pause', variant: 'pause', shape: text, take };
+    });
+  }
+
+  /** Fires the next timer of a task that has not unwound yet, and returns whether there was one. */
+  fireToUnwind(tasks: readonly Task[]): boolean {
+    const unfinished = tasks.filter(({ unfinishedCalls }) => unfinishedCalls.length > 0);
+    const [timer] = unfinished.flatMap(timersOf).sort(byDue);
+    if (timer !== undefined) this.#fire(timer);
+    return timer !== undefined;
+  }
+
+  /** Returns a function that fires the next of the timers that `atEnd` starts from now on, itself or in a fake. */
+  timersOfAtEnd(): () => void {
+    const { host } = this.#scene.fakes;
+    const earlier = host.timers.pending();
+    return () => {
+      const [timer] = timersIn(host)
+        .filter(({ id }) => !earlier.has(id))
+        .sort(byDue);
+      if (timer !== undefined) this.#fire(timer);
+    };
+  }
+
+  #fire({ id, host, task }: Timer): void {
+    const { observer } = this.#scene.fakes;
+    if (task !== undefined) task.run(() => host.timers.fire(id));
+    else
+      runAs(observer, () => {
+        try {
+          host.timers.fire(id);
+        } catch (error) {
+          raise(observer, error);
+        }
+      });
+  }
+
+  #pending(): readonly Timer[] {
+    const { tasks, fakes, stage } = this.#scene;
+    // A process exits when only timers without a ref are left, unless it is a server.
+    const alive = tasks.filter(
+      (task) => task.isActive || (!task.isDown && (task.isServer || stage.hasServers)),
+    );
+    return [...alive.flatMap(timersOf), ...timersIn(fakes.host)];
+  }
+
+  #movesAt(time: number): readonly Move[] {
+    const { stage } = this.#scene;
+    const byHost = new Map<VirtualHost, Map<number, Timer>>();
+    for (const timer of this.#pending())
+      byHost.set(timer.host, (byHost.get(timer.host) ?? new Map()).set(timer.id, timer));
+    const ready = [...byHost.values()].flatMap((timers) => readyTimers(timers, () => time));
+    return ready.map(([, timer]) => {
+      const { task, call, wait, host } = timer;
+      const shape = task ? `a ${wait} ms timer fires` : `a ${wait} ms timer of a fake fires`;
+      const take = () => {
+        stage.time = time;
+        stage.log.add(task?.name, () => inCall(call, shape));
+        this.#fire(timer);
+        stage.time = Math.max(time, host.reached);
+      };
+      const actor = task && { task, call };
+      // The shape omits the delay, which may be random.
+      return { actor, kind: 'progress', variant: 'timer', shape: 'a timer', take };
+    });
+  }
+
+  async #passTo(time: number): Promise<void> {
+    const scene = this.#scene;
+    scene.stage.time = time;
+    await this.updateServers();
+    for (const timer of this.#pending().toSorted(byDue)) {
+      const { id, host, task, call } = timer;
+      // An earlier callback may have cleared or refreshed it.
+      if ((host.timers.pending().get(id)?.due ?? Infinity) > time || task?.isDown) continue;
+      scene.switchTo(task && { task, call });
+      this.#fire(timer);
+      await scene.settle();
+    }
+    scene.switchTo(undefined);
+  }
+}
+
+const timersIn = (host: VirtualHost, task?: Task): readonly Timer[] =>
+  Array.from(host.timers.pending(), ([id, timer]) => ({ id, host, task, ...timer }));
+
+const timersOf = (task: Task): readonly Timer[] => timersIn(task.host, task);
+
+const byDue = (one: Timer, other: Timer): number => one.due - other.due;

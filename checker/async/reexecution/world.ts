@@ -1,0 +1,114 @@
+import { inWords, ModelError, saidBy } from '../../language/errors.ts';
+import { isObject } from '../../language/expected.ts';
+import { textOf } from '../../language/values/canonical.ts';
+import { driverOf } from '../fakes/driver.ts';
+import { replaceObject } from '../replaced-object.ts';
+import { isOwnServer } from '../servers/own-servers.ts';
+import { isServer, type Server } from '../servers/server.ts';
+import { isPart, methodsOf } from '../snapshots/fake-data.ts';
+import { formOfLive } from './forms.ts';
+import type { Program, World } from './program.ts';
+
+/** The members of a world, by kind. */
+export interface Members {
+  readonly servers: Readonly<Record<string, Server>>;
+  readonly fakes: World;
+}
+
+/** @throws ModelError if the function throws, or does not return servers and fakes */
+export function createWorld({ world, tasks }: Program): Members {
+  const created = called(world);
+  if (!isObject(created) || Array.isArray(created) || created instanceof Promise)
+    throw new ModelError(
+      `world returned ${inWords(created)}. Return the servers and fakes by name, as in world: () => ({ store: new FakeStore() }), and do async setup before the check.`,
+    );
+  const servers: Record<string, Server> = {};
+  const fakes: Record<string, object> = {};
+  for (const [name, member] of Object.entries(created)) {
+    if (tasks.has(name))
+      throw new ModelError(
+        `"${name}" names both a member of the world and a task. Properties refer to both by name, so rename one of them.`,
+      );
+    if (isServer(member)) servers[name] = member;
+    else fakes[name] = asFake(name, member);
+  }
+  return { servers, fakes };
+}
+
+function called(world: Program['world']): unknown {
+  try {
+    return world();
+  } catch (error) {
+    throw new ModelError(`world failed: ${saidBy(error)}`, { cause: error });
+  }
+}
+
+function asFake(name: string, member: unknown): object {
+  if (!isObject(member) && typeof member !== 'function')
+    throw new ModelError(
+      `world.${name} is ${inWords(member)}. It must be a server, an object with methods, or a function.`,
+    );
+  if (driverOf(member) !== undefined)
+    throw new ModelError(
+      `world.${name} is a built-in fake, which works only with snapshots. Write world: { … } with fakes alone, or use postgres(url) or redis(url) instead.`,
+    );
+  return member;
+}
+
+/** Returns a function that rejects a later world if it has the same fake as this one, with other data. */
+export function guardAgainstReuse(first: World): (later: World) => void {
+  const dataOf = (fake: object) => textOf(formOfLive(fake));
+  const initial = new Map(Object.values(first).map((fake) => [fake, dataOf(fake)]));
+  return (later) => {
+    for (const [name, fake] of Object.entries(later))
+      if (initial.has(fake) && initial.get(fake) !== dataOf(fake))
+        throw new ModelError(
+          `world.${name} still has the data of an earlier execution. Create it inside the function, as in world: () => ({ ${name}: new Fake() }).`,
+        );
+  };
+}
+
+/** An imported object, and the path of the fake or part that replaces it. */
+export type Replaced = ReadonlyMap<object, readonly string[]>;
+
+/** Redirects the imported objects, and their parts, to the fakes of each execution. */
+export function replaceImports({ replaces }: Program, fakes: World): Replaced {
+  const replaced = new Map<object, readonly string[]>();
+  const replace = (object: object, fake: object, path: readonly string[]) => {
+    replaceObject(object, path.join('.'), [...methodsOf(fake).keys()]);
+    replaced.set(object, path);
+  };
+  for (const [name, object] of Object.entries(replaces)) {
+    if (object === undefined) continue;
+    const fake = fakes[name];
+    if (fake === undefined)
+      throw new ModelError(
+        `replaces: world has no fake named ${name}. Use the same name in replaces and in world. A real server needs no replacement.`,
+      );
+    for (const [field, part] of Object.entries(fake)) {
+      const own: unknown = Reflect.get(object, field);
+      if (isObject(own) && isObject(part) && isPart(part)) replace(own, part, [name, field]);
+    }
+    replace(object, fake, [name]);
+  }
+  return replaced;
+}
+
+/** The fake that answers a `fetch`: one with a `fetch` method, and with the `origin` of the URL or without any. */
+export function responderTo(url: string, fakes: World): readonly [string, object] | undefined {
+  const responders = Object.entries(fakes).filter(
+    ([, fake]) => typeof Reflect.get(fake, 'fetch') === 'function',
+  );
+  const withOrigin = (origin: string | undefined) =>
+    responders.find(([, fake]) => originOf(fake) === origin);
+  return withOrigin(new URL(url).origin) ?? withOrigin(undefined);
+}
+
+function originOf(fake: object | undefined): string | undefined {
+  const origin: string | undefined = Object(fake).origin;
+  return origin !== undefined && URL.canParse(origin) ? new URL(origin).origin : origin;
+}
+
+/** A server of this process gets a `fetch` unless a fake names its origin. */
+export const isForOwnServer = (url: string, fakes: World): boolean =>
+  isOwnServer(url) && originOf(responderTo(url, fakes)?.[1]) === undefined;

@@ -1,0 +1,91 @@
+import { ModelError } from '../language/errors.ts';
+import { isObject } from '../language/expected.ts';
+import { currentRuntime } from './runtime/runtime.ts';
+
+/** The methods and getters that this module has installed. */
+const replacements = new WeakSet<object>();
+
+/**
+ * Redirects an imported object, such as a database client, to a fake while Holds runs code. No member of the real object runs then, because
+ * the fake's client rejects those that the fake lacks.
+ * @param place names the object in errors
+ * @param methods the methods of the fake
+ * @throws ModelError if the object cannot be changed
+ */
+export function replaceObject(object: object, place: string, methods: readonly string[]): void {
+  // The code still needs the other globals.
+  const isChanged = (name: string) => object !== globalThis || methods.includes(name);
+  for (const [name, found] of membersOf(object, methods, isChanged)) {
+    const own: unknown = found.get ?? found.value;
+    if (replacements.has(Object(own))) continue;
+    const isField = found.get !== undefined || isObject(own);
+    // Numbers and strings are harmless.
+    if (!isField && typeof own !== 'function' && !methods.includes(name)) continue;
+    const other: PropertyDescriptor = isField
+      ? fieldFor(object, name, found)
+      : methodFor(object, name, own);
+    const isDone = Reflect.defineProperty(object, name, { ...other, configurable: true });
+    if (!isDone || (!isField && Reflect.get(object, name) !== other.value))
+      throw new ModelError(
+        `replaces: ${place}.${name} cannot be replaced, because ${place} is frozen or a Proxy. Load the code with freshModules, and pass a fake for the module that exports ${place}.`,
+      );
+  }
+}
+
+/** The own and inherited members of an object, and the methods that only its fake has. */
+function membersOf(
+  object: object,
+  methods: readonly string[],
+  isChanged: (name: string) => boolean,
+): ReadonlyMap<string, PropertyDescriptor> {
+  const members = new Map<string, PropertyDescriptor>();
+  const add = (name: string, { get, set }: PropertyDescriptor) => {
+    if (name === 'constructor' || members.has(name) || !isChanged(name)) return;
+    members.set(name, get ? { get, ...(set && { set }) } : { value: Reflect.get(object, name) });
+  };
+  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at))
+    for (const [name, found] of Object.entries(Object.getOwnPropertyDescriptors(at)))
+      add(name, found);
+  for (const name of methods) add(name, {});
+  return members;
+}
+
+/** The client of the fake that replaces an object in the running code, if there is one. */
+const insteadOf = (object: object): object | undefined => currentRuntime()?.instead(object);
+
+function methodFor(object: object, name: string, own: unknown): PropertyDescriptor {
+  const real = typeof own === 'function' ? own : () => undefined;
+  const present = () => {
+    const client = insteadOf(object);
+    return client === undefined ? real : Reflect.get(client, name);
+  };
+  const value = new Proxy(real, {
+    apply: (_, self, args) => Reflect.apply(present(), self, args),
+    construct: (_, args) => Reflect.construct(present(), args),
+    // A function may have properties.
+    get: (_, field) => Reflect.get(present(), field),
+  });
+  replacements.add(value);
+  return { value, writable: true };
+}
+
+function fieldFor(
+  object: object,
+  name: string,
+  { get, set, value }: PropertyDescriptor,
+): PropertyDescriptor {
+  let own: unknown = value;
+  const either = function (this: unknown): unknown {
+    const client = insteadOf(object);
+    if (client !== undefined) return Reflect.get(client, name);
+    return get ? Reflect.apply(get, this, []) : own;
+  };
+  replacements.add(either);
+  return {
+    get: either,
+    set(this: unknown, args: unknown) {
+      if (set) Reflect.apply(set, this, [args]);
+      else own = args;
+    },
+  };
+}

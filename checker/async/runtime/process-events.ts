@@ -1,0 +1,107 @@
+import type { EventEmitter } from 'node:events';
+import { callerLocation } from '../../language/findings/stack.ts';
+import { replaceIn, wrapMethod } from './patch.ts';
+import { refusalOf } from './real-operations.ts';
+import { outsideOfCode, type Runtime, refuse } from './runtime.ts';
+import { builtIn, shared } from './shared.ts';
+
+const events = shared('holds.processEvents', () => ({
+  /** Where each listener of the real process was added; that of the user's listeners is known. It is resolved only when needed. */
+  origins: new WeakMap<object, ReturnType<typeof callerLocation>>(),
+  isWatching: false,
+  /** Each virtual process has its own listeners. */
+  emitters: new WeakMap<Runtime, EventEmitter>(),
+  /** The error whose listeners are running. */
+  handling: new WeakMap<Runtime, { readonly error: unknown }>(),
+}));
+
+/** From now on, listeners that the user's code adds to the real process also apply to every virtual one. */
+export function watchListeners(): void {
+  if (builtIn === undefined || events.isWatching) return;
+  events.isWatching = true;
+  process.on('newListener', (_, listener) => {
+    events.origins.set(listener, callerLocation());
+  });
+}
+
+/** Declares that a listener of the real process belongs to Holds. */
+export const disownListener = (listener: object): void => void events.origins.delete(listener);
+
+function emitterOf(runtime: Runtime): EventEmitter {
+  const known = events.emitters.get(runtime);
+  if (known !== undefined) return known;
+  const { EventEmitter: Emitter } = process.getBuiltinModule('node:events');
+  const emitter = new Emitter();
+  const { eventNames, listeners } = Emitter.prototype;
+  for (const event of eventNames.call(process))
+    for (const listener of listeners.call(process, event))
+      if (events.origins.get(listener)?.() !== undefined)
+        Reflect.apply(emitter.on, emitter, [event, listener]);
+  events.emitters.set(runtime, emitter);
+  return emitter;
+}
+
+/** Passes an error to the listeners of an event, and returns whether there were any. */
+function emitError(runtime: Runtime, event: string, error: unknown, detail: unknown): boolean {
+  if (builtIn === undefined) return false;
+  events.handling.set(runtime, { error });
+  try {
+    return emitterOf(runtime).emit(event, error, detail);
+  } finally {
+    events.handling.delete(runtime);
+  }
+}
+
+/** Treats an exception that nothing has caught as Node.js does: the process dies unless it has a listener, or if the listener throws. */
+export function raise(runtime: Runtime, error: unknown, origin = 'uncaughtException'): void {
+  try {
+    if (!emitError(runtime, 'uncaughtException', error, origin)) runtime.uncaught(error);
+  } catch (thrown) {
+    runtime.uncaught(thrown);
+  }
+}
+
+function raiseRejection(runtime: Runtime, reason: unknown, promise: unknown): void {
+  try {
+    if (!emitError(runtime, 'unhandledRejection', reason, promise))
+      raise(runtime, reason, 'unhandledRejection');
+  } catch (thrown) {
+    raise(runtime, thrown);
+  }
+}
+
+/** Node.js reports unhandled errors through this method, too, and would end the real process if it returned false. */
+function emit(runtime: Runtime, event: unknown, ...args: readonly unknown[]): boolean {
+  if (event === 'uncaughtException') raise(runtime, args[0]);
+  else if (event === 'unhandledRejection') raiseRejection(runtime, args[0], args[1]);
+  else return emitterOf(runtime).emit(typeof event === 'symbol' ? event : String(event), ...args);
+  return true;
+}
+
+/** A listener that logs an error and exits lets the process die of that error. */
+function exit(runtime: Runtime): never {
+  const handled = events.handling.get(runtime);
+  if (handled === undefined)
+    refuse(outsideOfCode(() => refusalOf('process.exit', 'Return or throw an error instead.')));
+  runtime.uncaught(handled.error);
+  throw handled.error;
+}
+
+const LISTENER_METHODS = [
+  ...['on', 'once', 'addListener', 'prependListener', 'prependOnceListener'],
+  ...['off', 'removeListener', 'removeAllListeners', 'listeners', 'listenerCount'],
+];
+
+/** Gives each virtual process its own events. */
+export function replaceProcessEvents(): void {
+  if (builtIn === undefined) return;
+  replaceIn(process, { emit, exit });
+  // Jest gives a test a copy of `process`, but Node.js reports unhandled errors to the real one.
+  replaceIn(builtIn('node:vm').runInThisContext('process'), { emit });
+  for (const name of LISTENER_METHODS)
+    wrapMethod(process, name, (runtime, { args }) => {
+      const emitter = emitterOf(runtime);
+      const result = Reflect.apply(Reflect.get(emitter, name), emitter, args);
+      return result === emitter ? process : result;
+    });
+}

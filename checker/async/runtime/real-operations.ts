@@ -1,0 +1,70 @@
+import { locationText, type SourceLocation } from '../../language/findings/source-location.ts';
+import { callerLocation } from '../../language/findings/stack.ts';
+
+const USE_A_FAKE =
+  'Pass the code a fake instead, or substitute one for the imported object with replaces: { … }.';
+
+/** ` at src/booking.ts:12`, or nothing if the place is unknown. */
+export const atText = (location: SourceLocation | undefined): string =>
+  location === undefined ? '' : ` at ${locationText(location)}`;
+
+/** The message for something that the running code may not use, with the place of the call. */
+export const refusalOf = (what: string, remedy = USE_A_FAKE): string =>
+  `the code uses ${what}${atText(callerLocation()())}, which Holds cannot control. ${remedy}`;
+
+const SAVED =
+  'A module saved the original function before Holds was loaded, as in const sleep = promisify(setTimeout). Import Holds first, or load that module with freshModules.';
+
+const INSTEAD_OF_CHANNEL =
+  'Use setImmediate to yield, a fake to send messages, or a static import to load a module.';
+
+const THREAD_POOL = 'a function that runs in another thread';
+const USE_SYNC =
+  'Use its synchronous form, such as scryptSync, createHash or gzipSync, or pass the code a fake instead.';
+
+/** Types of async resources, with what the user knows them as and the remedy. */
+const OPERATIONS: readonly (readonly [types: RegExp, what: string, remedy?: string])[] = [
+  [/^(Timeout|Immediate)$/, 'a real Node.js timer', SAVED],
+  [/^RANDOM(BYTES|PRIME)REQUEST$/, 'real random numbers', SAVED],
+  // A module loader such as tsx runs in another thread.
+  [/^MESSAGEPORT$/, 'a MessageChannel or import()', INSTEAD_OF_CHANNEL],
+  [/^(FS|FILE|DIRHANDLE|STATWATCHER)/, 'the file system'],
+  [/^(TCP|TLS|UDP|PIPE|GETADDRINFO|GETNAMEINFO|QUERY|HTTPCLIENT|HTTP2)/, 'the network'],
+  [/^(PROCESSWRAP|WORKER)$/, 'another process or thread'],
+];
+
+/** Resources that no code waits for. A blob in memory is read at once. */
+const PASSIVE = ['BLOBREADER', 'DNSCHANNEL', 'ELDHISTOGRAM'];
+
+/** Reports an async resource unless it is known to finish synchronously. So the operations of native add-ons are reported, too. */
+export function watchOperation(
+  type: string,
+  resource: object,
+  report: (message: () => string) => void,
+): void {
+  if (type === 'Timeout' && isHousekeeping(resource)) return;
+  const [, what, remedy] = OPERATIONS.find(([types]) => types.test(type)) ?? [];
+  const inThreadPool = () => report(() => refusalOf(THREAD_POOL, USE_SYNC));
+  if (what !== undefined) report(() => refusalOf(what, remedy));
+  // Synchronous compression calls `writeSync` instead.
+  else if (type === 'ZLIB') afterCall(resource, 'write', inThreadPool);
+  // A job of `node:crypto` returns its error and its result if it is synchronous.
+  else if (type.endsWith('REQUEST') && 'run' in resource)
+    afterCall(resource, 'run', (result) => Array.isArray(result) || inThreadPool());
+  else if (!PASSIVE.includes(type)) report(() => refusalOf(`a native operation (${type})`));
+}
+
+/** Only the timers of Node.js itself start unreferenced and without arguments, such as the one that expires the cached `Date` header. */
+const isHousekeeping = (timer: object): boolean =>
+  Reflect.get(timer, '_timerArgs') === undefined &&
+  Reflect.apply(Reflect.get(timer, 'hasRef'), timer, []) === false;
+
+function afterCall(resource: object, name: string, listener: (result: unknown) => unknown): void {
+  const method = Reflect.get(resource, name);
+  const value = (...args: readonly unknown[]) => {
+    const result = Reflect.apply(method, resource, args);
+    listener(result);
+    return result;
+  };
+  Reflect.defineProperty(resource, name, { value });
+}

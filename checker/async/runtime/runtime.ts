@@ -1,0 +1,124 @@
+import { ModelError } from '../../language/errors.ts';
+import { callerLocation } from '../../language/findings/stack.ts';
+import { providers } from '../../language/sources/sources.ts';
+import { answeringCalls } from '../../language/values/refused-calls.ts';
+import {
+  abandonedRuntime,
+  abandonRecentCode,
+  isUnwatched,
+  unwatched,
+  watchingResources,
+} from './async-resources.ts';
+import { HOLDS, liveRuntime, runAs } from './live-context.ts';
+import { settling } from './microtasks.ts';
+import { shared } from './shared.ts';
+import type { VirtualHost } from './virtual-host.ts';
+
+export { shared };
+
+/** What code can reach without being given it: timers, the clock, random numbers, and the imported objects that fakes replace. */
+export interface Runtime {
+  /** The timers, the clock and the random numbers. */
+  readonly host: VirtualHost;
+  /** Calls a method of a fake. */
+  ask(of: string, method: string, given: readonly unknown[]): unknown;
+  /** The client of the fake that replaces an imported object, if there is one. */
+  instead(object: object): object | undefined;
+  /** The task that is running, or that has called the fake that is running. */
+  caller(): string;
+  /** Reports an error that nothing in the code has handled. */
+  uncaught(error: unknown): void;
+  /** Present if the code is re-executed on the real event loop, where it may use files and sockets. */
+  readonly live?: LiveHooks;
+}
+
+/** What the runtime tells the executor of code that runs on the real event loop. */
+export interface LiveHooks {
+  /** Whether the code's output is hidden. */
+  readonly isSilent: boolean;
+  /** @param send the real `fetch`, if the code has called that function */
+  fetch(request: Request, send?: (request: Request) => unknown): Promise<Response>;
+  /** Ends the search with this error, even if the code catches it. */
+  refuse(error: ModelError): void;
+  /** The code has sent a message to another thread or process, as `import()` does, and may wait for the reply. */
+  noteMessage(): void;
+}
+
+/** The runtime of the running code, and the first reason for which that code was rejected. */
+const present: { runtime?: Runtime | undefined; refused?: ModelError | undefined } = shared(
+  'holds.runtime',
+  () => ({}),
+);
+
+/** The runtime of the code that is running, or undefined if Holds is not running any. Every replaced function decides by this alone. */
+export const currentRuntime = (): Runtime | undefined =>
+  present.runtime ?? liveRuntime<Runtime>() ?? abandonedRuntime();
+
+providers.ofAsyncCode ??= () => currentRuntime()?.host;
+
+/**
+ * Runs code synchronously in a runtime.
+ * @throws ModelError if the code used something that Holds rejects, even if it caught that error
+ */
+export function within<Result>(runtime: Runtime, run: () => Result): Result {
+  const { runtime: outer, refused } = present;
+  present.runtime = runtime;
+  try {
+    const result = answeringCalls(() =>
+      watchingResources(runtime, () => settling(run), noteRealOperation),
+    );
+    if (present.refused !== undefined) throw present.refused;
+    return result;
+  } catch (error) {
+    throw present.refused ?? error;
+  } finally {
+    present.runtime = outer;
+    present.refused = refused;
+  }
+}
+
+/** Lets the checker use the real world while code is running. */
+export function outsideOfCode<Result>(run: () => Result): Result {
+  const { runtime } = present;
+  present.runtime = undefined;
+  try {
+    return unwatched(liveRuntime() === undefined ? run : () => runAs(HOLDS, run));
+  } finally {
+    present.runtime = runtime;
+  }
+}
+
+/** A real operation that a package has started after an `await`, so that the stack shows none of the user's code. */
+export class UnlocatedOperation extends ModelError {}
+
+/**
+ * Ends the search because the running code has started a real operation, which cannot be taken back.
+ * @param message is called only for the first such operation
+ */
+export function noteRealOperation(message: () => string): void {
+  if (present.runtime === undefined || isUnwatched()) return;
+  present.refused ??= outsideOfCode(() =>
+    callerLocation()() === undefined
+      ? new UnlocatedOperation(message())
+      : new ModelError(message()),
+  );
+  abandonRecentCode();
+}
+
+/** Ends the search with an error, even if the code catches it. */
+export function refuse(message: string): never {
+  const error = present.refused ?? new ModelError(message);
+  if (present.runtime) present.refused = error;
+  else liveRuntime<Runtime>()?.live?.refuse(error);
+  throw error;
+}
+
+/** Runs a part of the checker that the code has called. A ModelError there ends the search. */
+export function refusing<Result>(run: () => Result): Result {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof ModelError) refuse(error.message);
+    throw error;
+  }
+}

@@ -1,0 +1,5 @@
+export { shared } from '../../language/sources/shared.ts';
+
+/** Loads a built-in module of Node.js. It is undefined in a browser. */
+export const builtIn: typeof process.getBuiltinModule | undefined =
+  globalThis.process?.getBuiltinModule;

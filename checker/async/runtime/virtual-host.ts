@@ -1,0 +1,40 @@
+import { type SourceOptions, Sources } from '../../language/sources/sources.ts';
+import { type TimerOwner, VirtualTimers } from './virtual-timers.ts';
+
+export { START } from '../../language/sources/sources.ts';
+
+export interface HostOptions extends SourceOptions {
+  /** Gives the id and the label of each new timer. By default, ids count from 0. */
+  readonly identify?: TimerOwner['identify'];
+}
+
+/** The timers, the clock and the random numbers of one virtual process. It knows nothing of the executor that drives it. */
+export class VirtualHost extends Sources {
+  readonly timers: VirtualTimers;
+  readonly #cleanups: (() => void)[] = [];
+
+  constructor(options: HostOptions) {
+    super(options);
+    let count = 0;
+    this.timers = new VirtualTimers({
+      elapsed: () => this.time(),
+      advanceTo: (due) => this.advanceTo(due),
+      identify: options.identify ?? (() => [count++, '']),
+    });
+  }
+
+  /** Announces a callback that no timer caused: see `VirtualTimers.beginCallback`. */
+  beginCallback(isIo: boolean): void {
+    this.advanceTo(0);
+    this.timers.beginCallback(isIo);
+  }
+
+  onDiscard(cleanup: () => void): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  /** Releases what the process holds in the real one. */
+  discard(): void {
+    for (const cleanup of this.#cleanups.splice(0)) cleanup();
+  }
+}

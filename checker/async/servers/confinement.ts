@@ -1,0 +1,66 @@
+import { ModelError } from '../../language/errors.ts';
+import { currentOwner } from '../runtime/live-context.ts';
+import { confinedName, type Fence, runWithin } from './quarantine.ts';
+
+/**
+ * Keeps the code of a check within the world when no task is acting. The requests of `reset` and `atEnd` are not scheduled, but a client
+ * with the wrong URL would wipe a database that no guard has accepted, or judge one that the tasks never touched.
+ */
+export class Confinement implements Fence {
+  isQuarantined = false;
+  /** Whether any request was refused, including those of tasks. */
+  hasRefused = false;
+  /** The first refusal outside a task. It ends the check. */
+  refusal: ModelError | undefined;
+  #abandoned: ModelError | undefined;
+  #running: { readonly name: string; readonly abort: (error: Error) => void } | undefined;
+
+  /**
+   * The name of the calling code, if it is confined. Code that Holds has not started is free until a refusal, after which a client may
+   * reconnect in any context.
+   */
+  get subject(): string | undefined {
+    const running = currentOwner() === undefined ? undefined : this.#running?.name;
+    return running ?? confinedName() ?? (this.refusal && 'the code');
+  }
+
+  /** The name of the hook that has not returned. */
+  get running(): string | undefined {
+    return this.#running?.name;
+  }
+
+  /** Stops waiting for that hook. It may still be at work, so no other is started. */
+  abandon(): void {
+    if (this.#running === undefined) return;
+    this.#abandoned = new ModelError(
+      `${this.#running.name} has not returned, so the data may not have been restored. Look for a promise that never settles, or a lock that it waits for.`,
+    );
+    this.#running.abort(this.#abandoned);
+  }
+
+  /** Confines the code, and whatever it leaves running. */
+  watch<Result>(name: string, code: () => Result): Result {
+    return runWithin(this, name, code);
+  }
+
+  /** @throws ModelError as soon as a request is refused, because the code may catch the error or retry forever */
+  async run<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
+    if (this.#abandoned) throw this.#abandoned;
+    const aborted = new Promise<never>((_, abort) => {
+      this.#running = { name, abort };
+    });
+    try {
+      const result = await Promise.race([aborted, this.watch(name, code)]);
+      if (this.refusal) throw this.refusal;
+      return result;
+    } finally {
+      this.#running = undefined;
+    }
+  }
+
+  refuse(message: string): void {
+    this.hasRefused = true;
+    this.refusal ??= new ModelError(message);
+    this.#running?.abort(this.refusal);
+  }
+}

@@ -1,0 +1,366 @@
+import type { Socket } from 'node:net';
+import { ModelError } from '../../language/errors.ts';
+import { type Finding, findingKey } from '../../language/findings/finding.ts';
+import { Channel } from './channel.ts';
+import type { ServerClock } from './clock.ts';
+import type { Confinement } from './confinement.ts';
+import type { Actor, Connection, Scheduler } from './contract.ts';
+import type { SessionChanges } from './sessions/changes.ts';
+import { abandonedRequest } from './sessions/findings.ts';
+import type { Activity } from './waiting.ts';
+import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
+
+/** What the connections of one check share. */
+export interface Tap<Task extends Actor> {
+  readonly scheduler: Scheduler<Task>;
+  readonly activity: Activity;
+  readonly confinement: Confinement;
+  readonly clock: ServerClock;
+  /** For each crashed task, how many more of its requests fail. Some code retries forever. */
+  readonly crashed: WeakMap<Task, number>;
+  readonly sessionChanges: SessionChanges;
+  /** The warnings about what was not explored, by their keys. */
+  readonly findings: Map<string, Finding>;
+  isHolding: boolean;
+  /** Whether a request has been sent, or a connection has closed, since Holds last asked who waits for whom. */
+  hasChanged: boolean;
+  /** Whether a client has written a request that is no step since `advance` last looked for such requests. */
+  hasUnseenRequest: boolean;
+}
+
+/** The request that is in the server, or whose response the client has not received. */
+export interface Flight<Task extends Actor, Wire extends WireRequest> {
+  readonly request: Queued<Task, Wire>;
+  /** Whether the executor delivers its response. */
+  isScheduled: boolean;
+  response: WireResponse | undefined;
+  isBlocked: boolean;
+  blockers: readonly Connection<Task>[];
+}
+
+/** The scheduling of one connection's requests. A subclass adds what depends on the protocol. */
+export abstract class TappedConnection<Task extends Actor, Wire extends WireRequest = WireRequest>
+  implements Connection<Task>
+{
+  readonly queue: Queued<Task, Wire>[] = [];
+  /** Each with the response that the server had sent before it, if the client had not received that. */
+  readonly messages: (WireResponse & { readonly after: WireResponse | undefined })[] = [];
+  readonly channel: Channel<Wire>;
+  flight: Flight<Task, Wire> | undefined;
+  user: Task | undefined;
+  protected readonly tap: Tap<Task>;
+  readonly #codec: Codec<Wire>;
+  #isReleased = false;
+
+  constructor(socket: Socket, codec: Codec<Wire>, tap: Tap<Task>) {
+    this.tap = tap;
+    this.#codec = codec;
+    this.channel = new Channel(socket, codec, {
+      onResponse: (response) => this.#receive(this.translate(response)),
+      onMessage: (message) => this.messages.push({ ...message, after: this.flight?.response }),
+      onOther: (bytes) => this.#receiveOther(bytes),
+      onRead: () => this.#continue(),
+      onEnd: () => this.#deliverIfAnswered(),
+      onClose: () => this.#continue(),
+    });
+  }
+
+  abstract readonly server: string;
+  abstract readonly isInTransaction: boolean;
+  abstract readonly holdsLocks: boolean;
+  abstract readonly canDeferCommit: boolean;
+  abstract readonly hasDeferredCommit: boolean;
+  /** Whether the connection points to a database of the world. */
+  abstract readonly isInWorld: boolean;
+  /** The channels to which it has subscribed during the check. */
+  abstract readonly addedChannels: readonly string[];
+
+  /** Learns the state of a connection that was opened before the check. Resolves to false if it leads to another database. */
+  abstract adopt(): Promise<boolean>;
+  /** Makes the server send its outstanding notifications, if the connection listens. */
+  abstract flushMessages(): Promise<unknown>;
+  /** Ends the transaction as the end of the connection would. */
+  abstract rollBack(): Promise<void>;
+  /** After `rollBack`, releases the session's locks, and undoes its changes as `SessionChanges` decides. */
+  abstract resetSession(): Promise<void>;
+  /** Whether the server would make this request's changes last without another word from the client. */
+  protected abstract mayCommit(request: Wire): boolean;
+  /** Whether the server's side of a connection that has closed is gone. */
+  protected abstract hasExited(): Promise<boolean>;
+  /** Says how a request would reach data outside the world, as the rest of a sentence whose subject is its sender. */
+  protected abstract trespassOf(request: Wire): string | undefined;
+  /** The code of the error, if the response says that the server has not let the client in. */
+  protected abstract loginErrorIn(request: Wire, response: WireResponse): string | undefined;
+  /** Ends the server's side of a connection that has closed, and waits until that has happened. */
+  protected abstract terminate(): Promise<unknown>;
+  /** Returns the request to send for a step, after sending what must precede it. */
+  protected abstract prepare(request: Wire, deferCommit: boolean): Promise<Wire>;
+  /** Tells the server to end the wait of the request in flight. */
+  protected abstract cancel(): Promise<unknown>;
+  /** An error as the server would send it. */
+  protected abstract errorFor(request: Wire, cause: 'crash' | 'deadlock'): WireResponse;
+
+  /** Lets a subclass change a response before the executor sees it. */
+  protected translate(response: WireResponse): WireResponse {
+    return response;
+  }
+
+  /** Lets a subclass change a request of the client on its way to the server. */
+  protected rewrite(request: Wire): Wire {
+    return request;
+  }
+
+  /** Whether the request in flight is only the first half of a step. */
+  protected get isFirstHalf(): boolean {
+    return false;
+  }
+
+  /** Whether this request completes a step that has begun. */
+  protected isSecondHalf(_request: Wire): boolean {
+    return false;
+  }
+
+  get next(): Queued<Task, Wire> | undefined {
+    const [request] = this.queue;
+    const isReady = request && !this.flight && !this.#hasCrashed(request);
+    return isReady && !this.#passesByItself(request) ? request : undefined;
+  }
+
+  get pending(): Flight<Task, Wire> | undefined {
+    return this.flight?.isScheduled ? this.flight : undefined;
+  }
+
+  get message(): WireResponse | undefined {
+    return this.messages[0];
+  }
+
+  get waitsToCommit(): boolean {
+    const { pending } = this;
+    if (pending === undefined || pending.response || this.#isReleased) return false;
+    return this.mayCommit(pending.request);
+  }
+
+  get isAbandoned(): boolean {
+    return !this.channel.isOpen && this.waitsToCommit;
+  }
+
+  /** Whether the server still has a session that can act. */
+  get isAlive(): boolean {
+    return this.channel.isOpen || this.waitsToCommit;
+  }
+
+  /** Receives what the client writes. */
+  write(bytes: Buffer): void {
+    const task = this.tap.scheduler.acting();
+    const subject = task?.name ?? this.tap.confinement.subject;
+    for (const request of this.#codec.readRequests(bytes))
+      this.queue.push({ ...request, task, subject, origin: this.tap.scheduler.origin?.() });
+    this.tap.hasUnseenRequest ||= this.next === undefined;
+    this.#continue();
+  }
+
+  async send(deferCommit = false): Promise<void> {
+    const request = this.next;
+    if (request === undefined) throw new Error('The connection has no request to send.');
+    this.#rejectIfForbidden(request);
+    const prepared = await this.prepare(request, deferCommit);
+    this.queue.shift();
+    this.#launch(request, true, prepared);
+  }
+
+  deliver(): void {
+    const { flight } = this;
+    if (flight?.response === undefined) return;
+    this.flight = undefined;
+    this.tell(flight.response, flight.request.task);
+  }
+
+  deliverMessage(task: Task): void {
+    const message = this.messages.shift();
+    // On one connection, the two keep their order, but the client may read them at once.
+    if (message?.after && message.after === this.flight?.response) this.deliver();
+    if (message) this.tell(message, task);
+  }
+
+  async drop(task: Task): Promise<void> {
+    const error = Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
+    this.queue.length = 0;
+    this.tap.scheduler.runAs(task, () => this.channel.socket.destroy(error));
+    await this.awaitRelease();
+  }
+
+  async abortAsVictim(): Promise<void> {
+    const { flight } = this;
+    if (flight === undefined) return;
+    await this.timeOut();
+    flight.response = this.errorFor(flight.request, 'deadlock');
+  }
+
+  async timeOut(): Promise<void> {
+    const { flight } = this;
+    if (flight === undefined || flight.response) return;
+    this.tap.hasChanged = true;
+    await this.cancel();
+    // A request that had not begun to wait misses the first cancellation.
+    while (this.channel.isOpen && !flight.response)
+      if (!(await this.tap.activity.within(100))) await this.cancel();
+  }
+
+  /** Ends what a crashed task has in the server. A pending request fails. */
+  async abandon(): Promise<void> {
+    await this.timeOut();
+    const { flight } = this;
+    if (flight?.isScheduled) flight.response = this.errorFor(flight.request, 'crash');
+    if (flight) flight.isScheduled = false;
+    await this.rollBack();
+    await this.resetSession();
+    this.messages.length = 0;
+  }
+
+  /** Makes sure that the server has released everything of a connection that has closed, unless that must wait. */
+  async awaitRelease(): Promise<void> {
+    if (this.#isReleased) return;
+    const unsent = this.queue.find((one) => one.kind === 'step' && !this.#hasCrashed(one));
+    if (unsent?.task && this.mayCommit(unsent))
+      this.warn(abandonedRequest(unsent, 'closed its connection right after writing'));
+    const isBlocked = this.flight?.isBlocked;
+    if (this.isAbandoned && (isBlocked || !(await this.hasExited()))) return;
+    // The server completes an orderly close by itself.
+    if (isBlocked || this.channel.socket.destroyed) await this.abort();
+  }
+
+  warn(finding: Finding): void {
+    this.tap.findings.set(findingKey(finding), finding);
+  }
+
+  async abort(): Promise<void> {
+    if (this.#isReleased) return;
+    this.#isReleased = true;
+    // Otherwise the client would receive the error with which the server ends the session.
+    this.channel.socket.destroy();
+    if (!this.holdsLocks && (!this.flight || this.flight.response)) return;
+    this.tap.hasChanged = true;
+    await this.terminate();
+  }
+
+  /** Does one thing that needs no choice, and returns what it did. */
+  async pass(): Promise<'sent' | 'delivered' | undefined> {
+    if (this.flight) return this.#passResponse(this.flight);
+    const [request] = this.queue;
+    if (request === undefined) return undefined;
+    if (request.task && this.#hasCrashed(request) && !this.#isHarmless(request))
+      return this.#failCrashed(request, request.task);
+    this.#rejectIfForbidden(request);
+    if (!this.#passesByItself(request)) return undefined;
+    if (request.kind === 'setting') await this.prepare(request, false);
+    this.queue.shift();
+    if (this.#failIfTrespassing(request)) return 'delivered';
+    this.#launch(request, request.kind === 'step' && request.task !== undefined);
+    return 'sent';
+  }
+
+  /** Lets everything pass, as it does between executions. */
+  flow(): void {
+    for (const message of this.messages.splice(0)) this.channel.toClient(message.bytes);
+    this.#deliverIfAnswered();
+    const [request] = this.queue;
+    if (!request || this.flight || this.channel.isInjecting) return;
+    if (this.#refusalOf(request) !== undefined || this.#hasCrashed(request)) return;
+    this.queue.shift();
+    if (!this.#failIfTrespassing(request)) this.#launch(request, false);
+  }
+
+  /** Gives the client a response in the context of the task that asked, because clients with callbacks pass that context on. */
+  protected tell({ bytes }: WireResponse, task: Task | undefined): void {
+    if (task === undefined) this.channel.toClient(bytes);
+    else this.tap.scheduler.runAs(task, () => this.channel.toClient(bytes));
+  }
+
+  #launch(request: Queued<Task, Wire>, isScheduled: boolean, wire: Wire = request): void {
+    this.flight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
+    this.user = request.task ?? this.user;
+    this.tap.hasChanged = true;
+    this.tap.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
+  }
+
+  #passResponse({ request, response, isScheduled }: Flight<Task, Wire>): 'delivered' | undefined {
+    if (response === undefined || (isScheduled && !this.isFirstHalf)) return undefined;
+    const isShown = request.kind === 'setting' && request.task && !this.isFirstHalf;
+    if (isShown && !this.#hasCrashed(request)) this.tap.scheduler.onPassed(request, response);
+    this.deliver();
+    return 'delivered';
+  }
+
+  async #failCrashed(request: Wire, task: Task): Promise<'delivered' | undefined> {
+    const errorsLeft = this.tap.crashed.get(task) ?? 0;
+    if (errorsLeft === 0) return undefined;
+    this.tap.crashed.set(task, errorsLeft - 1);
+    this.queue.shift();
+    await this.rollBack();
+    this.tell(this.errorFor(request, 'crash'), task);
+    return 'delivered';
+  }
+
+  /** The error comes later, because a client does not expect a response while it is still writing. */
+  #failIfTrespassing(request: Queued<Task, Wire>): boolean {
+    const trespass = request.subject && this.trespassOf(request);
+    if (!trespass) return false;
+    this.tap.confinement.refuse(`${request.subject} ${trespass}`);
+    queueMicrotask(() => this.tell(this.errorFor(request, 'crash'), undefined));
+    if (!this.tap.isHolding) this.flow();
+    return true;
+  }
+
+  #passesByItself(request: Queued<Task, Wire>): boolean {
+    return request.kind !== 'step' || request.task === undefined || this.isSecondHalf(request);
+  }
+
+  #isHarmless(request: Queued<Task, Wire>): boolean {
+    return request.kind === 'housekeeping' && this.#refusalOf(request) === undefined;
+  }
+
+  #hasCrashed({ task }: Queued<Task, Wire>): boolean {
+    return task !== undefined && this.tap.crashed.has(task);
+  }
+
+  #refusalOf(request: Queued<Task, Wire>): string | undefined {
+    const { task, forbidden } = request;
+    if (task === undefined) return undefined;
+    if (forbidden !== undefined)
+      return `${task.name} sends ${forbidden}, which Holds cannot schedule or undo. It was not sent. Move it out of the tasks.`;
+    const trespass = this.trespassOf(request);
+    return trespass && `${task.name} ${trespass}`;
+  }
+
+  #rejectIfForbidden(request: Queued<Task, Wire>): void {
+    const refusal = this.#refusalOf(request);
+    if (refusal !== undefined) throw new ModelError(refusal);
+  }
+
+  #receive(response: WireResponse): void {
+    if (this.flight === undefined) return;
+    Object.assign(this.flight, { response, isBlocked: false, blockers: [] });
+    const error = this.loginErrorIn(this.flight.request, response);
+    if (error !== undefined)
+      this.tap.confinement.refuse(
+        `${this.server} accepts the URL in the world, but rejects the login of the code's own client (${error}). Give that client the same user and password.`,
+      );
+  }
+
+  /** Keeps the order of the stream: the bytes follow a response that is being held. */
+  #receiveOther(bytes: Buffer): void {
+    const held = this.flight?.response;
+    if (held) this.#receive({ ...held, bytes: Buffer.concat([held.bytes, bytes]) });
+    else this.channel.toClient(bytes);
+  }
+
+  #deliverIfAnswered(): void {
+    if (this.flight?.response) this.deliver();
+  }
+
+  #continue(): void {
+    if (this.tap.isHolding) this.tap.scheduler.onActivity();
+    else this.flow();
+    this.tap.activity.notify();
+  }
+}

@@ -1,0 +1,177 @@
+/**
+ * What the executor of async code knows about real servers. While a check runs, Holds taps the sockets of its own process, so it sees each
+ * request of any client library, and decides when the request reaches the server and when its response reaches the client.
+ */
+
+import type { ModelError } from '../../language/errors.ts';
+import type { Finding } from '../../language/findings/finding.ts';
+import type { StackFrame } from '../../language/findings/source-location.ts';
+import type { ServerClock } from './clock.ts';
+
+/** One incarnation of a task, compared by identity. */
+export interface Actor {
+  readonly name: string;
+}
+
+/** What the tap needs from the executor. */
+export interface Scheduler<Task extends Actor = Actor> {
+  /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
+  acting(): Task | undefined;
+  /** Captures the running code, in an execution that is explained. */
+  origin?(): Origin | undefined;
+  /** Runs code in the async context of a task, or without one in that of Holds, which has real timers. */
+  runAs<Result>(task: Task | undefined, code: () => Result): Result;
+  /** Something has happened on a connection: a new request, a response, a message or its end. */
+  onActivity(): void;
+  /** A request that touches no data but matters to a reader, such as `SET` or `SAVEPOINT`, has passed without a step of its own. */
+  onPassed(request: Request<Task>, response: Response): void;
+}
+
+/** Returns the frames of the user's code that has made a request. */
+export type Origin = () => readonly StackFrame[];
+
+/** What the server says about a statement: the tables that it only reads, those that it writes, and the columns of its result. */
+export type Footprint = Readonly<Record<'reads' | 'writes' | 'columns', readonly string[]>>;
+
+/** A statement, a Redis command, a script or a whole `MULTI … EXEC`. */
+export interface Request<Task extends Actor = Actor> {
+  /** Undefined if it was made outside an execution. */
+  readonly task: Task | undefined;
+  /** For people, with values but without passwords. It may be long. */
+  readonly text: string;
+  /** Without values, so it is the same whenever a schedule is repeated. */
+  readonly shape: string;
+  /** The SQL as the client wrote it. */
+  readonly source?: string;
+  readonly origin?: Origin | undefined;
+  /** For a blocking command such as `BLPOP`: the milliseconds after which the executor must call `timeOut`, or Infinity. */
+  readonly timeout?: number;
+}
+
+export interface Response {
+  /** For people, such as `→ 1 row` or `✗ 23505 duplicate key …`. It may be empty. */
+  readonly text: string;
+  /** Without values: the command tag with its row count, or the error code. */
+  readonly shape: string;
+  /**
+   * The rows as `text` has them, and with the names of their columns. Of wide rows, the columns that matter are kept.
+   * @param known the names, which a prepared statement does not repeat
+   */
+  readonly rows?: {
+    readonly text: string;
+    named(matters: ReadonlySet<string>, known?: readonly string[]): string;
+  };
+}
+
+/** A request that `send` has passed to the server, and whose response the client has not received. */
+export interface Pending<Task extends Actor = Actor> {
+  readonly request: Request<Task>;
+  /** Once `advance` has nothing more to do, this is undefined only if the request waits in the server. */
+  readonly response: Response | undefined;
+  /** The connections whose locks it waits for. A blocking Redis command has none. */
+  readonly blockers: readonly Connection<Task>[];
+}
+
+/** A client's connection, which has at most one request in the server. After each method, call `advance` until nothing moves. */
+export interface Connection<Task extends Actor = Actor> {
+  /** The server's name in the world. */
+  readonly server: string;
+  /** The task that has used it last, possibly in an earlier execution. */
+  readonly user: Task | undefined;
+  /** The requests that the client has written and the server has not seen, in order. */
+  readonly queue: readonly Request<Task>[];
+  /** The request that `send` would send. There is none while another is pending, or if its task has crashed. */
+  readonly next: Request<Task> | undefined;
+  readonly pending: Pending<Task> | undefined;
+  /** The timeout of the session that will end the wait of `pending` when virtual time passes. */
+  readonly timeout?: { readonly wait: number; readonly due: number } | undefined;
+  /** The oldest notification or published message that the client has not received. */
+  readonly message: Response | undefined;
+  /** Whether `next` is a write that the server would commit at once, and that `send` can leave uncommitted. */
+  readonly canDeferCommit: boolean;
+  /** Whether `next` is the commit of such a write. */
+  readonly hasDeferredCommit: boolean;
+  readonly isInTransaction: boolean;
+  /** Whether the end of the connection would release a transaction or a lock. */
+  readonly holdsLocks: boolean;
+  /** Whether the pending request waits in the server, and would then commit by itself. */
+  readonly waitsToCommit: boolean;
+  /** Whether the connection has closed during such a wait. The server does not notice that, so the request goes on unless `abort` ends it. */
+  readonly isAbandoned: boolean;
+
+  /**
+   * Sends `next`. Its response stays in `pending` until `deliver`.
+   * @param deferCommit wraps it in a hidden transaction. `deliver` then makes the commit `next`, and the client hears nothing until the
+   *   response to that commit is delivered.
+   * @throws ModelError if Holds cannot schedule or undo the request
+   */
+  send(deferCommit?: boolean): Promise<void>;
+  /** Gives the client the pending response, in the async context of the task that asked. */
+  deliver(): void;
+  /** Gives the client `message`, in the async context of this task. */
+  deliverMessage(task: Task): void;
+  /** Resets the connection, and unless it is then abandoned, waits until the server has released its locks. Unsent requests and a pending response are lost. */
+  drop(task: Task): Promise<void>;
+  /** Ends the server's side of a connection that has closed. */
+  abort(): Promise<void>;
+  /** Adds to the `findings` of the servers. */
+  warn(finding: Finding): void;
+  /** Ends the wait of a deadlocked request. Its response is then the server's error for a deadlock. */
+  abortAsVictim(): Promise<void>;
+  /** Ends the wait of a blocking command as its timeout would. It then has a response. */
+  timeOut(): Promise<void>;
+}
+
+/** The open servers of one check. Every method may throw a ModelError, for example when a server has stopped. */
+export interface Servers<Task extends Actor = Actor> {
+  /** The open and the abandoned connections of the code to these servers, oldest first. */
+  readonly connections: readonly Connection<Task>[];
+  /** Whether `advance` has missed a request, a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
+  readonly isBusy: boolean;
+  /** The first thing that the code was not allowed to do in this execution, such as using TLS or a server outside the world. */
+  readonly refusal: ModelError | undefined;
+  readonly clock: ServerClock;
+  /** The time on `clock` at which a server will next do something by itself, such as end a wait or announce an expiry, or Infinity. */
+  readonly nextDeadline: number;
+  /** The warnings about what was not explored. */
+  readonly findings: readonly Finding[];
+
+  /** Runs an execution in such a way that code which it leaves running cannot reach a server outside the world either. */
+  watch<Result>(execution: () => Result): Result;
+  /** Begins an execution: from now on, requests wait for `send`. */
+  hold(): void;
+  /** Lets requests pass by themselves again, as `atEnd` needs. Undelivered messages are discarded. */
+  release(): void;
+  /**
+   * Runs the user's code outside of tasks, and keeps it from servers and databases that are not in the world.
+   * @throws ModelError if it has tried to use one
+   */
+  confine<Result>(name: string, code: () => Promise<Result>): Promise<Result>;
+  /**
+   * Does what needs no choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed tasks. It waits until each
+   * request in a server has its response or is blocked there, and until all notifications have arrived.
+   * @returns whether a client received something. If so, let the code run and call it again.
+   * @throws ModelError `refusal`, once
+   */
+  advance(): Promise<boolean>;
+  /** The connections that wait for each other in a cycle. PostgreSQL could choose any of them as the victim. */
+  deadlocked(): readonly Connection<Task>[];
+  /**
+   * Rolls back the task's transactions and resets its sessions. None of its requests reaches a server any more: the next 20 fail, so that its
+   * code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
+   */
+  crash(task: Task): Promise<void>;
+  /** Moves `clock` forward, which lets keys expire and waiting statements time out. */
+  passTime(milliseconds: number): Promise<void>;
+  /** Skips one value of each sequence, so that this execution gets other ids. */
+  advanceSequences(): Promise<void>;
+  /** The committed rows and the keys of each server, by its name in the world, as JSON values. */
+  view(): Promise<Record<string, unknown>>;
+  footprintOf(server: string, source: string): Promise<Footprint | undefined>;
+  /** Ends an execution: silently closes connections that still have requests, resets the others, releases, and restores the data. */
+  restore(): Promise<void>;
+  /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */
+  learnSessionChanges(repeat: () => Promise<unknown>): Promise<void>;
+  /** Restores the data if an execution has begun since `restore`, removes the tap and lets the next check have its turn. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,51 @@
+import type { Socket } from 'node:net';
+import type { ModelError } from '../../language/errors.ts';
+import type { TappedConnection } from './connection.ts';
+import type { Actor, Footprint } from './contract.ts';
+import type { Endpoint } from './url.ts';
+
+/** The most rows or keys that a database for tests may have. */
+export const MOST_ROWS = 10_000;
+
+/** How long a check waits for another one that uses the same database. */
+export const TURN_SECONDS = 600;
+
+/** One server of the world. The methods up to `save` are called in this order, and none before `save` writes anything. */
+export interface Database<Task extends Actor> {
+  readonly name: string;
+  readonly endpoint: Endpoint;
+  /** The address that Holds's own connection has reached. A client may know the host by another name. */
+  readonly peer: string | undefined;
+  /** Why Holds's own connection has ended, if it has. */
+  readonly failure: ModelError | undefined;
+  /** The virtual time at which it will next do something by itself, or Infinity. */
+  readonly nextDeadline: number;
+
+  connect(): Promise<void>;
+  /** Lets other checks know that the connections tapped so far are waiting for their turn. */
+  announce(): Promise<void>;
+  awaitTurn(signal?: AbortSignal): Promise<void>;
+  /** @throws ModelError if the database may matter to someone, or Holds lacks the rights to restore it */
+  requireDisposable(signal?: AbortSignal): Promise<void>;
+  /** Notes the data with which every execution begins. */
+  save(): Promise<void>;
+  restore(): Promise<void>;
+  /** Asks the server to restore the data without waiting for it, because the process is about to end. */
+  restoreBeforeExit(): void;
+  close(): Promise<void>;
+
+  /**
+   * Taps a socket that leads to this server, or returns undefined if it is not meant for this database.
+   * @param first the first bytes that the client writes, unless it connected before the check
+   */
+  tapSocket(socket: Socket, first?: Buffer): TappedConnection<Task> | undefined;
+  /** Updates `isBlocked` and `blockers` of the requests in flight, from a single look at the server. */
+  findBlocked(): Promise<void>;
+  /** Updates `nextDeadline`, once each request has its response or is blocked. */
+  findDeadlines(): Promise<void>;
+  /** Follows the virtual clock, which has just moved by this much. It may leave a deadline for the next call. */
+  passTime(milliseconds: number): Promise<void>;
+  advanceSequences?(): Promise<void>;
+  view(): Promise<unknown>;
+  footprintOf?(source: string): Promise<Footprint>;
+}

@@ -1,0 +1,220 @@
+import type { Socket } from 'node:net';
+import { ModelError } from '../../language/errors.ts';
+import type { Tap, TappedConnection } from './connection.ts';
+import type { Actor } from './contract.ts';
+import type { Database } from './database.ts';
+import { activeHandles, isAccepted, OwnServers } from './own-servers.ts';
+import { clear, cutOff, leave, quarantine } from './quarantine.ts';
+import { hasReader } from './socket-reader.ts';
+import { addressOfSocket, type Interceptor, peerOf, sockets, writeDirectly } from './sockets.ts';
+import { poll, sleep } from './waiting.ts';
+
+/** How long a client that connected before the check may take to finish its request. */
+const ADOPTION_SECONDS = 3;
+
+/** A client writes this often to log in with SCRAM, and computes for some milliseconds in between. */
+const LOGIN = { writes: 3, milliseconds: 100 };
+
+/** Beyond this many connections, Holds closes those that earlier executions have left over. PostgreSQL allows 100 by default. */
+const MOST_CONNECTIONS = 30;
+
+const isEncrypted = (socket: Socket): boolean => 'encrypted' in socket;
+
+/** Taps the sockets that lead to the world's servers, and keeps tasks away from all others. */
+export class Network<Task extends Actor> implements Interceptor {
+  readonly connections = new Map<Socket, TappedConnection<Task>>();
+  readonly ownServers = new OwnServers();
+  refusal: ModelError | undefined;
+  readonly #databases: readonly Database<Task>[];
+  readonly #tap: Tap<Task>;
+  /** The sockets that have been tapped in this execution. */
+  readonly #opened: Socket[] = [];
+  readonly #evicted = new WeakSet<Socket>();
+
+  constructor(databases: readonly Database<Task>[], tap: Tap<Task>) {
+    this.#databases = databases;
+    this.#tap = tap;
+    sockets.interceptor = this;
+  }
+
+  connect(socket: Socket, address: string): boolean {
+    this.connections.delete(socket);
+    if (!this.#isTaskActing && quarantine.connect(socket, address)) return true;
+    const isInWorld = this.#databases.some(({ endpoint }) => endpoint.address === address);
+    if (!isEncrypted(socket) && (isInWorld || this.ownServers.admits(socket, address)))
+      return false;
+    return this.#refuse(socket);
+  }
+
+  write(socket: Socket, bytes: () => Buffer): boolean {
+    if (this.#evicted.has(socket)) this.refuseTask(new ModelError(EVICTED));
+    const isUntapped = !this.connections.has(socket);
+    if (isUntapped && !this.#isTaskActing && quarantine.write(socket, bytes)) return true;
+    const connection = this.connections.get(socket) ?? this.#tapNew(socket, bytes);
+    if (connection) {
+      markLeftOver(socket, false);
+      connection.write(bytes());
+      return true;
+    }
+    if (isAccepted(socket) || socket === process.stdout || socket === process.stderr) return false;
+    const isOwn = !isEncrypted(socket) && this.ownServers.admits(socket, addressOfSocket(socket));
+    return !isOwn && this.#refuse(socket);
+  }
+
+  isForeign(socket: unknown): boolean {
+    if (!(socket instanceof process.getBuiltinModule('node:net').Socket)) return false;
+    if (this.connections.has(socket) || isAccepted(socket)) return false;
+    return (
+      this.#databasesAt(socket).length === 0 && !this.ownServers.listenAt(addressOfSocket(socket))
+    );
+  }
+
+  /** Taps the connections that clients opened before the check. */
+  async adoptOpenSockets(): Promise<void> {
+    const { Socket } = process.getBuiltinModule('node:net');
+    const open = new Set([...sockets.connected, ...activeHandles()]);
+    const adoptions = [...open].map((socket) => socket instanceof Socket && this.#adopt(socket));
+    const results = await Promise.allSettled(adoptions);
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+
+  /** Ends an execution. A pool that a task has created would close its idle connections, but its timers never fire. */
+  closeLeftOvers(): void {
+    const excess = Math.max(0, this.connections.size - MOST_CONNECTIONS);
+    const unused = [...this.connections].filter(([one]) => sockets.records.get(one)?.isLeftOver);
+    for (const [socket, { channel }] of unused.slice(0, excess)) {
+      channel.mute();
+      // If the client is still in use, it must write rather than hang.
+      this.#evicted.add(Object.defineProperty(socket, 'writable', { value: true }));
+    }
+    for (const socket of this.#opened.splice(0)) markLeftOver(socket, true);
+  }
+
+  refuseTask(error: ModelError): void {
+    this.refusal ??= error;
+    this.#tap.confinement.hasRefused = true;
+  }
+
+  /** Gives all sockets back to their clients. */
+  close(): void {
+    const { confinement } = this.#tap;
+    sockets.interceptor = leave(confinement, confinement.hasRefused);
+    this.ownServers.close();
+    for (const socket of [...this.connections.keys()]) this.#detach(socket);
+  }
+
+  /** A client that outlives a check may serve a task of a later one in the old context. */
+  get #isTaskActing(): boolean {
+    return this.#tap.scheduler.acting() !== undefined;
+  }
+
+  #databasesAt(socket: Socket): readonly Database<Task>[] {
+    const [address, reached] = [addressOfSocket(socket), peerOf(socket)];
+    return this.#databases.filter(
+      ({ endpoint, peer }) => endpoint.address === address || (reached && peer === reached),
+    );
+  }
+
+  #tapNew(socket: Socket, bytes: () => Buffer): TappedConnection<Task> | undefined {
+    if (isEncrypted(socket) || socket.destroyed || socket.bytesWritten > 0) return undefined;
+    for (const database of this.#databasesAt(socket)) {
+      const connection = database.tapSocket(socket, bytes());
+      if (connection === undefined) continue;
+      this.connections.set(socket, connection);
+      if (this.#isTaskActing) this.#opened.push(socket);
+      return connection;
+    }
+    return undefined;
+  }
+
+  async #adopt(socket: Socket): Promise<void> {
+    const isUsable = () => socket.writable && !this.connections.has(socket) && hasReader(socket);
+    if (isEncrypted(socket) || sockets.bypassed.has(socket) || socket.bytesWritten === 0) return;
+    for (const database of this.#databasesAt(socket)) {
+      if (!isUsable()) return;
+      await awaitSilence(socket, database);
+      const connection = isUsable() ? database.tapSocket(socket) : undefined;
+      if (connection === undefined) continue;
+      this.connections.set(socket, connection);
+      if (await adoptInTime(connection, database)) connection.flow();
+      else this.#detach(socket, false);
+    }
+  }
+
+  #detach(socket: Socket, isAdopted = true): void {
+    const connection = this.connections.get(socket);
+    this.connections.delete(socket);
+    if (connection === undefined) return;
+    const unsent = connection.queue.splice(0);
+    if (isAdopted && connection.isInWorld) clear(socket);
+    if (this.#tap.confinement.hasRefused && unsent.some(({ subject }) => subject)) cutOff(socket);
+    for (const { bytes } of unsent) writeDirectly(socket, bytes);
+    connection.channel.detach();
+  }
+
+  /** Keeps a task from using a socket, and `reset` and `atEnd` from using one that leads to a server. Other code may use any. */
+  #refuse(socket: Socket): boolean {
+    const task = this.#tap.scheduler.acting();
+    const { confinement } = this.#tap;
+    const subject = task?.name ?? (addressOfSocket(socket) && confinement.subject);
+    if (subject === undefined || socket.destroyed) return false;
+    const message = `${subject} ${this.#offenceOf(socket)}`;
+    if (task === undefined) confinement.refuse(message);
+    else this.refuseTask(new ModelError(message));
+    cutOff(socket, task !== undefined);
+    this.#tap.scheduler.onActivity();
+    return true;
+  }
+
+  #offenceOf(socket: Socket): string {
+    const address = addressOfSocket(socket);
+    const [database] = this.#databasesAt(socket);
+    if (address === undefined)
+      return 'writes to another process, or to a Unix socket that was opened before postgres() or redis() was called. Nothing was sent. Connect over TCP, or pass the code a fake.';
+    if (database === undefined)
+      return `connects to ${address}, which is not in the world. Nothing was sent. Add that server to the world with postgres() or redis(), or pass the code a fake.`;
+    return `connects to ${address} with TLS, or to another database than ${database.endpoint.label}. No request was sent. Give the client the same URL as the world, and turn its TLS off.`;
+  }
+}
+
+const EVICTED = `the tasks have left more than ${MOST_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections.`;
+
+function markLeftOver(socket: Socket, isLeftOver: boolean): void {
+  const record = sockets.records.get(socket);
+  if (record) record.isLeftOver = isLeftOver;
+}
+
+const busyError = ({ endpoint }: Database<Actor>): ModelError =>
+  new ModelError(
+    `${endpoint.label}: a connection of this process is still waiting for a response as the check begins. Await your setup first, and start workers that block inside a task.`,
+  );
+
+/** Waits until the client's last request has had a response, as far as Holds has seen. */
+async function awaitSilence(socket: Socket, database: Database<Actor>): Promise<void> {
+  const record = sockets.records.get(socket);
+  if (record === undefined) return;
+  const isSilent = async () => {
+    const { writes } = record;
+    if (writes > 0 && writes < LOGIN.writes) await sleep(LOGIN.milliseconds);
+    return (
+      socket.destroyed || (writes === record.writes && socket.bytesRead > record.readBeforeWrite)
+    );
+  };
+  if (!(await poll(isSilent, { seconds: ADOPTION_SECONDS, interval: 5 })))
+    throw busyError(database);
+}
+
+async function adoptInTime(
+  connection: TappedConnection<Actor>,
+  database: Database<Actor>,
+): Promise<boolean> {
+  let isLate = false;
+  // The response to Holds's request would confuse the client later, so the connection cannot be given back.
+  const timer = setTimeout(() => {
+    isLate = true;
+    connection.channel.socket.destroy();
+  }, 1000 * ADOPTION_SECONDS);
+  const isAdopted = await connection.adopt().finally(() => clearTimeout(timer));
+  if (isLate) throw busyError(database);
+  return isAdopted;
+}

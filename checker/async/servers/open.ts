@@ -1,0 +1,123 @@
+import { DeadlinePassed, ModelError } from '../../language/errors.ts';
+import { shared } from '../runtime/shared.ts';
+import { beforeExit } from './before-exit.ts';
+import { ServerClock } from './clock.ts';
+import { Confinement } from './confinement.ts';
+import type { Tap } from './connection.ts';
+import type { Actor, Scheduler, Servers } from './contract.ts';
+import type { Database } from './database.ts';
+import { Network } from './network.ts';
+import { PostgresDatabase } from './postgres/database.ts';
+import { RedisDatabase } from './redis/database.ts';
+import { SessionChanges } from './sessions/changes.ts';
+import type { ServerSettings } from './settings.ts';
+import { watchSockets } from './sockets.ts';
+import { TappedServers } from './tapped-servers.ts';
+import { endpointOf } from './url.ts';
+import { Activity, type WaitLimit } from './waiting.ts';
+
+/** The sockets of a process can serve only one check at a time. */
+const lastCheck = shared('holds.lastCheck', () => ({ closed: Promise.resolve() }));
+
+/** Waits for the earlier checks of this process, and returns the function that lets the next one begin. */
+async function awaitEarlierChecks(): Promise<() => void> {
+  const earlier = lastCheck.closed;
+  let finish = (): void => undefined;
+  lastCheck.closed = new Promise((resolve) => {
+    finish = resolve;
+  });
+  await earlier;
+  return finish;
+}
+
+const locationOf = ({ endpoint }: Database<Actor>) => `${endpoint.address}/${endpoint.database}`;
+
+/** Sorted by location, so that two checks never wait for each other's turn. */
+function databasesOf<Task extends Actor>(
+  world: Readonly<Record<string, ServerSettings>>,
+  tap: Tap<Task>,
+): readonly Database<Task>[] {
+  const redisDatabases: RedisDatabase<Task>[] = [];
+  const databases = Object.entries(world).map(([name, settings]): Database<Task> => {
+    const endpoint = endpointOf(name, settings);
+    if (settings.kind === 'postgres')
+      return new PostgresDatabase(name, endpoint, tap, settings.reset);
+    const database = new RedisDatabase(name, endpoint, tap, redisDatabases);
+    redisDatabases.push(database);
+    return database;
+  });
+  for (const database of databases) {
+    const first = databases.find((other) => locationOf(other) === locationOf(database));
+    if (first !== database)
+      throw new ModelError(
+        `${database.endpoint.label} is the same database as ${first?.name}. List it in the world only once.`,
+      );
+  }
+  return databases.sort((one, other) => (locationOf(one) < locationOf(other) ? -1 : 1));
+}
+
+/** The implementation of `openServers`. No server is written to before all have been accepted. */
+export async function open<Task extends Actor>(
+  world: Readonly<Record<string, ServerSettings>>,
+  scheduler: Scheduler<Task>,
+  limit?: WaitLimit,
+): Promise<Servers<Task>> {
+  const tap: Tap<Task> = {
+    scheduler,
+    activity: new Activity(),
+    confinement: new Confinement(),
+    clock: new ServerClock(),
+    crashed: new WeakMap(),
+    sessionChanges: new SessionChanges(),
+    findings: new Map(),
+    isHolding: false,
+    hasChanged: false,
+    hasUnseenRequest: false,
+  };
+  const databases = databasesOf(world, tap);
+  const finish = await awaitEarlierChecks();
+  watchSockets();
+  const network = new Network(databases, tap);
+  let cancelLastWords = (): void => undefined;
+  const servers = new TappedServers(databases, network, tap, async () => {
+    cancelLastWords();
+    network.close();
+    const closings = await Promise.allSettled(databases.map((database) => database.close()));
+    finish();
+    const errors = closings.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []));
+    // Each message may name the only copy of some data.
+    if (errors.length > 1) throw new ModelError(errors.map(({ message }) => message).join('\n'));
+    if (errors.length > 0) throw errors[0];
+  });
+  const signal = limit?.signal;
+  if (limit) limit.waits = servers;
+  try {
+    for (const database of databases) await database.connect();
+    await network.adoptOpenSockets();
+    for (const database of databases) await database.announce();
+    for (const database of databases) {
+      const turn = database.awaitTurn(signal);
+      await (limit?.awaitTurn(`another check that uses ${database.name}`, turn) ?? turn);
+    }
+    for (const database of databases) await database.requireDisposable(signal);
+    if (databases.length > 0)
+      cancelLastWords = beforeExit(() => interrupt(servers, databases, limit?.stuckOn));
+    for (const database of databases) await database.save();
+    return servers;
+  } catch (error) {
+    await servers.close();
+    throw error;
+  }
+}
+
+function interrupt<Task extends Actor>(
+  servers: TappedServers<Task>,
+  databases: readonly Database<Task>[],
+  awaited: string | undefined,
+): void {
+  if (awaited) process.stderr.write(`The check was still waiting for ${awaited}.\n`);
+  servers.interruption = new DeadlinePassed();
+  for (const connection of servers.connections)
+    if (connection.flight || connection.holdsLocks) connection.channel.mute();
+  for (const database of databases) database.restoreBeforeExit();
+}

@@ -1,0 +1,33 @@
+import { ModelError } from '../../language/errors.ts';
+
+/** The password in a URL, also if an abbreviation has cut it short, and in a connection string. A port is no password. */
+const IN_URL = /(?<=:\/\/[^\s:/]*:)(?!\d+[/…]\S*@|\d+…)(?:\S*(?=@)|[^\s/]*…)/g;
+const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|[^\s&'"]+)/gi;
+
+/** Finds the passwords of the servers that this process has used, wherever they stand as words. */
+const known = new Map<string, RegExp>();
+
+/** From now on, hides this password outside URLs too, unless it is an everyday word of reports, such as `test` or `postgres`. */
+export function notePassword(password: string | undefined, publicText: string): void {
+  if (password === undefined || password.length < 4) return;
+  if (`password ${publicText}`.toLowerCase().includes(password)) return;
+  const escaped = password.replace(/[^\w\s]/g, '\\$&');
+  known.set(password, new RegExp(`(?<!\\w)${escaped}(?!\\w)`, 'g'));
+}
+
+export const withoutPasswords = (text: string): string =>
+  [...known.values(), IN_URL, IN_SETTING].reduce((rest, found) => rest.replace(found, '…'), text);
+
+/** Hides the passwords in all strings of JSON data. */
+export const dataWithoutPasswords = <Data extends object>(data: Data): Data =>
+  JSON.parse(JSON.stringify(data), (_, value) =>
+    typeof value === 'string' ? withoutPasswords(value) : value,
+  );
+
+/** A rejection may quote an error of the code, which test runners also print as its cause. */
+export function rethrowWithoutPasswords(error: unknown): never {
+  for (const one of error instanceof ModelError ? [error, Object(error.cause)] : [])
+    for (const field of ['message', 'stack'])
+      if (typeof one[field] === 'string') Reflect.set(one, field, withoutPasswords(one[field]));
+  throw error;
+}

@@ -1,0 +1,139 @@
+import { ModelError } from '../../../language/errors.ts';
+import { type BackupFile, removeBackupFile, writeBackupFile } from '../backup-file.ts';
+import type { Endpoint } from '../url.ts';
+import { sequencesOf, tablesOf } from './catalog.ts';
+import { type PostgresClient, StatementError } from './client.ts';
+import { queryMessage } from './messages.ts';
+import { type Part, saveSequence, saveTable } from './parts.ts';
+import { literal } from './sql.ts';
+
+/** A part with the result that its checksum has at the start. */
+type Saved = Part & { readonly original: string | undefined };
+
+const arrayOf = (queries: readonly string[]) =>
+  `ARRAY[${queries.map((query) => `(${query})`)}]::text[]`;
+
+const vacuum = (tables: readonly Part[]) =>
+  tables.length > 0
+    ? [`VACUUM (INDEX_CLEANUP ON, PROCESS_TOAST false) ${tables.map(({ id }) => id)}`]
+    : [];
+
+const DUMP_SETTINGS = `SELECT format('SET client_encoding = UTF8; SET session_replication_role = replica; SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))`;
+
+/** The rows and sequences of a database. They are restored from temporary tables, and also kept in a file in case that fails. */
+export class Backup {
+  readonly file: BackupFile;
+  readonly #client: PostgresClient;
+  readonly #parts: readonly Saved[];
+  /** The results of the probes after the last restoration. */
+  #restored: readonly string[] = [];
+
+  private constructor(client: PostgresClient, parts: readonly Saved[], file: BackupFile) {
+    this.#client = client;
+    this.#parts = parts;
+    this.file = file;
+  }
+
+  /** @throws ModelError if the data could not be restored exactly. The database is then unchanged. */
+  static async of(client: PostgresClient, endpoint: Endpoint): Promise<Backup> {
+    const stored = (await tablesOf(client)).filter(({ hasStorage }) => hasStorage);
+    const sequences = await sequencesOf(client);
+    const saving = [
+      ...stored.map((table) => saveTable(client, table, stored)),
+      ...sequences.map((sequence) => saveSequence(client, sequence)),
+    ];
+    const withChecksum = async (part: Part) => ({
+      ...part,
+      original: await client.run(part.checksum),
+    });
+    const parts = await Promise.all((await Promise.all(saving)).map(withChecksum));
+    await rehearse(client, endpoint, parts);
+    const probes = arrayOf(parts.map(({ probe }) => probe));
+    // Autovacuum may change the statistics of a table that no task writes to.
+    await client.run(`PREPARE holds_probe AS SELECT to_json(array(
+      SELECT probe || ':' || (SELECT reltuples FROM pg_class WHERE oid = id)
+      FROM unnest(${probes}, ARRAY[${parts.map(({ id }) => literal(id))}]::regclass[]) parts (probe, id)))`);
+    const digest = `SELECT md5(${arrayOf(parts.map(({ checksum }) => checksum))}::text)`;
+    const confirmation = String(await client.run(digest));
+    const dump = [await client.run(DUMP_SETTINGS), ...parts.map(({ dump }) => dump), ''];
+    const file = writeBackupFile(endpoint, dump.join(';\n'), 'sql', 'psql YOUR_URL -f');
+    const lastRequest = queryMessage(`${lastScript(parts)}; COMMIT; ${digest}`).bytes;
+    client.control.sendOnDeath(lastRequest, { ...file, confirmation });
+    return new Backup(client, parts, file);
+  }
+
+  /** Puts back what has changed. The first call rewrites everything, so that all executions begin with the same pages. */
+  async restore(): Promise<void> {
+    const current = await this.#client.json<readonly string[]>('EXECUTE holds_probe');
+    const changed = this.#parts.filter((_, index) => current[index] !== this.#restored[index]);
+    if (changed.length === 0) return;
+    const truncated = new Set(changed.flatMap(({ truncates = [] }) => truncates));
+    const stale = this.#parts.filter((part) => changed.includes(part) || truncated.has(part.id));
+    const emptied = stale.filter(({ id, empty }) => empty && !truncated.has(id));
+    const truncation = truncated.size > 0 ? `TRUNCATE ONLY ${[...truncated].join(', ONLY ')}` : '';
+    // Without VACUUM, rows would land in other places each time, and a query without ORDER BY would not repeat its result.
+    this.#restored = await this.#client.json(
+      emptied.map(({ empty }) => empty).join(';'),
+      ...vacuum(emptied),
+      [truncation, ...stale.map(({ refill }) => refill)].join(';'),
+      ...vacuum(stale.filter(({ needsRecount }) => needsRecount)),
+      'EXECUTE holds_probe',
+    );
+  }
+
+  /** Does not wait for the server. The watchdog stays, to see whether it has worked. */
+  restoreBeforeExit(): void {
+    this.#client.run(lastScript(this.#parts)).catch(() => undefined);
+  }
+
+  /** Refills each part that differs from the original, and describes those that still do. If there are none, it deletes the file. */
+  async finish(): Promise<readonly string[]> {
+    const repair = async ({ id, checksum, refill, original }: Saved) => {
+      try {
+        if ((await this.#client.run(checksum)) === original) return [];
+        if ((await this.#client.run(refill, checksum)) === original) return [];
+        return [`${id} (its rows come back with other values)`];
+      } catch (error) {
+        if (error instanceof StatementError) return [`${id} (${error.reason})`];
+        throw error;
+      }
+    };
+    const lost = (await Promise.all(this.#parts.map(repair))).flat();
+    if (lost.length === 0) removeBackupFile(this.file);
+    return lost;
+  }
+}
+
+/** Empties and refills everything in a transaction that is rolled back. */
+async function rehearse(client: PostgresClient, { label }: Endpoint, parts: readonly Saved[]) {
+  const rejection = (reason: string) =>
+    new ModelError(
+      `${label}: Holds restores tables by deleting their rows and inserting them again, but in a trial, ${reason}. The database is unchanged. Correct those rows or the constraint, or say how to reset the database: postgres(url, { reset }).`,
+    );
+  try {
+    await client.run(['BEGIN', ...parts.map(({ refill }) => refill)].join(';'));
+    const checksums = await Promise.all(parts.map(({ checksum }) => client.run(checksum)));
+    const changed = parts.filter(({ original }, index) => checksums[index] !== original);
+    if (changed.length > 0)
+      throw rejection(`the rows of ${changed.map(({ id }) => id).join(', ')} came back changed`);
+  } catch (error) {
+    throw error instanceof StatementError ? rejection(`this failed: ${error.reason}`) : error;
+  } finally {
+    await client.run('ROLLBACK');
+  }
+}
+
+/**
+ * One statement that restores every part that it can, and does nothing if it is sent again. Its locks make it wait for the statements that a
+ * dead process has left running.
+ */
+function lastScript(parts: readonly Part[]): string {
+  const locks = parts.flatMap(({ id, empty }) =>
+    empty ? `LOCK ONLY ${id} IN EXCLUSIVE MODE` : [],
+  );
+  const attempts = [...locks, ...parts.map(({ refill }) => refill)].map(
+    (sql) => `BEGIN EXECUTE ${literal(sql)}; EXCEPTION WHEN OTHERS THEN END;`,
+  );
+  return `DO ${literal(`BEGIN IF current_setting('holds.restored', true) = 'on' THEN RETURN; END IF;
+    ${attempts.join(' ')} SET holds.restored = on; END`)}`;
+}

@@ -1,0 +1,123 @@
+import { ModelError } from '../../../language/errors.ts';
+import { ControlSocket } from '../control-socket.ts';
+import type { Endpoint } from '../url.ts';
+import { Authenticator, SUPPORTED_METHODS } from './authentication.ts';
+import {
+  bytesOf,
+  errorIn,
+  firstValue,
+  type Message,
+  MessageReader,
+  queryMessage,
+  startupMessage,
+} from './messages.ts';
+
+/** The name under which Holds's own connections appear in `pg_stat_activity`. */
+export const APPLICATION_NAME = 'holds';
+
+/** These override what the role or the database sets. Without `row_security`, a policy is an error instead of hiding rows. */
+const SETTINGS = {
+  application_name: APPLICATION_NAME,
+  client_encoding: 'UTF8',
+  client_min_messages: 'error',
+  default_transaction_isolation: 'read committed',
+  statement_timeout: '0',
+  lock_timeout: '10s',
+  idle_session_timeout: '0',
+  idle_in_transaction_session_timeout: '0',
+  extra_float_digits: '1',
+  row_security: 'off',
+  synchronous_commit: 'off',
+  jit: 'off',
+};
+
+/** A statement of Holds has failed. */
+export class StatementError extends ModelError {
+  /** The server's message. */
+  readonly reason: string;
+
+  constructor({ label }: Endpoint, reason: string) {
+    super(
+      `${label}: Holds could not read or restore the data: ${reason}. Make sure that nothing else uses the database, and that the role owns its tables.`,
+    );
+    this.reason = reason;
+  }
+}
+
+/** Groups messages into replies. A reply ends where the server waits for the client, or gives up during the login. */
+function replyDecoder(): (bytes: Buffer) => readonly (readonly Message[])[] {
+  const reader = new MessageReader();
+  const reply: Message[] = [];
+  let isFirst = true;
+  let isLoggedIn = false;
+  const isLast = ({ type, body }: Message) =>
+    type === 'Z' ||
+    (type === 'E' && !isLoggedIn) ||
+    (type === 'R' && ![0, 12].includes(body.readInt32BE(0)));
+  return (bytes) => {
+    if (isFirst && !'RE'.includes(bytes.toString('latin1', 0, 1)))
+      throw new Error('not PostgreSQL');
+    isFirst = false;
+    return reader.read(bytes).flatMap((message) => {
+      reply.push(message);
+      isLoggedIn ||= message.type === 'Z';
+      return isLast(message) ? [reply.splice(0)] : [];
+    });
+  };
+}
+
+/** Holds's own client. It needs only simple queries, so that users need not install a particular library. */
+export class PostgresClient {
+  readonly control: ControlSocket<readonly Message[]>;
+  readonly #endpoint: Endpoint;
+
+  constructor(endpoint: Endpoint) {
+    this.#endpoint = endpoint;
+    this.control = new ControlSocket(endpoint, replyDecoder());
+  }
+
+  async logIn(): Promise<void> {
+    const { label, database, parameters } = this.#endpoint;
+    const { PGUSER, PGPASSWORD, USER } = process.env;
+    const user = this.#endpoint.user ?? PGUSER ?? USER ?? 'postgres';
+    const password = this.#endpoint.password ?? PGPASSWORD;
+    const authenticator = new Authenticator(user, password ?? '');
+    // Prisma names the schema in the URL.
+    const schema = parameters.get('schema');
+    const options = parameters.get('options') ?? '';
+    const searchPath = schema ? { search_path: `"${schema}"` } : {};
+    let request = startupMessage({ user, database, options, ...searchPath, ...SETTINGS });
+    for (;;) {
+      const reply = (await this.control.exchange(request)).flat();
+      const last = reply.at(-1);
+      if (last?.type === 'Z') return this.control.establish();
+      if (last?.type !== 'R')
+        throw new ModelError(
+          `${label}: the server rejected the connection: ${errorIn(reply)?.text}. Check the user, the password and the database in the URL, and that the server accepts connections without TLS.`,
+        );
+      if (password === undefined || !SUPPORTED_METHODS.includes(last.body.readInt32BE(0)))
+        throw new ModelError(
+          `${label}: the server asks for credentials that Holds does not have. Use password authentication, and put the password in the URL or in PGPASSWORD.`,
+        );
+      request = authenticator.respond(last.body).bytes;
+    }
+  }
+
+  /** Sends the queries at once, each as a transaction of its own. Resolves to the first value of the last one's first row. */
+  async run(...queries: readonly string[]): Promise<string | undefined> {
+    const replies = await this.control.exchange(bytesOf(queries.map(queryMessage)), queries.length);
+    const error = errorIn(replies.flat());
+    if (error === undefined) return firstValue(replies.at(-1) ?? []);
+    throw new StatementError(this.#endpoint, error.text);
+  }
+
+  /** Runs a query that returns one JSON value, whose type the caller vouches for. */
+  async json<Value>(...queries: readonly string[]): Promise<Value> {
+    return JSON.parse((await this.run(...queries)) ?? 'null');
+  }
+
+  /** Runs a query and returns its rows. */
+  rows<Row>(query: string): Promise<readonly Row[]> {
+    return this.json(`SELECT coalesce(json_agg(holds_row), '[]') FROM (${query}) holds_row`);
+  }
+}

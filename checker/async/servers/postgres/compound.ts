@@ -1,0 +1,68 @@
+/** Requests that run several statements, which the server would interleave with those of other sessions. */
+
+import type { Finding } from '../../../language/findings/finding.ts';
+import { clipped } from '../../tasks/step-text.ts';
+import type { WireResponse } from '../wire.ts';
+import type { PostgresRequest } from './codec.ts';
+import { messagesIn } from './messages.ts';
+import { sqlOf } from './sql.ts';
+import { DEFERRABLE, type Uses } from './uses.ts';
+
+/**
+ * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.
+ * @param source the request and the definitions that it may run
+ */
+export const isRoutineWithoutCommit = ({ shape }: PostgresRequest, source: string): boolean =>
+  /^(call|do) [^;]*$/.test(shape) &&
+  (shape.startsWith('do') || source.includes('create or replace procedure')) &&
+  !/commit|rollback|language c\b/.test(source);
+
+/** Splits the `COMMIT` off a simple query that ends a transaction. `body` also lacks its `BEGIN`. */
+export function splitOffCommit({ types, bytes, shape }: PostgresRequest, isInTransaction: boolean) {
+  const [, begin, rest] = /^((?:begin|start)\b[^;]*; )?(.+); (?:commit|end)$/.exec(shape) ?? [];
+  if (types !== 'Q' || rest === undefined || !(begin || isInTransaction)) return undefined;
+  const head = bytes.toString('utf8', 5, bytes.length - 1).replace(/;\s*(commit|end)[\s;]*$/i, '');
+  const body = sqlOf(rest);
+  return body.fitsInTransaction && sqlOf(head).shape !== shape ? { head, body } : undefined;
+}
+
+/** The command tags of statements whose place among those of other sessions does not matter. */
+const INERT =
+  /^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|RESET|SHOW|PREPARE|DEALLOCATE|DISCARD|CLOSE)\b/;
+
+/**
+ * The warning about a request whose response shows that it was more than one step.
+ * @param canDeferCommit whether a `COMMIT` at its end is explored as a step of its own
+ */
+export function compoundRequest(
+  { text, shape, sql }: PostgresRequest,
+  response: WireResponse,
+  uses: Uses,
+  canDeferCommit: () => boolean,
+): Finding | undefined {
+  if (sql.writes && uses.sourceOf(sql).includes(DEFERRABLE))
+    return {
+      code: 'compound-request',
+      subject: clipped(shape, 60),
+      seen: `"${clipped(text, 110)}" may fire a deferred trigger, which was explored as one step with the commit.`,
+      why: 'On a real server, other sessions can commit between the trigger and the commit.',
+      remedy: 'Make the trigger NOT DEFERRABLE. If it takes a lock, accept this warning.',
+    };
+  const callsFunction = uses.callsCompoundFunction(sql);
+  if (!callsFunction && !/;|^(call|do) /.test(shape)) return undefined;
+  const tags = messagesIn(response.bytes).flatMap(({ type, body }) =>
+    type === 'C' ? body.toString('utf8', 0, body.length - 1) : type === 'E' ? 'ERROR' : [],
+  );
+  const steps = tags.filter((tag) => !INERT.test(tag));
+  const isRoutine = callsFunction || steps.includes('CALL') || steps.includes('DO');
+  const commitsWrite = /(INSERT|UPDATE|DELETE|MERGE).*COMMIT/.test(tags.join());
+  if (!isRoutine && steps.length < 2 && (!commitsWrite || canDeferCommit())) return undefined;
+  return {
+    code: 'compound-request',
+    subject: clipped(shape, 60),
+    seen: `"${clipped(text, 110)}" ${isRoutine ? 'may run' : 'runs'} several statements, but was explored as one step.`,
+    why: 'On a real server, other sessions can act between those statements.',
+    remedy:
+      'Send each statement as a request of its own. If a lock keeps other sessions out meanwhile, accept this warning.',
+  };
+}

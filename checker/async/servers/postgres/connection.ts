@@ -1,0 +1,327 @@
+import type { Socket } from 'node:net';
+import { ModelError } from '../../../language/errors.ts';
+import { type Tap, TappedConnection } from '../connection.ts';
+import type { Actor } from '../contract.ts';
+import { inheritedSetting } from '../sessions/findings.ts';
+import type { Endpoint } from '../url.ts';
+import type { WireResponse } from '../wire.ts';
+import { PostgresCodec, type PostgresRequest } from './codec.ts';
+import { compoundRequest, isRoutineWithoutCommit, splitOffCommit } from './compound.ts';
+import { responseOf } from './describe.ts';
+import {
+  errorIn,
+  errorMessage,
+  firstValue,
+  type Message,
+  message,
+  messagesIn,
+  queryMessage,
+} from './messages.ts';
+import { PostgresSession } from './session.ts';
+import type { Sql } from './sql.ts';
+import { SessionTimeouts, type Timeout } from './timeouts.ts';
+import type { Uses } from './uses.ts';
+
+/** What a connection needs from its database. */
+export interface Backends {
+  readonly name: string;
+  readonly endpoint: Endpoint;
+  readonly uses: Uses;
+  mayWrite(sql: Sql): boolean;
+  noteSchemaChange(): void;
+  cancel(pid: number): Promise<unknown>;
+  terminate(pid: number): Promise<unknown>;
+  hasExited(pid: number): Promise<boolean>;
+}
+
+const ERRORS = {
+  crash: ['08006', 'the task has crashed'],
+  deadlock: ['40P01', 'deadlock detected'],
+  lock_timeout: ['55P03', 'canceling statement due to lock timeout'],
+  statement_timeout: ['57014', 'canceling statement due to statement timeout'],
+} as const;
+
+/** The default of `deadlock_timeout`. A shorter timeout ends a deadlock before the server looks for one. */
+const DEADLOCK_DETECTION = 1000;
+
+const TOO_MANY_CONNECTIONS = '53300';
+
+const MARK = 'holds_session';
+const SESSION = `SELECT json_build_object(
+  'pid', pg_backend_pid(), 'database', current_database(),
+  'statements', (SELECT coalesce(json_object_agg(name, statement), '{}') FROM pg_prepared_statements))::text AS ${MARK}`;
+
+interface Session {
+  readonly pid: number;
+  readonly database: string;
+  readonly statements: Readonly<Record<string, string>>;
+}
+
+/** A statement that Holds has wrapped in a transaction of which the client knows nothing. */
+interface Deferral {
+  /** The statement's response, which the client gets together with that of the commit. */
+  withheld?: readonly Message[];
+  commit?: PostgresRequest;
+  /** Whether the transaction is the client's own instead, and Holds has only split off its `COMMIT`. */
+  readonly isSplit?: boolean;
+}
+
+export class PostgresConnection<Task extends Actor> extends TappedConnection<
+  Task,
+  PostgresRequest
+> {
+  /** A connection to another database is never tapped. */
+  readonly isInWorld = true;
+  readonly codec: PostgresCodec;
+  readonly timeouts = new SessionTimeouts((sql) => this.channel.inject(this.#query(sql)));
+  readonly #backends: Backends;
+  #deferral: Deferral | undefined;
+  readonly #session: PostgresSession;
+
+  constructor(socket: Socket, isNew: boolean, tap: Tap<Task>, backends: Backends) {
+    const codec = new PostgresCodec(isNew, (sql) => this.#noteSent(sql));
+    super(socket, codec, tap);
+    this.codec = codec;
+    this.#backends = backends;
+    this.#session = new PostgresSession((sql) => this.#run(sql), tap.sessionChanges);
+  }
+
+  get server(): string {
+    return this.#backends.name;
+  }
+
+  get isInTransaction(): boolean {
+    return this.codec.status !== 'I';
+  }
+
+  get holdsLocks(): boolean {
+    return this.isInTransaction || this.codec.needsSync || this.#session.holdsLocks;
+  }
+
+  get addedChannels(): readonly string[] {
+    return this.#session.addedChannels;
+  }
+
+  get #isIdle(): boolean {
+    return !this.isInTransaction && !this.codec.isHalfway && !this.codec.needsSync;
+  }
+
+  get canDeferCommit(): boolean {
+    const { next } = this;
+    if (next === undefined || this.codec.needsSync) return false;
+    const split = splitOffCommit(next, this.isInTransaction);
+    if (split !== undefined) return this.#backends.mayWrite(split.body);
+    if (this.isInTransaction) return false;
+    if (isRoutineWithoutCommit(next, this.#backends.uses.sourceOf(next.sql))) return true;
+    return next.sql.fitsInTransaction && this.#backends.mayWrite(next.sql);
+  }
+
+  get hasDeferredCommit(): boolean {
+    return this.#deferral?.commit !== undefined && this.next !== undefined;
+  }
+
+  get timeout(): Timeout | undefined {
+    return this.flight?.isBlocked ? this.timeouts.running : undefined;
+  }
+
+  /** Ends the wait of the request in flight with the error of its timeout. */
+  async expire(): Promise<void> {
+    const { flight, timeout } = this;
+    if (flight === undefined || timeout === undefined) return;
+    if (timeout.name === undefined)
+      throw new ModelError(
+        `${flight.request.task?.name} waits for a lock in "${flight.request.text}", whose lock_timeout or statement_timeout cannot follow virtual time, because the same request sets the timeout, catches its error or calls pg_sleep. Send the SET as a request of its own, and catch the error in the client.`,
+      );
+    await this.timeOut();
+    flight.response = this.errorFor(flight.request, timeout.name);
+  }
+
+  override abortAsVictim(): Promise<void> {
+    const isEarlier = this.timeout?.name && this.timeout.wait < DEADLOCK_DETECTION;
+    return isEarlier ? this.expire() : super.abortAsVictim();
+  }
+
+  async adopt(): Promise<boolean> {
+    const isOwn = ({ bytes, shape }: WireResponse) => bytes.includes(MARK) || shape === '25P02';
+    const response = await this.channel.inject(this.#query(SESSION), isOwn);
+    const session: Session | null = JSON.parse(
+      (response && firstValue(messagesIn(response.bytes))) ?? 'null',
+    );
+    if (session?.database !== this.#backends.endpoint.database) return false;
+    if (this.isInTransaction)
+      throw new ModelError(
+        `${this.#backends.endpoint.label}: a connection of this process has an open transaction as the check begins. Commit your setup first, and do not wrap this test in a transaction.`,
+      );
+    this.codec.pid = session.pid;
+    await this.#session.adopt();
+    for (const [name, sql] of Object.entries(session.statements))
+      this.codec.statements.set(name, sql);
+    return true;
+  }
+
+  /** The server sends its notifications before it responds to a Sync. */
+  async flushMessages(): Promise<void> {
+    if (!this.#isIdle) return;
+    if (this.#session.isStale) await this.#session.update();
+    else if (this.#session.channels.length > 0) await this.#sync();
+  }
+
+  async rollBack(): Promise<void> {
+    this.#deferral = undefined;
+    this.codec.isHalfway = false;
+    // A Sync alone would commit the implicit transaction, so an error aborts it first.
+    if (this.codec.needsSync)
+      await this.channel.inject(
+        this.codec.requestOf([message('E', `${MARK}\0\0\0\0\0`), message('S')]),
+      );
+    if (this.isInTransaction) await this.channel.inject(this.#query('ROLLBACK'));
+    await this.timeouts.restore();
+  }
+
+  resetSession(): Promise<void> {
+    return this.#session.reset();
+  }
+
+  override deliver(): void {
+    const deferral = this.#deferral;
+    const { flight } = this;
+    if (deferral?.withheld === undefined || deferral.commit || !flight?.response) {
+      if (deferral?.commit) this.#deferral = undefined;
+      super.deliver();
+      return;
+    }
+    const kind = this.codec.status === 'T' ? 'step' : 'housekeeping';
+    deferral.commit = { ...this.#query('COMMIT'), text: 'the write is committed', kind };
+    this.flight = undefined;
+    this.queue.unshift({ ...deferral.commit, task: flight.request.task });
+  }
+
+  protected trespassOf(): undefined {}
+
+  protected mayCommit({ sql }: PostgresRequest): boolean {
+    return this.#backends.mayWrite(sql) && !(this.isInTransaction && sql.fitsInTransaction);
+  }
+
+  protected hasExited(): Promise<boolean> {
+    return this.#backends.hasExited(this.codec.pid);
+  }
+
+  /** Class 28 is "invalid authorization specification". */
+  protected loginErrorIn({ types }: PostgresRequest, { shape }: WireResponse): string | undefined {
+    return types === 'p' && shape.startsWith('28') ? `error ${shape}` : undefined;
+  }
+
+  protected async prepare(request: PostgresRequest, deferCommit: boolean) {
+    const inherited = this.queue[0]?.task !== this.user && this.#session.lastingSet;
+    if (inherited) this.warn(inheritedSetting(this.server, inherited));
+    const source = this.#backends.uses.sourceOf(request.sql);
+    if (this.#mayChangeSession(request.sql))
+      await this.#session.noteSettingsIn(`${request.text} ${source}`, this.#isIdle);
+    if (this.codec.status !== 'E' && !this.codec.needsSync)
+      await this.timeouts.prepare(source, this.isInTransaction);
+    const split = deferCommit ? splitOffCommit(request, this.isInTransaction) : undefined;
+    if (deferCommit) {
+      if (split === undefined) await this.channel.inject(this.#query('BEGIN'));
+      this.#deferral = { isSplit: split !== undefined };
+    }
+    return split ? this.#query(split.head) : request;
+  }
+
+  protected override rewrite(request: PostgresRequest): PostgresRequest {
+    const { uses } = this.#backends;
+    uses.note(request.sql, this.tap.clock);
+    this.timeouts.noteSent(uses.sourceOf(request.sql), this.tap.clock.elapsed);
+    this.#session.noteSent(request, this.#mayChangeSession(request.sql));
+    return request;
+  }
+
+  protected override translate(response: WireResponse): WireResponse {
+    if (response.shape === TOO_MANY_CONNECTIONS)
+      this.tap.confinement.refuse(
+        `${this.server} has too many clients, and rejects another connection. Close the clients that a task creates, or raise max_connections.`,
+      );
+    const { request } = this.flight ?? {};
+    const finding =
+      request?.task &&
+      compoundRequest(
+        request,
+        response,
+        this.#backends.uses,
+        () => !!splitOffCommit(request, true),
+      );
+    if (finding) this.warn(finding);
+    // After an error, the server would have skipped the client's COMMIT.
+    if (this.#deferral?.isSplit && !this.#deferral.commit && this.codec.status !== 'T')
+      this.#deferral = undefined;
+    const deferral = this.#deferral;
+    if (deferral === undefined) return response;
+    const messages = messagesIn(response.bytes);
+    if (deferral.withheld) {
+      const own = messages.filter(({ type }) => deferral.isSplit || type !== 'C');
+      return { ...response, bytes: responseOf([...deferral.withheld, ...own]).bytes };
+    }
+    if (messages.at(-1)?.type !== 'Z') return response;
+    const beforeStatus = messages.slice(0, -1);
+    if (this.codec.isHalfway) return responseOf([...beforeStatus, message('Z', 'I')]);
+    deferral.withheld = beforeStatus;
+    if (this.codec.status !== 'T') return response;
+    return { ...response, text: [response.text, 'not yet committed'].filter(Boolean).join(', ') };
+  }
+
+  protected override get isFirstHalf(): boolean {
+    return this.codec.isHalfway;
+  }
+
+  protected override isSecondHalf({ types }: PostgresRequest): boolean {
+    return this.codec.isHalfway && types.includes('E') && !types.includes('P');
+  }
+
+  protected cancel(): Promise<unknown> {
+    return this.#backends.cancel(this.codec.pid);
+  }
+
+  protected terminate(): Promise<unknown> {
+    return this.#backends.terminate(this.codec.pid);
+  }
+
+  protected errorFor({ types }: PostgresRequest, cause: keyof typeof ERRORS): WireResponse {
+    const [code, text] = ERRORS[cause];
+    const status = cause === 'crash' ? 'I' : this.codec.status;
+    const actual = messagesIn(this.flight?.response?.bytes ?? Buffer.alloc(0));
+    // Clients cache a statement once the server has confirmed it, and the server now has it.
+    const confirmations = actual.filter(({ type }) => type === '1');
+    const ready = /[QS]/.test(types) ? [message('Z', status)] : [];
+    const error = [...confirmations, errorMessage(code, text)];
+    if (this.#deferral?.withheld && !this.#deferral.commit) this.#deferral.withheld = error;
+    return responseOf([...error, ...ready]);
+  }
+
+  #noteSent({ mayChangeSchema }: Sql): void {
+    if (mayChangeSchema && !this.channel.isInjecting) this.#backends.noteSchemaChange();
+  }
+
+  #mayChangeSession(sql: Sql): boolean {
+    return sql.mayChangeSession || this.#backends.mayWrite({ ...sql, writes: false });
+  }
+
+  async #run(sql: string, attempts = 20): Promise<string | undefined> {
+    const response = await this.channel.inject(this.#query(sql));
+    const messages = response ? messagesIn(response.bytes) : [];
+    const error = errorIn(messages);
+    if (error === undefined) return firstValue(messages);
+    // The session may have a short statement_timeout.
+    if (error.code === ERRORS.statement_timeout[0] && attempts > 1)
+      return this.#run(sql, attempts - 1);
+    throw new ModelError(
+      `${this.#backends.endpoint.label}: Holds could not read or reset the session of a connection: ${error.text}. Let each task open and close a connection of its own.`,
+    );
+  }
+
+  #query(sql: string): PostgresRequest {
+    return this.codec.requestOf([queryMessage(sql)]);
+  }
+
+  #sync(): Promise<unknown> {
+    return this.channel.inject(this.codec.requestOf([message('S')]));
+  }
+}

@@ -1,0 +1,256 @@
+import type { Socket } from 'node:net';
+import { ModelError } from '../../../language/errors.ts';
+import { withAdvice } from '../backup-file.ts';
+import type { Tap } from '../connection.ts';
+import type { Actor } from '../contract.ts';
+import type { Database } from '../database.ts';
+import { withoutPasswords } from '../passwords.ts';
+import type { Endpoint } from '../url.ts';
+import { poll } from '../waiting.ts';
+import { Backup } from './backup.ts';
+import {
+  RELATIONS_CHECKSUM,
+  sequencesOf,
+  type Table,
+  visibleTablesOf,
+  writingFunctionsOf,
+} from './catalog.ts';
+import { PostgresClient } from './client.ts';
+import { type Backends, PostgresConnection } from './connection.ts';
+import { footprintOf } from './footprint.ts';
+import * as guards from './guards.ts';
+import { watchUnsaved } from './inventory.ts';
+import { awaitedLock, lockWaits, PREPARE_WAITS } from './lock-waits.ts';
+import { requestedDatabase } from './messages.ts';
+import { literal, type Sql } from './sql.ts';
+import { Uses } from './uses.ts';
+import { readChangingView, readView, viewQuery } from './view.ts';
+
+/** The most changed objects that an error names. */
+const MOST_NAMED = 8;
+
+/** A real PostgreSQL database: Holds restores it between executions, and asks it who waits for whom. */
+export class PostgresDatabase<Task extends Actor> implements Database<Task>, Backends {
+  readonly name: string;
+  readonly endpoint: Endpoint;
+  readonly uses = new Uses();
+  readonly #tap: Tap<Task>;
+  readonly #reset: (() => unknown) | undefined;
+  #connections: readonly PostgresConnection<Task>[] = [];
+  #ownClient: PostgresClient | undefined;
+  #tables: readonly Table[] = [];
+  #writingFunctions: ReadonlySet<string> = new Set();
+  #backup: Backup | undefined;
+  #changedObjects: (isThorough: boolean) => Promise<readonly string[]> = async () => [];
+  #relations: string | undefined;
+  #mayHaveOtherSchema = false;
+
+  constructor(name: string, endpoint: Endpoint, tap: Tap<Task>, reset?: () => unknown) {
+    guards.requireTestName(endpoint, endpoint.database);
+    this.name = name;
+    this.endpoint = endpoint;
+    this.#tap = tap;
+    this.#reset = reset;
+  }
+
+  get peer(): string | undefined {
+    return this.#ownClient?.control.peer;
+  }
+
+  get failure(): ModelError | undefined {
+    return this.#ownClient?.control.failure;
+  }
+
+  get #client(): PostgresClient {
+    this.#ownClient ??= new PostgresClient(this.endpoint);
+    return this.#ownClient;
+  }
+
+  get #open(): readonly PostgresConnection<Task>[] {
+    return this.#connections.filter(({ isAlive }) => isAlive);
+  }
+
+  #pids = (): readonly number[] => this.#open.map(({ codec }) => codec.pid);
+
+  async connect(): Promise<void> {
+    await this.#client.logIn();
+    await guards.requireSuitableServer(this.#client, this.endpoint);
+  }
+
+  announce(): Promise<void> {
+    return guards.announce(this.#client, this.#pids());
+  }
+
+  awaitTurn(signal?: AbortSignal): Promise<void> {
+    return guards.awaitTurn(this.#client, this.endpoint, signal);
+  }
+
+  async requireDisposable(signal?: AbortSignal): Promise<void> {
+    await guards.requireNoOtherClients(this.#client, this.endpoint, this.#pids, signal);
+    if (this.#reset === undefined) await guards.requireRights(this.#client, this.endpoint);
+    await guards.requireFewRows(this.#client, this.endpoint);
+  }
+
+  async save(): Promise<void> {
+    await this.#callReset();
+    this.#tables = await visibleTablesOf(this.#client);
+    this.#writingFunctions = await writingFunctionsOf(this.#client);
+    await this.uses.load(this.#client);
+    await this.#client.run(PREPARE_WAITS);
+    if (this.#reset !== undefined) return;
+    await this.#client.run(`PREPARE holds_view AS ${viewQuery(this.#tables)}`);
+    this.#changedObjects = await watchUnsaved(this.#client);
+    this.#relations = await this.#client.run(
+      `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
+      'EXECUTE holds_relations',
+    );
+    this.#backup = await Backup.of(this.#client, this.endpoint);
+    await this.#backup.restore();
+  }
+
+  async restore(): Promise<void> {
+    if (this.#backup === undefined) return this.#callReset();
+    if (this.#mayHaveOtherSchema) await this.#requireSameSchema({ isThorough: false });
+    // A function may have changed the schema, which the statements do not show.
+    const [relations, restoration] = await Promise.allSettled([
+      this.#client.run('EXECUTE holds_relations'),
+      this.#backup.restore(),
+    ]);
+    if (relations.status === 'rejected') throw relations.reason;
+    if (relations.value !== this.#relations) await this.#requireSameSchema();
+    if (restoration.status === 'rejected') throw restoration.reason;
+  }
+
+  restoreBeforeExit(): void {
+    this.#backup?.restoreBeforeExit();
+  }
+
+  async close(): Promise<void> {
+    try {
+      if (this.#backup) await this.#requireRestored(this.#backup);
+    } finally {
+      await this.#ownClient?.control.close();
+    }
+  }
+
+  tapSocket(socket: Socket, first?: Buffer): PostgresConnection<Task> | undefined {
+    if (first && requestedDatabase(first) !== this.endpoint.database) return undefined;
+    const connection = new PostgresConnection(socket, first !== undefined, this.#tap, this);
+    this.#connections = [...this.#open, connection];
+    return connection;
+  }
+
+  async findBlocked(): Promise<void> {
+    const open = this.#open;
+    const asking = open.filter(({ flight }) => flight && !flight.response);
+    if (asking.length === 0) return;
+    const pids = asking.map(({ codec }) => codec.pid);
+    const waits = await lockWaits(this.#client, pids);
+    for (const { flight, codec } of asking) {
+      if (!flight || flight.response) continue;
+      // A wait for autovacuum, or for a connection that is closing, ends by itself.
+      flight.blockers = open.filter((other) => waits[codec.pid]?.includes(other.codec.pid));
+      flight.isBlocked = flight.blockers.length > 0;
+    }
+  }
+
+  get nextDeadline(): number {
+    return Math.min(...this.#open.map(({ timeout }) => timeout?.due ?? Infinity));
+  }
+
+  async findDeadlines(): Promise<void> {
+    for (const { flight, timeouts, codec } of this.#open)
+      if (flight?.isBlocked && timeouts.isLimited)
+        timeouts.noteWait(await awaitedLock(this.#client, codec.pid), this.#tap.clock.elapsed);
+  }
+
+  async passTime(): Promise<void> {
+    const { clock } = this.#tap;
+    if (
+      this.#open.some(
+        (one) => one.isInTransaction && !one.flight && one.timeouts.isIdleTooLong(clock.elapsed),
+      )
+    )
+      clock.warn(
+        'idle_in_transaction_session_timeout',
+        'To explore the end of the connection, add a scope with loss: 1.',
+      );
+    const due = this.#open.filter(({ timeout }) => timeout && timeout.due <= clock.elapsed);
+    await due.sort((one, other) => one.timeouts.turn - other.timeouts.turn)[0]?.expire();
+  }
+
+  async advanceSequences(): Promise<void> {
+    const owned = (await sequencesOf(this.#client)).filter(({ isOwned }) => isOwned);
+    for (const { id } of owned) await this.#client.run(`SELECT nextval(${literal(id)})`);
+  }
+
+  view(): Promise<unknown> {
+    if (this.#reset || this.#mayHaveOtherSchema) return readChangingView(this.#client, this.name);
+    return readView(this.#client, this.#tables, 'EXECUTE holds_view');
+  }
+
+  footprintOf = (source: string) => footprintOf(this.#client, this.name, source);
+
+  /** With `reset`, tasks may create functions, so any that is called with its schema counts. */
+  mayWrite({ writes, calls }: Sql): boolean {
+    const mayBeNew = (name: string) =>
+      this.#reset !== undefined && /^(?!pg_catalog).*\./.test(name);
+    const isWriting = (name: string) => this.#writingFunctions.has(name.replace(/.*\./, ''));
+    return writes || calls.some((name) => isWriting(name) || mayBeNew(name));
+  }
+
+  noteSchemaChange(): void {
+    this.#mayHaveOtherSchema = true;
+  }
+
+  cancel(pid: number): Promise<unknown> {
+    return this.#client.run(`SELECT pg_cancel_backend(${pid})`);
+  }
+
+  async hasExited(pid: number): Promise<boolean> {
+    return !(await this.#client.run(`SELECT pid FROM pg_stat_activity WHERE pid = ${pid}`));
+  }
+
+  /** A process that waits for a lock does not notice that its client has gone. */
+  terminate(pid: number): Promise<unknown> {
+    const termination = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = ${pid} AND datname = current_database()`;
+    const isGone = async () => (await this.#client.run(termination)) === undefined;
+    return poll(isGone, { seconds: 10, interval: 0 });
+  }
+
+  #callReset(): Promise<void> {
+    return this.#tap.confinement.run('reset', () => this.#runReset());
+  }
+
+  async #runReset(): Promise<void> {
+    try {
+      await this.#reset?.();
+    } catch (error) {
+      if (this.failure) throw this.failure;
+      // The error of a command line tool quotes its arguments.
+      const reason = withoutPasswords(error instanceof Error ? error.message : String(error));
+      throw new ModelError(
+        `${this.endpoint.label}: reset threw "${reason}". It must work whatever an execution has left behind.`,
+      );
+    }
+  }
+
+  async #requireRestored(backup: Backup): Promise<void> {
+    const lost = await withAdvice(backup.file, backup.finish());
+    if (lost.length === 0) return this.#requireSameSchema();
+    const cause = await this.#requireSameSchema().catch(({ message }) => message);
+    throw new ModelError(
+      `${cause ?? `${this.endpoint.label}: there is no verdict.`} Holds could not restore ${lost.join(', ')}. Correct that first. ${backup.file.advice}`,
+    );
+  }
+
+  async #requireSameSchema({ isThorough } = { isThorough: true }): Promise<void> {
+    const changed = await this.#changedObjects(isThorough);
+    this.#mayHaveOtherSchema = changed.length > 0;
+    if (changed.length === 0) return;
+    const more = changed.length > MOST_NAMED ? ` and ${changed.length - MOST_NAMED} more` : '';
+    throw new ModelError(
+      `${this.endpoint.label}: the code has changed the schema, or data outside ordinary tables, which Holds cannot undo: ${changed.slice(0, MOST_NAMED).join(', ')}${more}. Run migrations before the check, or say how to reset the database: postgres(url, { reset }).`,
+    );
+  }
+}

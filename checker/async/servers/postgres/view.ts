@@ -1,0 +1,69 @@
+import { ModelError } from '../../../language/errors.ts';
+import { exactJson } from '../../../systems/log/exact-json.ts';
+import { withDetails } from '../views.ts';
+import { nameOf, type Table, visibleTablesOf } from './catalog.ts';
+import type { PostgresClient } from './client.ts';
+
+type View = Record<string, unknown>;
+
+/** A query for the committed rows of these tables, each sorted by its primary key. */
+export function viewQuery(tables: readonly Table[]): string {
+  const parts = tables.map(({ id, primaryKey }) => {
+    const order = primaryKey.length > 0 ? primaryKey.join() : 'holds_row::text';
+    return `(SELECT coalesce(json_agg(holds_row ORDER BY ${order}), '[]') FROM ${id} holds_row)`;
+  });
+  return `SELECT to_json(ARRAY[${parts}]::json[])`;
+}
+
+const digitsOf = (number: string) => number.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '');
+
+/** Whether a double has all the digits of this number. Only floating-point columns print an exponent. */
+function isExact(token: string): boolean {
+  const number = Number(token);
+  if (digitsOf(token) !== digitsOf(String(number))) return false;
+  return !/^-?\d{16,}$/.test(token) || BigInt(token) === BigInt(number);
+}
+
+/** Properties do arithmetic, so they get a long fraction rounded. */
+const suitsProperties = (token: string) =>
+  Math.abs(Number(token)) <= Number.MAX_SAFE_INTEGER || isExact(token);
+
+export async function readView(
+  client: PostgresClient,
+  tables: readonly Table[],
+  query = viewQuery(tables),
+): Promise<View> {
+  const text = String(await client.run(query));
+  const viewOf = (rows: unknown) =>
+    Object.fromEntries(tables.map((table, index) => [nameOf(table), Object(rows)[index]]));
+  // A double has room for any 15 digits.
+  if (!/[\d.]{16}/.test(text)) return withDetails(viewOf(JSON.parse(text)), { tables });
+  const exact = viewOf(exactJson(text, isExact));
+  return withDetails(viewOf(exactJson(text, suitsProperties)), { exact, tables });
+}
+
+const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks
+  WHERE mode = 'AccessExclusiveLock' AND locktype = 'relation'
+    AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`;
+
+/** Reads whatever tables exist now. Reading one that a task has locked would wait forever, so it becomes an error to access it. */
+export async function readChangingView(client: PostgresClient, server: string): Promise<View> {
+  const [tables, locks] = await Promise.all([
+    visibleTablesOf(client),
+    client.rows<{ readonly id: string }>(EXCLUSIVELY_LOCKED),
+  ]);
+  const isLocked = (table: Table) => locks.some(({ id }) => id === table.id);
+  const view = await readView(
+    client,
+    tables.filter((table) => !isLocked(table)),
+  );
+  for (const name of tables.filter(isLocked).map(nameOf))
+    Object.defineProperty(view, name, {
+      get() {
+        throw new ModelError(
+          `A property reads ${server}.${name} while a task holds an exclusive lock on that table. Check it with atEnd instead.`,
+        );
+      },
+    });
+  return view;
+}

@@ -1,0 +1,185 @@
+import type { Socket } from 'node:net';
+import type { ModelError } from '../../../language/errors.ts';
+import { type BackupFile, removeBackupFile, withAdvice, writeBackupFile } from '../backup-file.ts';
+import type { Tap } from '../connection.ts';
+import type { Actor } from '../contract.ts';
+import type { Database } from '../database.ts';
+import type { Endpoint } from '../url.ts';
+import { RedisClient } from './client.ts';
+import { RedisConnection, type RedisServer } from './connection.ts';
+import * as guards from './guards.ts';
+import { agePendingEntries, backUp } from './keys.ts';
+import { Lifetimes } from './lifetimes.ts';
+import { type Command, encode, itemsOf, stringOf } from './resp.ts';
+import { learnEarlierScripts, UNSEEN_SCRIPT } from './translation.ts';
+import { readKeys } from './view.ts';
+
+/** One numbered database of a real Redis server. */
+export class RedisDatabase<Task extends Actor> implements Database<Task> {
+  readonly name: string;
+  readonly endpoint: Endpoint;
+  nextDeadline = Infinity;
+  readonly #tap: Tap<Task>;
+  readonly #world: readonly RedisDatabase<Task>[];
+  #connections: readonly RedisConnection<Task>[] = [];
+  #ownClient: RedisClient | undefined;
+  #databaseWithData: string | undefined;
+  #restoration: readonly Command[] = [];
+  #file: BackupFile | undefined;
+  /** Restores the keys with virtual lifetimes, as each execution needs them. */
+  #reset: readonly Command[] | undefined;
+  #publishesExpiry = false;
+  #isThawed = false;
+
+  /** @param world all Redis databases of the check */
+  constructor(
+    name: string,
+    endpoint: Endpoint,
+    tap: Tap<Task>,
+    world: readonly RedisDatabase<Task>[],
+  ) {
+    this.name = name;
+    this.endpoint = endpoint;
+    this.#tap = tap;
+    this.#world = world;
+  }
+
+  get peer(): string | undefined {
+    return this.#ownClient?.control.peer;
+  }
+
+  get failure(): ModelError | undefined {
+    return this.#ownClient?.control.failure;
+  }
+
+  get #client(): RedisClient {
+    this.#ownClient ??= new RedisClient(this.endpoint);
+    return this.#ownClient;
+  }
+
+  get #lifetimes(): Lifetimes {
+    return new Lifetimes(this.#client, this.#tap.clock);
+  }
+
+  /** Whether a client may hear that a key expires. Otherwise the exact moment does not matter. */
+  get #isExpiryHeard(): boolean {
+    return this.#publishesExpiry && this.#open.some(({ isSubscriber }) => isSubscriber);
+  }
+
+  get #open(): readonly RedisConnection<Task>[] {
+    return this.#connections.filter(({ channel }) => channel.isOpen);
+  }
+
+  connect(): Promise<void> {
+    return this.#client.logIn();
+  }
+
+  /** Idle connections of other programs do not keep a check from using Redis. */
+  async announce(): Promise<void> {}
+
+  awaitTurn(signal?: AbortSignal): Promise<void> {
+    return guards.awaitTurn(this.#client, this.endpoint, signal);
+  }
+
+  async requireDisposable(): Promise<void> {
+    await guards.requireNoData(this.#client, this.endpoint);
+    await guards.requireRights(this.#client);
+    this.#databaseWithData = await guards.databaseWithData(this.#client);
+  }
+
+  async save(): Promise<void> {
+    learnEarlierScripts();
+    this.#restoration = await backUp(this.#client);
+    const keys = this.#restoration.filter(([name]) => name === 'RESTORE').length;
+    const counted = this.#restoration.toSpliced(-1, 0, ['DBSIZE']);
+    const script = Buffer.concat([['SELECT', this.endpoint.database], ...counted].map(encode));
+    if (keys > 0)
+      this.#file = writeBackupFile(this.endpoint, script, 'resp', 'redis-cli -u YOUR_URL --pipe <');
+    const fallback = this.#file && { ...this.#file, confirmation: `+OK\r\n:${keys}\r\n` };
+    this.#client.control.sendOnDeath(script, fallback);
+    // A server that is short of memory refuses the transaction as a whole, so it is tried while the keys are still there.
+    await this.restore();
+    await this.#lifetimes.freeze();
+    this.#reset = await backUp(this.#client, 'ABSTTL');
+    const events = await this.#client
+      .call(['CONFIG', 'GET', 'notify-keyspace-events'])
+      .catch(() => undefined);
+    this.#publishesExpiry = events === undefined || /[Axh]/.test(stringOf(itemsOf(events)[1]));
+  }
+
+  async restore(): Promise<void> {
+    this.nextDeadline = Infinity;
+    await this.#client.pipeline(this.#reset ?? this.#restoration);
+  }
+
+  restoreBeforeExit(): void {
+    this.#reset = undefined;
+    this.restore().catch(() => undefined);
+  }
+
+  async close(): Promise<void> {
+    this.#reset = undefined;
+    try {
+      if (this.#file === undefined) return;
+      await withAdvice(this.#file, this.restore());
+      removeBackupFile(this.#file);
+    } finally {
+      await this.#ownClient?.control.close();
+    }
+  }
+
+  tapSocket(socket: Socket, first?: Buffer): RedisConnection<Task> | undefined {
+    if (first && first.toString('latin1', 0, 1) !== '*') return undefined;
+    const { address } = this.endpoint;
+    const find = (number: string) =>
+      this.#world.find(
+        ({ endpoint }) => endpoint.address === address && endpoint.database === number,
+      );
+    const server: RedisServer = {
+      address,
+      nameOf: (number) => find(number)?.name,
+      call: (command) => this.#client.call(command),
+      databaseWithData: () => this.#databaseWithData,
+      isVirtual: (number) => find(number)?.isVirtual === true,
+      thaw: (number) => find(number)?.thaw(),
+    };
+    const connection = new RedisConnection(socket, this.#tap, server);
+    this.#connections = [...this.#open, connection];
+    return connection;
+  }
+
+  async findBlocked(): Promise<void> {
+    const blocking = this.#open.filter(({ flight }) => flight?.request.timeout && !flight.response);
+    const ids = blocking.flatMap(({ id }) => id ?? []);
+    if (ids.length === 0) return;
+    const clients = stringOf(await this.#client.call(['CLIENT', 'LIST', 'ID', ...ids]));
+    const blocked = [...clients.matchAll(/^id=(\d+) .* flags=\w*b/gm)].map(([, id]) => id);
+    for (const { flight, id } of blocking)
+      if (flight && !flight.response) flight.isBlocked = blocked.includes(id);
+  }
+
+  get isVirtual(): boolean {
+    return this.#reset !== undefined;
+  }
+
+  /** Changing a lifetime would abort a WATCH, so a script then sees the virtual one. */
+  async thaw(): Promise<void> {
+    if (!this.#open.some(({ isWatching }) => isWatching)) await this.#lifetimes.thaw();
+    this.#isThawed = true;
+  }
+
+  async findDeadlines(): Promise<void> {
+    if (this.#isThawed && (await this.#lifetimes.freeze())) this.#tap.clock.warn(...UNSEEN_SCRIPT);
+    this.#isThawed = false;
+    this.nextDeadline = this.#isExpiryHeard ? await this.#lifetimes.next() : Infinity;
+  }
+
+  async passTime(milliseconds: number): Promise<void> {
+    await this.#lifetimes.expire(this.#isExpiryHeard);
+    await agePendingEntries(this.#client, milliseconds);
+  }
+
+  view(): Promise<unknown> {
+    return readKeys(this.#client);
+  }
+}

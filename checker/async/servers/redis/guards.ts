@@ -1,0 +1,71 @@
+/** The conditions under which Holds may empty a database. Nothing here writes to it. */
+
+import { ModelError } from '../../../language/errors.ts';
+import { MOST_ROWS, TURN_SECONDS } from '../database.ts';
+import type { Endpoint } from '../url.ts';
+import { poll } from '../waiting.ts';
+import type { RedisClient } from './client.ts';
+import { MARK } from './keys.ts';
+import { itemsOf, stringOf } from './resp.ts';
+
+const claimOn = (database: string): string => `holds:${database}`;
+
+/**
+ * A check claims a database through the name of its connection, which needs no key and ends with the process. It backs off if it then sees
+ * another claim, for a time that differs between connections.
+ */
+export async function awaitTurn(client: RedisClient, endpoint: Endpoint, signal?: AbortSignal) {
+  const claim = claimOn(endpoint.database);
+  const tryClaim = async () => {
+    await client.call(['CLIENT', 'SETNAME', claim]);
+    const clients = stringOf(await client.call(['CLIENT', 'LIST']));
+    if (clients.split(` name=${claim} `).length === 2) return true;
+    await client.call(['CLIENT', 'SETNAME', '']);
+    return false;
+  };
+  const interval = 50 + 7 * (Number(stringOf(await client.call(['CLIENT', 'ID']))) % 11);
+  if (await poll(tryClaim, { seconds: TURN_SECONDS, interval, signal })) return;
+  throw new ModelError(
+    `${endpoint.label}: another check has been using this database for ${TURN_SECONDS / 60} minutes. Give each test file a database number of its own.`,
+  );
+}
+
+export async function requireNoData(client: RedisClient, { label }: Endpoint): Promise<void> {
+  const replies = await client.pipeline([['DBSIZE'], ['EXISTS', MARK]]);
+  const [size = 0, marks] = replies.map((reply) => Number(stringOf(reply)));
+  if (size > 0 && marks === 0)
+    throw new ModelError(
+      `${label}: Holds empties the database thousands of times, so it accepts only one that is empty or has the key ${MARK}, and this one has ${size === 1 ? '1 other key' : `${size} other keys`}. Use another database number. If the keys are seeds of your test, run SET ${MARK} 1.`,
+    );
+  if (size > MOST_ROWS)
+    throw new ModelError(
+      `${label}: the database has more than ${MOST_ROWS.toLocaleString('en')} keys, so its data may matter to someone. Use a database with only the keys that the test needs.`,
+    );
+}
+
+/** SELECT in a script leaves the connection where it is. */
+const HAS_MARK = `redis.call('SELECT', ARGV[1]) return redis.call('EXISTS', '${MARK}')`;
+
+/** Returns a database of the server that has keys, lacks the mark, and is not claimed by this check or another. */
+export async function databaseWithData(client: RedisClient): Promise<string | undefined> {
+  const look = [['MULTI'], ['INFO', 'keyspace'], ['CLIENT', 'LIST'], ['EXEC']];
+  const [keyspace = '', clients = ''] = itemsOf((await client.pipeline(look)).at(-1)).map(stringOf);
+  for (const [, database = ''] of keyspace.matchAll(/^db(\d+):/gm)) {
+    if (clients.includes(` name=${claimOn(database)} `)) continue;
+    if (stringOf(await client.call(['EVAL', HAS_MARK, '0', database])) === '0') return database;
+  }
+  return undefined;
+}
+
+/** The server checks the rights for a command when it queues it, and the transaction is never executed. */
+export async function requireRights(client: RedisClient): Promise<void> {
+  await client.call(['MULTI']);
+  await client.pipeline([
+    ['FLUSHDB'],
+    ['KEYS', '*'],
+    ['DUMP', MARK],
+    ['RESTORE', MARK, '0', ''],
+    ['EVAL', 'return', '0'],
+    ['DISCARD'],
+  ]);
+}

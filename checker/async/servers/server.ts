@@ -1,0 +1,65 @@
+import { aFunction, fields, optional, refuseUnlike } from '../../language/expected.ts';
+import type { Actor, Scheduler, Servers } from './contract.ts';
+import type { ServerSettings } from './settings.ts';
+import { watchSockets } from './sockets.ts';
+import type { Keys, Tables } from './views.ts';
+import type { WaitLimit } from './waiting.ts';
+
+export type { Keys, Tables };
+
+/** Marks a server, for all copies of this module. */
+export const SERVER: unique symbol = Symbol.for('holds.server');
+
+/** A real server in the world of `inEveryOrder`. Properties see its data as `View`. */
+export interface Server<View = unknown> {
+  /** A function, so that printing a server shows no password. */
+  readonly [SERVER]: () => ServerSettings;
+  /** Exists only as a type. */
+  readonly view?: View;
+}
+
+export const isServer = (value: unknown): value is Server =>
+  typeof value === 'object' && value !== null && SERVER in value;
+
+export interface PostgresOptions {
+  /** Puts the database into its initial state before each execution, for code that changes the schema. Holds then saves no rows. */
+  readonly reset?: () => unknown;
+}
+
+/**
+ * A real PostgreSQL database, whose name must contain the word `test`. Every execution begins with the rows and sequences that it has when
+ * the check begins, and the check leaves it with them.
+ */
+export function postgres<View = Tables>(
+  url: string | undefined,
+  options: PostgresOptions = {},
+): Server<View> {
+  refuseUnlike('postgres', { options: fields({ reset: optional(aFunction) }) }, { options });
+  watchSockets();
+  return { [SERVER]: () => ({ kind: 'postgres', url, reset: options.reset }) };
+}
+
+/**
+ * A real Redis database, which must be empty or have the key `holds:test`. Every execution begins with the keys that it has when the check
+ * begins, and the check leaves it with them.
+ */
+export function redis<View = Keys>(url: string | undefined): Server<View> {
+  watchSockets();
+  return { [SERVER]: () => ({ kind: 'redis', url }) };
+}
+
+/**
+ * Waits for this check's turn at each server, saves its data, and taps the connections of this process. Tasks can reach no other server,
+ * even if `world` is empty. Call it as Holds's own code, and call `close` whatever happens.
+ * @throws ModelError if a server cannot be reached or is not meant for tests. Nothing has then been written to it.
+ */
+export async function openServers<Task extends Actor>(
+  world: Readonly<Record<string, Server>>,
+  scheduler: Scheduler<Task>,
+  limit?: WaitLimit,
+): Promise<Servers<Task>> {
+  // Programs without servers need not load the protocols.
+  const { open } = await import('./open.ts');
+  const settings = Object.entries(world).map(([name, server]) => [name, server[SERVER]()] as const);
+  return open(Object.fromEntries(settings), scheduler, limit);
+}

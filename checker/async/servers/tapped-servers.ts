@@ -1,0 +1,289 @@
+import { ModelError } from '../../language/errors.ts';
+import type { Finding } from '../../language/findings/finding.ts';
+import { clipped } from '../tasks/step-text.ts';
+import type { ServerClock } from './clock.ts';
+import type { Tap, TappedConnection } from './connection.ts';
+import type { Actor, Connection, Servers } from './contract.ts';
+import { controlSockets } from './control-socket.ts';
+import { onCycles } from './cycles.ts';
+import type { Database } from './database.ts';
+import type { Network } from './network.ts';
+import { lastingSubscription } from './sessions/findings.ts';
+import type { Waits } from './waiting.ts';
+
+/** How many requests of a crashed task fail before the rest are left waiting. */
+const ERRORS_AFTER_CRASH = 20;
+
+/** How long a request may take if it is not waiting for a task's lock. */
+const RESPONSE_SECONDS = 30;
+
+/** The servers of one check, once their data has been saved. */
+export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
+  /** Whether an execution has begun since the data was last restored. */
+  isDirty = false;
+  /** Set once a signal has made Holds restore the data. No execution may follow. */
+  interruption: Error | undefined;
+  readonly close: () => Promise<void>;
+  readonly #databases: readonly Database<Task>[];
+  readonly #network: Network<Task>;
+  readonly #tap: Tap<Task>;
+  #hasThrownRefusal = false;
+  #cutoff: ModelError | undefined;
+
+  /** @param disconnect removes the tap, and closes Holds's own connections */
+  constructor(
+    databases: readonly Database<Task>[],
+    network: Network<Task>,
+    tap: Tap<Task>,
+    disconnect: () => Promise<void>,
+  ) {
+    this.#databases = databases;
+    this.#network = network;
+    this.#tap = tap;
+    let closing: Promise<void> | undefined;
+    const restoreIfDirty = async () => (this.isDirty ? this.restore() : undefined);
+    this.close = () => (closing ??= restoreIfDirty().finally(disconnect));
+  }
+
+  get connections(): readonly TappedConnection<Task>[] {
+    return [...this.#network.connections.values()].filter(({ isAlive }) => isAlive);
+  }
+
+  get isBusy(): boolean {
+    const isClosing = ({ isAlive }: TappedConnection<Task>) => !isAlive;
+    const all = [...this.#network.connections.values()];
+    return this.#tap.hasUnseenRequest || all.some(isClosing) || this.#network.ownServers.isBusy;
+  }
+
+  get #hasClosing(): boolean {
+    return [...this.#network.connections.values()].some(({ channel }) => !channel.isOpen);
+  }
+
+  get refusal(): ModelError | undefined {
+    return this.#network.refusal ?? this.#tap.confinement.refusal ?? this.#cutoff;
+  }
+
+  get awaited(): string {
+    const { running } = this.#tap.confinement;
+    if (running !== undefined) return `${running} to return`;
+    const slow = this.#unanswered().find(({ flight }) => !flight?.isBlocked);
+    const request = slow?.flight?.request;
+    if (slow && request)
+      return `${slow.server} to respond to "${clipped(request.text, 110)}". That request is slow or waits for a lock of another program, or the server has stopped`;
+    const server =
+      this.connections.find(({ channel }) => channel.isInjecting)?.server ??
+      [...controlSockets].find(({ awaited }) => awaited)?.awaited;
+    if (server !== undefined) return `${server} to respond to a request of Holds`;
+    return 'the code to finish a step. Look for a loop, or for work with files or sockets that does not end';
+  }
+
+  stopExecution(error: ModelError): void {
+    this.#cutoff = error;
+    for (const control of controlSockets) control.hurry();
+  }
+
+  abandonWaits(error: ModelError): void {
+    this.interruption = error;
+    this.#tap.confinement.abandon();
+    for (const { flight, channel } of this.#network.connections.values())
+      if (flight || channel.isInjecting) channel.mute();
+  }
+
+  get clock(): ServerClock {
+    return this.#tap.clock;
+  }
+
+  get nextDeadline(): number {
+    return Math.min(...this.#databases.map(({ nextDeadline }) => nextDeadline));
+  }
+
+  get findings(): readonly Finding[] {
+    return [...this.#tap.findings.values(), ...this.clock.findings.values()];
+  }
+
+  hold(): void {
+    if (this.interruption) throw this.interruption;
+    this.#tap.isHolding = this.#tap.hasChanged = true;
+    this.isDirty = true;
+  }
+
+  release(): void {
+    this.#tap.isHolding = false;
+    for (const connection of this.connections) {
+      connection.messages.length = 0;
+      connection.flow();
+    }
+  }
+
+  watch<Result>(execution: () => Result): Result {
+    return this.#tap.confinement.watch('a task', execution);
+  }
+
+  confine<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
+    return this.#tap.confinement.run(name, code);
+  }
+
+  async advance(): Promise<boolean> {
+    let hasDelivered = false;
+    for (let hasSent = true; hasSent; ) {
+      this.#throwIfStopped();
+      // Every promise costs several calls of async hooks, and this runs many times in each step.
+      if (this.#tap.hasChanged || this.#hasClosing) await this.#awaitResponses();
+      hasSent = this.#tap.hasUnseenRequest = false;
+      for (const connection of this.connections) {
+        if (!connection.flight && connection.queue.length === 0) continue;
+        const action = await connection.pass().catch((error) => this.#noteRefusal(error));
+        hasSent ||= action !== undefined;
+        hasDelivered ||= action === 'delivered';
+      }
+    }
+    return hasDelivered;
+  }
+
+  deadlocked(): readonly Connection<Task>[] {
+    return onCycles<Connection<Task>>(this.connections, ({ pending }) => pending?.blockers ?? []);
+  }
+
+  async crash(task: Task): Promise<void> {
+    this.#tap.crashed.set(task, ERRORS_AFTER_CRASH);
+    const used = this.connections.filter(({ user, isAbandoned }) => user === task && !isAbandoned);
+    // A blocked request must end before the lock that it waits for is released.
+    for (const connection of used) await connection.timeOut();
+    for (const connection of used) await connection.abandon();
+    this.#tap.hasChanged = true;
+  }
+
+  /** A statement that times out releases its locks, so the deadlines pass one at a time. */
+  async passTime(milliseconds: number): Promise<void> {
+    const { clock } = this;
+    const end = clock.elapsed + milliseconds;
+    while (clock.elapsed < end || this.nextDeadline <= end) {
+      const step = Math.max(0, Math.min(end, this.nextDeadline) - clock.elapsed);
+      clock.elapsed += step;
+      for (const database of this.#databases) await database.passTime(step);
+      this.#tap.hasChanged = true;
+      await this.#awaitResponses();
+    }
+  }
+
+  async advanceSequences(): Promise<void> {
+    await Promise.all(this.#databases.map((database) => database.advanceSequences?.()));
+  }
+
+  async view(): Promise<Record<string, unknown>> {
+    const views = this.#databases.map(async (one) => [one.name, await one.view()] as const);
+    return Object.fromEntries(await Promise.all(views));
+  }
+
+  footprintOf = async (server: string, source: string) =>
+    this.#databases.find(({ name }) => name === server)?.footprintOf?.(source);
+
+  async restore(): Promise<void> {
+    this.#tap.isHolding = true;
+    for (const connection of this.connections) {
+      const requests = [connection.flight?.request, ...connection.queue];
+      if (requests.some((request) => request?.task !== undefined)) connection.channel.mute();
+    }
+    try {
+      this.#network.closeLeftOvers();
+      for (const connection of this.#network.connections.values())
+        if (!connection.channel.isOpen) await connection.abort();
+      await this.#removeClosed();
+      const idle = this.connections.filter(({ flight }) => !flight);
+      for (const connection of idle) await connection.rollBack();
+      await Promise.all(idle.map((connection) => connection.resetSession()));
+    } finally {
+      this.release();
+      this.#network.refusal = undefined;
+      this.#hasThrownRefusal = false;
+      this.clock.elapsed = 0;
+      await this.#restoreData();
+    }
+  }
+
+  async learnSessionChanges(repeat: () => Promise<unknown>): Promise<void> {
+    if (!this.#tap.sessionChanges.hasNew) return;
+    await repeat();
+    this.#tap.sessionChanges.hasNew = false;
+    for (const connection of this.connections)
+      for (const channel of connection.addedChannels)
+        connection.warn(lastingSubscription(connection.server, channel));
+  }
+
+  /** One server that fails must not keep the others from being restored. */
+  async #restoreData(): Promise<void> {
+    const failures: unknown[] = [];
+    for (const database of this.#databases)
+      await database.restore().catch((error) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
+    this.isDirty = false;
+  }
+
+  #noteRefusal(error: unknown): undefined {
+    if (!(error instanceof ModelError)) throw error;
+    this.#network.refuseTask(error);
+    this.#throwIfStopped();
+    return undefined;
+  }
+
+  #throwIfStopped(): void {
+    const failure = this.interruption ?? this.#databases.find((one) => one.failure)?.failure;
+    if (failure) throw failure;
+    if (this.refusal === undefined || this.#hasThrownRefusal) return;
+    this.#hasThrownRefusal = true;
+    throw this.refusal;
+  }
+
+  /** Forgets the connections that have closed, once their locks are free and their clients have been told. */
+  async #removeClosed(): Promise<void> {
+    for (const [socket, connection] of this.#network.connections) {
+      if (connection.channel.isOpen) continue;
+      await connection.awaitRelease();
+      if (connection.channel.hasClosed && !connection.isAlive)
+        this.#network.connections.delete(socket);
+    }
+  }
+
+  /** Waits until every request in a server is answered or blocked, and then for the notifications that they have caused. */
+  async #awaitResponses(): Promise<void> {
+    if (this.#hasClosing) await this.#removeClosed();
+    if (!this.#tap.hasChanged) return;
+    const end = performance.now() + 1000 * RESPONSE_SECONDS;
+    for (let open = this.#unanswered(); open.length > 0; open = this.#unanswered()) {
+      if (performance.now() > end) throw timeoutError(open);
+      this.#throwIfStopped();
+      if (await this.#areAllBlocked(open)) break;
+      if (this.#hasClosing) await this.#removeClosed();
+    }
+    for (const database of this.#databases) await database.findDeadlines();
+    for (const connection of this.connections)
+      if (!connection.flight || connection.flight.response) await connection.flushMessages();
+    this.#tap.hasChanged = false;
+  }
+
+  /** A blocking command that was sent between executions is none of the check's business. */
+  #unanswered(): readonly TappedConnection<Task>[] {
+    return this.connections.filter(
+      ({ flight }) =>
+        flight && !flight.response && (flight.request.task || !flight.request.timeout),
+    );
+  }
+
+  async #areAllBlocked(open: readonly TappedConnection<Task>[]): Promise<boolean> {
+    const isBlocked = ({ flight }: TappedConnection<Task>) => flight?.isBlocked === true;
+    const mayBlock = ({ flight, holdsLocks }: TappedConnection<Task>) =>
+      flight && !flight.response ? flight.request.timeout !== undefined : holdsLocks;
+    // Most responses come sooner than the server could say whether they are blocked.
+    const patience = open.length > 1 || this.connections.some(mayBlock) ? 1 : 20;
+    if (!open.every(isBlocked) && (await this.#tap.activity.within(patience))) return false;
+    await Promise.all(this.#databases.map((database) => database.findBlocked()));
+    return open.every(isBlocked);
+  }
+}
+
+function timeoutError(open: readonly TappedConnection<Actor>[]): ModelError {
+  const slow = open.find(({ flight }) => !flight?.isBlocked) ?? open[0];
+  return new ModelError(
+    `${slow?.server} did not respond within ${RESPONSE_SECONDS} seconds to "${slow?.flight?.request.text}". The request is slow, or waits for a lock of another program. Make sure that nothing else uses the database.`,
+  );
+}

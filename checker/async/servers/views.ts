@@ -1,0 +1,54 @@
+import { ModelError } from '../../language/errors.ts';
+import { aText, refuseUnlike } from '../../language/expected.ts';
+
+/** The committed rows of each table. */
+export type Tables = Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>>;
+
+type Fields = Readonly<Record<string, string>>;
+
+/** The value of each key: a string, the members of a list, set or sorted set, the ids of a stream, or the fields of a hash. */
+export type Keys = Readonly<Record<string, string | readonly string[] | Fields>>;
+
+/** What a Redis key has besides its value in `Keys`. */
+export interface KeyDetails {
+  /** The reply to `TYPE`. */
+  readonly type: string;
+  /** Whether it has a time to live. */
+  readonly expires: boolean;
+  /** Of a sorted set, in its order. */
+  readonly scores?: readonly { readonly member: string; readonly score: number }[];
+  /** Of a stream. */
+  readonly entries?: readonly { readonly id: string; readonly fields: Fields }[];
+  readonly groups?: readonly {
+    readonly group: string;
+    readonly lastDelivered: string;
+    readonly pending: readonly { readonly id: string; readonly consumer: string }[];
+  }[];
+}
+
+/** What a view leaves out for the convenience of properties, and traces and `serializable` need. */
+export interface Details {
+  /** Replacements for the tables or keys whose plain values are incomplete. */
+  readonly exact?: Readonly<Record<string, unknown>>;
+  readonly keys?: ReadonlyMap<string, KeyDetails>;
+  /** Their names and those of their columns are quoted as in SQL. */
+  readonly tables?: readonly { readonly id: string; readonly primaryKey: readonly string[] }[];
+}
+
+const DETAILS = Symbol.for('holds.details');
+
+/** The details are not enumerable, so a comparison of the view with a literal ignores them. */
+export const withDetails = <View extends object>(view: View, details: Details): View =>
+  Object.defineProperty(view, DETAILS, { value: details });
+
+export const detailsOf = (view: unknown): Details => Reflect.get(Object(view), DETAILS) ?? {};
+
+/** In a property, returns the details of a key of a real Redis database, or undefined if the key does not exist. */
+export function keyDetails(view: object, key: string): KeyDetails | undefined {
+  refuseUnlike('keyDetails', { key: aText }, { key });
+  const { keys } = detailsOf(view);
+  if (keys !== undefined) return keys.get(key);
+  throw new ModelError(
+    `keyDetails needs the view of a real Redis database. Write ({ cache }) => keyDetails(cache, '${key}'), where world has cache: redis(url).`,
+  );
+}

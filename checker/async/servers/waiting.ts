@@ -1,0 +1,145 @@
+import { ModelError } from '../../language/errors.ts';
+import type { Cutoff } from '../../search/engine/limits/deadline.ts';
+import { withoutPasswords } from './passwords.ts';
+
+export const sleep = (milliseconds: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+interface Polling {
+  readonly seconds: number;
+  /** The milliseconds between two tries. */
+  readonly interval: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Tries a condition until it is true, and returns false if the time ran out first.
+ * @throws the reason of the signal, if that is aborted
+ */
+export async function poll(
+  condition: () => boolean | Promise<boolean>,
+  { seconds, interval, signal }: Polling,
+): Promise<boolean> {
+  const end = performance.now() + 1000 * seconds;
+  while (!(await condition())) {
+    signal?.throwIfAborted();
+    if (performance.now() > end) return false;
+    await sleep(interval);
+  }
+  return true;
+}
+
+/** Lets one waiter sleep until something happens on a connection. */
+export class Activity {
+  #wake: (() => void) | undefined;
+
+  notify(): void {
+    this.#wake?.();
+  }
+
+  /** Whether something happens within this time. */
+  within(milliseconds: number): Promise<boolean> {
+    const earlier = this.#wake;
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => {
+        this.#wake = earlier;
+        resolve(false);
+      }, milliseconds);
+      this.#wake = () => {
+        this.#wake = undefined;
+        clearTimeout(timer);
+        earlier?.();
+        resolve(true);
+      };
+    });
+  }
+}
+
+/** Durations are counted in ticks of so many milliseconds rather than measured, so time in a debugger does not count. */
+const TICK = 250;
+
+/** The seconds without a step after which a wait ends: in any case, and after the time limit or Ctrl-C. */
+const [STALLED, STALLED_WHEN_DUE] = [60, 2];
+
+/** The seconds in which an execution may still finish after the time limit or Ctrl-C, and in which it must unwind after that. */
+const GRACE = 10;
+
+/** What a check waits for, and how to end that. */
+export interface Waits {
+  /** The object of "waiting for". */
+  readonly awaited: string;
+  /** Makes the present execution throw, so that it unwinds and the data is restored as usual. */
+  stopExecution(error: ModelError): void;
+  /** Gives up on whatever still keeps the check from ending. */
+  abandonWaits(error: ModelError): void;
+}
+
+/** Bounds all waits of one check from the outside, so that no `await` needs a timeout of its own. */
+export class WaitLimit {
+  /** Why and where the check was cut off. Without a cause, it had stalled. */
+  expiry: { readonly cause: Cutoff | undefined; readonly awaited: string } | undefined;
+  waits: Waits | undefined;
+  /** Changes with every step. */
+  progress = (): unknown => undefined;
+  readonly #controller = new AbortController();
+  /** Is aborted with a ModelError on expiry. */
+  readonly signal: AbortSignal = this.#controller.signal;
+  readonly #timer: NodeJS.Timeout;
+  #turn: string | undefined;
+  #seen: unknown;
+  #stalled = 0;
+  #late = 0;
+
+  constructor(seconds = Infinity, interruption?: AbortSignal) {
+    const end = performance.now() + 1000 * seconds;
+    const cause = () =>
+      interruption?.aborted ? 'interrupted' : performance.now() >= end ? 'time' : undefined;
+    this.#timer = setInterval(() => this.#tick(cause()), TICK);
+  }
+
+  stop = (): void => clearInterval(this.#timer);
+
+  /** What the check is waiting for, if it has not taken a step lately. */
+  get stuckOn(): string | undefined {
+    return this.#stalled >= STALLED_WHEN_DUE ? this.#awaited : undefined;
+  }
+
+  get #awaited(): string {
+    return withoutPasswords(this.#turn ?? this.waits?.awaited ?? 'its modules to load');
+  }
+
+  /** Waits for another check, which is no stall. */
+  async awaitTurn(other: string, turn: Promise<unknown>): Promise<void> {
+    this.#turn = other;
+    await new Promise((resolve, reject) => {
+      turn.then(resolve, reject);
+      this.signal.throwIfAborted();
+      this.signal.addEventListener('abort', () => reject(this.signal.reason));
+    });
+    this.#turn = undefined;
+    this.#stalled = 0;
+  }
+
+  #tick(cause: Cutoff | undefined): void {
+    const progress = this.progress();
+    this.#stalled = progress === this.#seen ? this.#stalled + TICK / 1000 : 0;
+    this.#seen = progress;
+    if (cause || this.expiry) this.#late += TICK / 1000;
+    const isStuck = cause ? this.stuckOn : this.#turn === undefined && this.#stalled >= STALLED;
+    if (this.#late < GRACE && (this.expiry || !isStuck)) return;
+    this.#late = 0;
+    if (this.expiry === undefined) this.#expire(cause);
+    else this.waits?.abandonWaits(this.signal.reason);
+  }
+
+  #expire(cause: Cutoff | undefined): void {
+    const awaited = this.#awaited;
+    const when = { time: 'At the time limit', interrupted: 'When it was interrupted' };
+    const error = new ModelError(
+      `${cause ? when[cause] : `After ${STALLED} seconds without a step`}, the check was still waiting for ${awaited}.`,
+    );
+    this.expiry = { cause, awaited };
+    this.#controller.abort(error);
+    this.waits?.stopExecution(error);
+  }
+}

@@ -1,0 +1,199 @@
+import { isImmutable } from 'immutable';
+import { ModelError } from '../../language/errors.ts';
+import { isLiteral } from '../../language/values/flaws.ts';
+import { type Identity, nameOf } from './class-table.ts';
+import { KINDS, type KindName, keysOf, kindOf } from './kinds.ts';
+import { flaws, type Leaf, type ObjectTree, type Property, type Tree, UNDEFINED } from './tree.ts';
+
+/** The way out for every fake that cannot be copied. */
+export const COPY_REMEDY =
+  "Holds copies a fake's data, arguments and results at each step, so use plain objects, arrays, Maps, Sets, Dates and classes with ordinary fields. Or write world: () => ({ … }), which creates live fakes for each execution and copies nothing.";
+
+/** Deeper data would overflow the stack in later stages. */
+const MAX_DEPTH = 200;
+
+/** The decisions that differ between a fake's data, the arguments and results of its methods, and the results of tasks. */
+export interface CapturePolicy {
+  keyOf(thing: Identity): string;
+  /** Whether a snapshot may refer to a function. Otherwise the function is rejected, and a getter is replaced by its value. */
+  allows(method: object): boolean;
+  /** Sees each instance of a class, and returns the reason why it cannot be copied, if there is one. */
+  flawOf?(instance: object, kind: KindName | undefined): string | undefined;
+  /** Replaces the own properties of an object. */
+  propertiesOf?(object: object, kind: KindName | undefined): PropertyDescriptorMap;
+  /** Whether properties will see the value as data, in which Immutable.js collections stand for Maps and Sets. */
+  readonly isShown?: boolean;
+  readonly pins?: ReadonlyMap<object, number>;
+}
+
+export interface Captured {
+  readonly tree: Tree;
+  /** The objects in the value, with their numbers. */
+  readonly objects: ReadonlyMap<object, number>;
+}
+
+/**
+ * Converts a value to a tree.
+ * @param place names the value in errors
+ * @throws ModelError with the path of a part that cannot be copied
+ */
+export function capture(value: unknown, place: string, policy: CapturePolicy): Captured {
+  const walk = new Walk(place, policy);
+  return { tree: walk.treeOf(value), objects: walk.objects };
+}
+
+class Walk {
+  readonly objects = new Map<object, number>();
+  readonly #path: (string | symbol | number)[] = [];
+  readonly #place: string;
+  readonly #policy: CapturePolicy;
+
+  constructor(place: string, policy: CapturePolicy) {
+    this.#place = place;
+    this.#policy = policy;
+  }
+
+  treeOf(value: unknown): Tree {
+    switch (typeof value) {
+      case 'string':
+      case 'boolean':
+        return value;
+      case 'number':
+        if (Object.is(value, -0)) return ['number', '-0'];
+        return Number.isFinite(value) ? value : ['number', String(value)];
+      case 'bigint':
+        return ['bigint', String(value)];
+      case 'symbol':
+        return this.#identity(value);
+      case 'function':
+        // Libraries such as decimal.js store the class in each instance.
+        return this.#policy.allows(value) || this.#path.at(-1) === 'constructor'
+          ? this.#identity(value)
+          : this.#reject('is a function, which cannot be copied');
+      case 'object':
+        return value === null ? null : this.#object(value);
+      default:
+        return UNDEFINED;
+    }
+  }
+
+  #identity = (thing: Identity): Leaf => ['identity', this.#policy.keyOf(thing)];
+
+  #part(step: string | symbol | number, value: unknown): Tree {
+    this.#path.push(step);
+    const tree = this.treeOf(value);
+    this.#path.pop();
+    return tree;
+  }
+
+  #object(object: object): Tree {
+    const number = this.objects.get(object);
+    if (number !== undefined) return ['ref', number];
+    if (this.#path.length > MAX_DEPTH) this.#reject(`is nested more than ${MAX_DEPTH} levels deep`);
+    if (this.#policy.isShown && isImmutable(object))
+      this.#reject('is an Immutable.js collection, which a fake or a result cannot hold');
+    this.objects.set(object, this.objects.size);
+    const kind = kindOf(object);
+    const tree = this.#headOf(object, kind);
+    if (kind !== undefined) {
+      const contents = KINDS[kind].read(object);
+      tree.contents = contents.map((part, at) =>
+        this.#part(kind === 'Map' ? stepInMap(contents, at) : at, part),
+      );
+    }
+    const given = this.#policy.propertiesOf?.(object, kind);
+    const fields = (given ? Object.keys(given) : keysOf(object, kind)).map((key) =>
+      this.#field(object, key, given?.[key] ?? Reflect.getOwnPropertyDescriptor(object, key)!),
+    );
+    if (fields.length > 0) tree.fields = fields;
+    if (!Object.isExtensible(object)) tree.isClosed = Object.isFrozen(object) ? 'frozen' : true;
+    return tree;
+  }
+
+  #headOf(object: object, kind: KindName | undefined): ObjectTree {
+    const tree: ObjectTree = kind === undefined ? {} : { kind };
+    const pin = this.#policy.pins?.get(object);
+    if (pin !== undefined) tree.pin = pin;
+    const prototype: object | null = Object.getPrototypeOf(object);
+    if (prototype === null) tree.class = null;
+    else if (!hasDefaultClass(object, prototype, kind)) {
+      const flaw = pin === undefined ? this.#policy.flawOf?.(object, kind) : undefined;
+      if (flaw !== undefined)
+        this.#reject(
+          `is an instance of ${nameOf(prototype) || Reflect.get(object, Symbol.toStringTag)}, ${flaw}`,
+        );
+      tree.class = this.#policy.keyOf(prototype);
+    }
+    return tree;
+  }
+
+  /** Libraries attach their machinery to errors and hide it in other objects. It matters only if code uses it in the copy. */
+  #field(object: object, key: string | symbol, descriptor: PropertyDescriptor): Property {
+    const name = typeof key === 'string' ? key : this.#identity(key);
+    const [count, depth] = [this.objects.size, this.#path.length];
+    let flaw = descriptor.get && flaws.get(descriptor.get);
+    try {
+      if (flaw === undefined) return this.#property(object, key, name, descriptor);
+    } catch (error) {
+      const isAttached = key !== name || !descriptor.enumerable || kindOf(object) === 'Error';
+      if (!isAttached || !(error instanceof ModelError)) throw error;
+      for (const [part, number] of this.objects) if (number >= count) this.objects.delete(part);
+      this.#path.length = depth;
+      flaw = error.message;
+    }
+    return [name, UNDEFINED, { enumerable: false, configurable: true, flaw }];
+  }
+
+  #property(
+    object: object,
+    key: string | symbol,
+    name: Property[0],
+    descriptor: PropertyDescriptor,
+  ): Property {
+    const { get, set, enumerable = false, configurable = false, writable = false } = descriptor;
+    if (get === undefined && set === undefined) {
+      const value = this.#part(key, descriptor.value);
+      if (enumerable && configurable && writable) return [name, value];
+      return [name, value, { enumerable, configurable, writable }];
+    }
+    if (![get, set].every((one) => one === undefined || this.#policy.allows(one)))
+      return [name, this.#part(key, get?.call(object))];
+    const accessors = [this.treeOf(get), this.treeOf(set)] as const;
+    // Properties see the value.
+    const value = enumerable ? primitiveFrom(object, get) : undefined;
+    return [name, this.treeOf(value), { enumerable, configurable, accessors }];
+  }
+
+  #reject(reason: string): never {
+    const steps = this.#path.map((step) =>
+      typeof step === 'number' ? `[${step}]` : `.${String(step)}`,
+    );
+    const path = steps.length > 8 ? `${steps.slice(0, 8).join('')}…` : steps.join('');
+    const isName = !this.#place.includes(' ') || path === '';
+    const where = isName ? this.#place + path : `${path.replace(/^\./, '')} in ${this.#place}`;
+    throw new ModelError(`${where} ${reason}. ${COPY_REMEDY}`);
+  }
+}
+
+function hasDefaultClass(object: object, prototype: object, kind: KindName | undefined): boolean {
+  if (prototype === Object.prototype || prototype === Array.prototype || kind === 'Timer')
+    return true;
+  // The literals and arrays of another realm are ordinary, too.
+  if (kind === 'Array') return Array.isArray(prototype);
+  return kind === undefined && isLiteral(object) && nameOf(prototype) === 'Object';
+}
+
+function stepInMap(contents: readonly unknown[], at: number): string | number {
+  const key = contents[at - (at % 2)];
+  return typeof key === 'string' ? `get('${key}')` : at >> 1;
+}
+
+/** The result of a getter; undefined if it throws or is not a primitive. */
+export function primitiveFrom(object: object, get: (() => unknown) | undefined): unknown {
+  try {
+    const value = get?.call(object);
+    return Object(value) === value || typeof value === 'symbol' ? undefined : value;
+  } catch {
+    return undefined;
+  }
+}

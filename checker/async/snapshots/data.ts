@@ -1,0 +1,131 @@
+import { OrderedMap, OrderedSet } from 'immutable';
+import { ModelError } from '../../language/errors.ts';
+import { UNSHOWN } from '../../language/values/shape.ts';
+import { nameIn } from './class-table.ts';
+import { type KindName, pairsOf } from './kinds.ts';
+import { isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
+
+/** A value as properties see it: its data, without its methods. */
+export type Data<Value> = Value extends Date
+  ? { readonly time: number }
+  : Value extends ReadonlyMap<infer Key, infer Item>
+    ? OrderedMap<Data<Key>, Data<Item>>
+    : Value extends ReadonlySet<infer Item>
+      ? OrderedSet<Data<Item>>
+      : Value extends readonly (infer Item)[]
+        ? readonly Data<Item>[]
+        : Value extends object
+          ? {
+              readonly [Name in keyof Value as Value[Name] extends (...given: never[]) => unknown
+                ? never
+                : Name]: Data<Value[Name]>;
+            }
+          : Value;
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** The field that names the class of an instance. */
+export const CLASS = UNSHOWN;
+
+/** The names under which properties see the contents of built-in objects. */
+const CONTENT_NAMES: Partial<Record<KindName, readonly string[]>> = {
+  AbortSignal: ['aborted', 'reason'],
+  Date: ['time'],
+  DOMException: ['message', 'name'],
+  RegExp: ['source', 'flags'],
+  TypedArray: ['hex'],
+  ArrayBuffer: ['hex'],
+  URL: ['href'],
+  URLSearchParams: ['text'],
+};
+
+/** The most objects that may be repeated because several paths lead to them. */
+const MAX_REPEATS = 200_000;
+
+/**
+ * The data in a tree. Data has no cycles, so a reference back to an enclosing object has only the primitive fields of that object.
+ * @throws ModelError if too many paths lead to the same objects
+ */
+export function dataFrom(root: Tree, place: string): unknown {
+  const objects = objectsIn(root, []);
+  const open = new Set<ObjectTree>();
+  let budget = objects.length + MAX_REPEATS;
+
+  function dataOf(tree: Tree): unknown {
+    if (typeof tree !== 'object' || tree === null) return tree;
+    if (isLeaf(tree)) return tree[0] === 'ref' ? dataOf(objects[tree[1]]!) : leafData(tree);
+    if (budget-- === 0)
+      throw new ModelError(
+        `${place} has so many objects that refer to each other that properties cannot see it as a tree. Refer to rows by their ids instead.`,
+      );
+    if (open.has(tree)) return objectData(withoutParts(tree), dataOf);
+    open.add(tree);
+    const data = objectData(tree, dataOf);
+    open.delete(tree);
+    return data;
+  }
+
+  return dataOf(root);
+}
+
+function leafData(leaf: Extract<Tree, readonly unknown[]>): unknown {
+  if (leaf[0] !== 'identity') return primitiveOf(leaf);
+  return isSymbol(leaf) ? nameIn(leaf[1]) : undefined;
+}
+
+const isSymbol = ([, key]: readonly ['identity', string]): boolean => key.startsWith('Symbol(');
+
+/** Appends the objects of a tree in the order of their numbers. */
+function objectsIn(tree: Tree, objects: ObjectTree[]): readonly ObjectTree[] {
+  if (typeof tree !== 'object' || tree === null || isLeaf(tree)) return objects;
+  objects.push(tree);
+  for (const part of tree.contents ?? []) objectsIn(part, objects);
+  for (const [, part] of tree.fields ?? []) objectsIn(part, objects);
+  return objects;
+}
+
+const isPrimitive = (tree: Tree): boolean =>
+  typeof tree !== 'object' || tree === null || (isLeaf(tree) && tree[0] !== 'ref');
+
+const withoutParts = ({ contents = [], fields = [], ...tree }: ObjectTree): ObjectTree => ({
+  ...tree,
+  contents: contents.every(isPrimitive) ? contents : [],
+  fields: fields.filter(([, part]) => isPrimitive(part)),
+});
+
+function objectData(tree: ObjectTree, dataOf: (tree: Tree) => unknown): unknown {
+  const { kind, fields = [] } = tree;
+  const contents = tree.contents?.map(dataOf) ?? [];
+  if (kind === 'Array') return contents;
+  if (kind === 'Set') return OrderedSet(contents.map(asMember));
+  if (kind === 'Map' || kind === 'Headers')
+    return OrderedMap(pairsOf(contents).map(([key, item], at) => [asMember(key, at), item]));
+  const isError = kind === 'Error';
+  return Object.fromEntries([
+    ...(typeof tree.class === 'string' ? [[CLASS, nameIn(tree.class)]] : []),
+    ...(isError ? [['message', '']] : []),
+    ...((kind && CONTENT_NAMES[kind]) ?? []).map((name, at) => [name, contents[at]]),
+    ...fields.filter((one) => isData(one, isError)).map(([name, part]) => [name, dataOf(part)]),
+  ]);
+}
+
+/** The message, the cause and the nested errors of an error are not enumerable. */
+function isData([name, value, attributes]: Property, isError: boolean): boolean {
+  if (typeof name !== 'string' || attributes?.flaw) return false;
+  if (isLeaf(value) && value[0] === 'identity' && !isSymbol(value)) return false;
+  if (attributes?.accessors && isLeaf(value) && value[0] === 'undefined') return false;
+  return isError || attributes?.enumerable !== false;
+}
+
+/** The field with the position of a member, which keeps equal objects in a Set apart. */
+export const POSITION = `${UNSHOWN} position`;
+
+const asMember = (data: unknown, position: number): unknown =>
+  typeof data !== 'object' || data === null
+    ? data
+    : {
+        [CLASS]: '',
+        ...(Symbol.iterator in data ? { ...[...Object(data)] } : data),
+        ...(Array.isArray(data) && { length: data.length }),
+        [POSITION]: position,
+      };

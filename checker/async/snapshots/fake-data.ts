@@ -1,0 +1,199 @@
+import { ModelError } from '../../language/errors.ts';
+import { RandomChoices } from '../../language/sources/random-choices.ts';
+import { type Captured, type CapturePolicy, capture } from './capture.ts';
+import { ClassTable, nameOf } from './class-table.ts';
+import { CLASS, dataFrom, type Fields } from './data.ts';
+import { checkpoint, KINDS, kindOf } from './kinds.ts';
+import { rebuild } from './rebuild.ts';
+import { lossInCopy } from './round-trip.ts';
+import { isShortPrimitive, snapshotFrom } from './snapshot.ts';
+import type { Tree } from './tree.ts';
+
+/** The objects that can be reached from a fake. */
+export const objectsOf = (name: string, fake: object): readonly object[] => [
+  ...capture(fake, name, { keyOf: nameOf, allows: () => true }).objects.keys(),
+];
+
+/**
+ * Takes and restores the snapshots of a fake's data. Most objects are restored as copies. Those that other code may refer to are *pinned*:
+ * they are overwritten for the duration of a call, so that an arrow function sees the same data as a method.
+ */
+export class FakeData {
+  readonly classes = new ClassTable();
+  readonly choices = new RandomChoices();
+  /** The calls, such as `db.find`, whose results have contained objects of the fake. */
+  readonly sharingCalls = new Set<string>();
+  /** The snapshot at the time of construction. */
+  readonly original: string;
+  readonly #name: string;
+  readonly #fake: object;
+  readonly #pinned: readonly object[];
+  readonly #policy: CapturePolicy;
+  readonly #constants = new Map<object, string>();
+  /** The objects that another fake also has, each with the name of that fake and its snapshot. */
+  readonly #shared: readonly (readonly [object: object, owner: string, text: string])[];
+
+  /** @param others the objects of the other fakes, each with the name of its fake */
+  constructor(name: string, fake: object, others: ReadonlyMap<object, string>) {
+    this.#name = name;
+    this.#fake = fake;
+    const objects = objectsOf(name, fake);
+    const shared = objects.filter((one) => others.has(one));
+    this.#pinned = [...new Set([...pinsOf(fake, objects), ...shared])].filter(canOverwrite);
+    const { classes } = this;
+    this.#policy = {
+      keyOf: (thing) => classes.keyOf(thing),
+      allows: (method) => classes.has(method),
+      flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
+      isShown: true,
+      pins: new Map(this.#pinned.map((one, pin) => [one, pin])),
+    };
+    // The functions that the fake has now exist in every process. Later ones are closures, with state of their own.
+    this.original = JSON.stringify(
+      capture(fake, name, { ...this.#policy, allows: () => true }).tree,
+    );
+    this.#shared = shared.map((one) => [one, others.get(one)!, this.#textOf(one)]);
+  }
+
+  /** The objects whose functions and private fields keep working during a call. */
+  get pinned(): readonly object[] {
+    return this.#pinned;
+  }
+
+  /** Runs a function on the fake as it is in a snapshot, and then puts the pinned objects back. */
+  withRestored<Result>(snapshot: string, run: (fake: object) => Result): Result {
+    const undo: (() => void)[] = [];
+    const overwrite = (pin: number) => {
+      const object = this.#pinned[pin]!;
+      undo.push(checkpoint(object));
+      return object;
+    };
+    try {
+      return run(Object(rebuild(JSON.parse(snapshot), this.classes, overwrite)));
+    } finally {
+      for (const putBack of undo) putBack();
+    }
+  }
+
+  /** @throws ModelError if the data would not survive */
+  capture(fake: object): Captured {
+    const captured = capture(fake, this.#name, this.#policy);
+    for (const [constant, variable] of this.#constants)
+      if (captured.objects.has(constant))
+        throw new ModelError(
+          `${this.#name} stores an object from the variable ${variable} and compares it by identity, but a copy of it is another object. Store a string or a symbol, or compare a field such as its id.`,
+        );
+    return captured;
+  }
+
+  /** Notes that a method compares a value from an outer variable by identity, so the data must not contain a copy of it. */
+  noteComparison(variable: string, value: unknown): void {
+    if (isObject(value) && !this.#pinned.includes(value)) this.#constants.set(value, variable);
+  }
+
+  /** What properties see of the fake. */
+  dataFrom(tree: Tree): unknown {
+    const data = dataFrom(tree, this.#name);
+    if (Object.getPrototypeOf(data) !== Object.prototype) return data;
+    // The check above has shown this.
+    const { [CLASS]: _, ...fields } = data as Fields;
+    return fields;
+  }
+
+  /**
+   * The snapshot of a result or an error, which the caller gets as a copy.
+   * @param call names the call, and `what` its outcome
+   * @param own the objects of the fake
+   */
+  snapshotOfResult(
+    value: unknown,
+    what: string,
+    call: string,
+    fake: object,
+    own: Captured['objects'],
+  ): unknown {
+    if (isShortPrimitive(value)) return value;
+    const { tree, objects } = capture(value, `${what} ${call}`, {
+      keyOf: this.#policy.keyOf,
+      allows: () => false,
+      flawOf: (instance, kind) =>
+        kind === undefined && !own.has(instance) && isHandle(instance, fake, own)
+          ? "whose methods would change a copy of the fake's data. Return plain data, or create the object in a getter of the fake, from where it can call the fake's methods"
+          : lossInCopy(instance, kind, this.classes),
+    });
+    const isShared = (one: object) => own.has(one) && kindOf(one) !== 'Date';
+    if ([...objects.keys()].some(isShared)) this.sharingCalls.add(call);
+    return snapshotFrom(tree, this.classes);
+  }
+
+  /** @throws ModelError if a call has changed an object that another fake also has */
+  rejectSharedChanges(place: string): void {
+    const changed = this.#shared.find(([object, , text]) => this.#textOf(object) !== text);
+    if (changed !== undefined)
+      throw new ModelError(
+        `${place} changes an object that the fake ${changed[1]} also holds, but each fake has its own copy in a state. Make both fakes fields of one fake, as in world: { db: { ${this.#name}, ${changed[1]} } }.`,
+      );
+  }
+
+  /** @throws ModelError if anything has changed the user's object */
+  rejectChangesToOriginal(): void {
+    if (this.#textOf(this.#fake) !== this.original)
+      throw new ModelError(
+        `${this.#name} was changed through a variable that refers to it or to its data, but Holds works on copies. A task must use the client that it receives, as in ({ ${this.#name} }) => …, and a method must use this.`,
+      );
+  }
+
+  #textOf(object: object): string {
+    return JSON.stringify(this.capture(object).tree);
+  }
+}
+
+const valuesOf = (object: object): readonly unknown[] =>
+  Object.entries(Object.getOwnPropertyDescriptors(object)).flatMap(([name, { value, get }]) =>
+    name === 'constructor' ? [] : [value ?? get],
+  );
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** The fake and its parts; each object with a function of its own; and the fields of such an object, which a closure may share. */
+function pinsOf(fake: object, objects: readonly object[]): readonly object[] {
+  const holders = objects.filter(
+    (one) => !ArrayBuffer.isView(one) && valuesOf(one).some((part) => typeof part === 'function'),
+  );
+  const parts = valuesOf(fake).filter(isObject).filter(isPart);
+  return [fake, ...parts, ...holders, ...holders.flatMap(valuesOf).filter(isObject)];
+}
+
+function canOverwrite(object: object): boolean {
+  const kind = kindOf(object);
+  return Object.isExtensible(object) && (kind === undefined || KINDS[kind].fill !== undefined);
+}
+
+/** Whether a field of a fake has methods that tasks can call, as `order` does in `prisma.order.create(…)`. */
+export const isPart = (field: object): boolean =>
+  kindOf(field) === undefined && methodsOf(field).size > 0;
+
+export const isAsyncGenerator = (method: unknown): boolean =>
+  Reflect.get(Object(method), Symbol.toStringTag) === 'AsyncGeneratorFunction';
+
+/** The methods of an object, including inherited ones. */
+export function methodsOf(object: object): ReadonlyMap<string, object> {
+  const methods = new Map<string, object>();
+  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at))
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(at)))
+      if (name !== 'constructor' && typeof value === 'function' && !methods.has(name))
+        methods.set(name, value);
+  return methods;
+}
+
+/** Whether a new object is a way back into the fake, like a record with `save()`: it has async methods and refers to the fake's data, or it refers to the fake itself. */
+function isHandle(instance: object, fake: object, own: Captured['objects']): boolean {
+  const shared = valuesOf(instance).filter(
+    (part) => isObject(part) && own.has(part) && kindOf(part) !== 'Date',
+  );
+  if (shared.length === 0) return false;
+  const methods = [...methodsOf(instance).values()];
+  return methods.some(
+    (method) => shared.includes(fake) || nameOf(Object.getPrototypeOf(method)) === 'AsyncFunction',
+  );
+}

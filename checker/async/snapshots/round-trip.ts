@@ -1,0 +1,72 @@
+import { currentInspector } from '../../language/inspector.ts';
+import { outsideOfCode } from '../runtime/runtime.ts';
+import type { ClassTable } from './class-table.ts';
+import { KINDS, type KindName, keysOf } from './kinds.ts';
+
+/**
+ * Tests whether an instance survives a snapshot, once for each class. A copy has the same prototype, contents and properties by construction,
+ * so it differs only if the original keeps data where reflection does not reach.
+ * @returns what the copy lacks, as a relative clause
+ */
+export function lossInCopy(
+  original: object,
+  kind: KindName | undefined,
+  classes: ClassTable,
+): string | undefined {
+  const prototype: object = Object.getPrototypeOf(original);
+  if (classes.verified.has(prototype)) return undefined;
+  const loss = outsideOfCode(() => lossBetween(original, shallowCopy(original, kind)));
+  if (loss === undefined) classes.verified.add(prototype);
+  return loss;
+}
+
+function shallowCopy(original: object, kind: KindName | undefined): object {
+  const contents = kind ? KINDS[kind].read(original) : [];
+  const copy = kind ? KINDS[kind].create(contents) : {};
+  if (kind) KINDS[kind].fill?.(copy, contents);
+  for (const key of keysOf(original, kind))
+    Reflect.defineProperty(copy, key, Reflect.getOwnPropertyDescriptor(original, key)!);
+  return Object.setPrototypeOf(copy, Object.getPrototypeOf(original));
+}
+
+function lossBetween(original: object, copy: object): string | undefined {
+  const prototype: object = Object.getPrototypeOf(original);
+  // The built-in kinds are complete, and the inspector is slow for those with many elements.
+  if (isComplete(original, prototype)) return undefined;
+  const inspector = currentInspector();
+  const kept = inspector?.hiddenSlotsOf(copy) ?? [];
+  const lost = inspector?.hiddenSlotsOf(original).find((slot) => !kept.includes(slot));
+  if (lost !== undefined)
+    return lost.startsWith('#')
+      ? `whose private field ${lost} cannot be copied`
+      : 'whose internal state cannot be copied';
+  const getter = [...gettersOf(original)].find(
+    ([, get]) => typeOfResult(original, get) !== typeOfResult(copy, get),
+  );
+  return getter && `whose property ${getter[0]} is lost in a copy`;
+}
+
+const isComplete = (original: object, prototype: object): boolean =>
+  ArrayBuffer.isView(original) ||
+  [Map, Set, Date, Error].some((type) => type.prototype === prototype);
+
+/** The getters that an object inherits, by name. */
+export function gettersOf(object: object): ReadonlyMap<string, () => unknown> {
+  const getters = new Map<string, () => unknown>();
+  let at: object | null = Object.getPrototypeOf(object);
+  for (; at !== null && Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at))
+    for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(at)))
+      if (get !== undefined && !getters.has(name)) getters.set(name, get);
+  return getters;
+}
+
+/** The value itself may depend on the clock. */
+function typeOfResult(object: object, get: () => unknown): string {
+  try {
+    const result = get.call(object);
+    if (result instanceof Promise) result.catch(() => {});
+    return typeof result;
+  } catch {
+    return 'an error';
+  }
+}

@@ -1,0 +1,122 @@
+import { ModelError } from '../../language/errors.ts';
+import { UNSHOWN } from '../../language/values/shape.ts';
+import { type CapturePolicy, capture, primitiveFrom } from './capture.ts';
+import { ClassTable, nameOf } from './class-table.ts';
+import { dataFrom } from './data.ts';
+import type { KindName } from './kinds.ts';
+import { rebuild } from './rebuild.ts';
+import { gettersOf, lossInCopy } from './round-trip.ts';
+import { flaws, isLeaf, type Tree } from './tree.ts';
+
+export type { Data, Fields } from './data.ts';
+
+const TEXT = `${UNSHOWN} snapshot`;
+const FULL_TEXT = `${UNSHOWN} key`;
+
+/** The snapshot of a value that is not a primitive. */
+interface Snapshot {
+  /** The tree as JSON. It is abridged if the snapshot has the key of a full text. */
+  readonly [TEXT]: string;
+  readonly [FULL_TEXT]?: string;
+}
+
+/** States refer to a longer snapshot by a key, which keeps them and their traces small. */
+const MAX_TEXT = 1 << 16;
+
+/** Serves values that contain only global classes. */
+const GLOBAL_CLASSES = new ClassTable();
+
+export const isSnapshot = (value: unknown): value is Snapshot =>
+  typeof value === 'object' && value !== null && TEXT in value;
+
+/**
+ * The snapshot of an argument that a task passes to a fake. A short primitive is its own snapshot.
+ * @param place names the value in errors
+ * @throws ModelError if the value would not survive
+ */
+export function snapshotOf(value: unknown, place: string, classes = GLOBAL_CLASSES): unknown {
+  if (isShortPrimitive(value)) return value;
+  const policy: CapturePolicy = {
+    keyOf: (thing) => classes.keyOfArgument(thing),
+    allows: () => false,
+    flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
+  };
+  return snapshotFrom(capture(value, place, policy).tree, classes);
+}
+
+export const isShortPrimitive = (value: unknown): boolean =>
+  typeof value === 'string'
+    ? value.length < MAX_TEXT
+    : Object(value) !== value && typeof value !== 'symbol' && !Object.is(value, -0);
+
+export function snapshotFrom(tree: Tree, { texts }: ClassTable): Snapshot {
+  const text = JSON.stringify(tree);
+  if (text.length < MAX_TEXT) return { [TEXT]: text };
+  let key = `${text.length} ${hashOf(text)}`;
+  while ((texts.get(key) ?? text) !== text) key += '+';
+  texts.set(key, text);
+  return { [TEXT]: JSON.stringify(abridged(tree)), [FULL_TEXT]: key };
+}
+
+/** FNV-1a. */
+export function hashOf(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash >>> 0;
+}
+
+/** The beginning of a tree, which is more than `formatValue` shows. */
+function abridged(tree: Tree, depth = 0): Tree {
+  if (typeof tree === 'string') return tree.length > 500 ? `${tree.slice(0, 500)}…` : tree;
+  if (typeof tree !== 'object' || tree === null) return tree;
+  if (isLeaf(tree)) return tree[0] === 'ref' ? '…' : tree;
+  if (depth > 2) return '…';
+  const { contents = [], fields = [] } = tree;
+  const rest = contents.length > 10 ? ['…', ...(tree.kind === 'Map' ? ['…'] : [])] : [];
+  return {
+    ...tree,
+    contents: [...contents.slice(0, 10).map((part) => abridged(part, depth + 1)), ...rest],
+    fields: fields.slice(0, 10).map(([key, part]) => [key, abridged(part, depth + 1)]),
+  };
+}
+
+/** A new value, which code may mutate. */
+export function restore(snapshot: unknown, classes = GLOBAL_CLASSES): unknown {
+  if (!isSnapshot(snapshot)) return snapshot;
+  const key = snapshot[FULL_TEXT];
+  const text = key === undefined ? snapshot[TEXT] : classes.texts.get(key);
+  if (text === undefined) throw new ModelError('a long value is unknown in this process.');
+  return rebuild(JSON.parse(text), classes);
+}
+
+/** The data in a snapshot; of a very long one, only the beginning. */
+export const dataIn = (snapshot: unknown): unknown =>
+  isSnapshot(snapshot) ? dataFrom(JSON.parse(snapshot[TEXT]), 'a value') : snapshot;
+
+/**
+ * The data of a value that is never restored, such as the result of a task. It omits functions and whatever else properties cannot see.
+ * @param place names the value in errors
+ * @param isShown see `CapturePolicy`
+ */
+export const dataOf = (value: unknown, place: string, isShown = false): unknown =>
+  isShortPrimitive(value)
+    ? value
+    : dataFrom(capture(value, place, { ...DATA_ONLY, isShown }).tree, place);
+
+const DATA_ONLY: CapturePolicy = { keyOf: nameOf, allows: () => true, propertiesOf };
+
+/** An instance without public fields, such as a `Response`, shows the primitives that its getters return. */
+function propertiesOf(object: object, kind: KindName | undefined): PropertyDescriptorMap {
+  if (kind !== undefined && kind !== 'Error' && kind !== 'DOMException') return {};
+  const names = kind ? Object.getOwnPropertyNames(object) : Object.keys(object);
+  const entries =
+    names.length > 0 || kind !== undefined
+      ? names
+          .filter((name) => !kind || name !== 'stack')
+          .filter((name) => !flaws.has(Object(Reflect.getOwnPropertyDescriptor(object, name)?.get)))
+          .map((name) => [name, Reflect.get(object, name)])
+      : Array.from(gettersOf(object), ([name, get]) => [name, primitiveFrom(object, get)]).filter(
+          ([, value]) => value !== undefined,
+        );
+  return Object.fromEntries(entries.map(([name, value]) => [name, { value, enumerable: true }]));
+}

@@ -1,0 +1,136 @@
+import type { Finding } from '../../language/findings/finding.ts';
+import { locationText, type SourceLocation } from '../../language/findings/source-location.ts';
+import { userFrames } from '../../language/findings/stack.ts';
+import { BUG_CLASSES, isDeliberate } from './deliberate-errors.ts';
+import { clipped } from './step-text.ts';
+
+/**
+ * Why a task or a server's request failed:
+ * - `assertion`: an assertion of `node:assert`, Vitest, Chai or Jest, in the code or in a fake;
+ * - `bug`: a `TypeError` or `ReferenceError` that JavaScript, Node.js or a package has raised in the code;
+ * - `uncaught`: an unhandled rejection or an uncaught exception, which kills the process;
+ * - `fault`: the error of an injected fault, which the spec has asked for;
+ * - `error`: any other error, which may be intended.
+ */
+export type FailureKind = 'assertion' | 'bug' | 'uncaught' | 'fault' | 'error';
+
+/** Where an error comes from that the code has received as a response. */
+export interface ErrorSource {
+  /** Whether Holds injected it as a fault. */
+  readonly isFault: boolean;
+  /** An error whose stack shows where the code made the request. */
+  readonly callSite: Error | undefined;
+}
+
+export interface Failure {
+  readonly kind: FailureKind;
+  readonly error: unknown;
+  /** Undefined if the code raised the error itself. */
+  readonly source: ErrorSource | undefined;
+}
+
+/** The error of an HTTP request that a fault has lost. Clients such as `fetch` and axios make it the cause of their own. */
+export class ConnectionReset extends Error {
+  override readonly message = 'socket hang up';
+  readonly code = 'ECONNRESET';
+}
+
+/** Classifies an error that a task or a request has thrown to its caller. */
+export function failureOf(error: unknown, source: ErrorSource | undefined): Failure {
+  const isReset = [error, Object(error).cause].some((one) => one instanceof ConnectionReset);
+  if (source?.isFault || isReset) return { kind: 'fault', error, source };
+  const { name, code, matcherResult } = Object(error);
+  if (name === 'AssertionError' || code === 'ERR_ASSERTION' || matcherResult !== undefined)
+    return { kind: 'assertion', error, source };
+  const isBug = source === undefined && BUG_CLASSES.includes(name) && !isDeliberate(Object(error));
+  return { kind: isBug ? 'bug' : 'error', error, source };
+}
+
+/** Whether a failure violates the spec, unless a property singles it out. */
+export const isViolation = (kind: FailureKind): boolean => kind !== 'error' && kind !== 'fault';
+
+/** A way in which a task has ended, or failed to end, in some execution. */
+export interface Ending {
+  /** The name of a task, or of a server and its request: `server.ann`. */
+  readonly task: string;
+  /** The rest of a sentence whose subject is the task. */
+  readonly text: string;
+  readonly location?: SourceLocation | undefined;
+}
+
+const VERBS: Readonly<Record<FailureKind, string>> = {
+  assertion: 'fails an assertion:',
+  bug: 'throws',
+  uncaught: 'dies of an uncaught',
+  fault: 'throws',
+  error: 'throws',
+};
+
+export function endingOf(task: string, { kind, error, source }: Failure): Ending {
+  const [frame] = userFrames(source?.callSite ?? error);
+  const { name = 'Error', message } = Object(error);
+  const shown = typeof message === 'string' ? `${name}: ${message}` : `the value ${plain(error)}`;
+  return {
+    task,
+    text: `${VERBS[kind]} ${abbreviated(kind === 'assertion' ? String(message) : shown)}`,
+    location: frame && { file: frame.file, line: frame.line },
+  };
+}
+
+const plain = (value: unknown): string =>
+  typeof value === 'object' && value !== null ? '{ … }' : String(value);
+
+/** Shortens a message to one line without a final full stop. */
+export const abbreviated = (message: string): string => clipped(message.replace(/\.\s*$/, ''), 300);
+
+/** The last line of the counterexample for a failure that is a violation. */
+export const violationText = ({ task, text, location }: Ending): string =>
+  `${task} ${text}${location === undefined ? '' : ` (${locationText(location)})`}`;
+
+/** The warning about an error that escapes a task. */
+export const taskThrows = ({ task, text, location }: Ending, isAlways: boolean): Finding => ({
+  code: 'task-throws',
+  subject: task,
+  location,
+  seen: `${isAlways ? `Task ${task} never succeeds. It` : `In some executions, task ${task}`} ${text}.`,
+  why: 'The code after that point does not run, so the properties may hold only because the task gave up.',
+  remedy:
+    'Handle the error. If it is intended, add a reachable property that expects it, or accept this warning.',
+});
+
+/** The warning about a task that never ends. */
+export const taskWaitsForever = ({ task, text }: Ending): Finding => ({
+  code: 'task-waits-forever',
+  subject: task,
+  seen: `In some executions, task ${task} ${text}.`,
+  why: 'This may be a deadlock, and the code after that point does not run.',
+  remedy:
+    'To get a trace, add a deadlockFree property whose final states have every task done. If a crashed task holds a lock, release it in the [onCrash] method of the fake. If the wait is intended, accept this warning.',
+});
+
+export const noTaskSucceeds = (endings: readonly Ending[]): Finding => ({
+  code: 'no-task-succeeds',
+  subject: 'tasks',
+  location: endings.find(({ location }) => location !== undefined)?.location,
+  seen: `No task returns in any execution: ${endings.map(({ task, text }) => `${task} ${text}`).join('; ')}.`,
+  why: 'The properties may hold only because the code never finishes its work.',
+  remedy: 'Check the setup, such as environment variables and the initial data of the fakes.',
+});
+
+/** The warning that may explain an unreachable witness. */
+export const constantResult = ({ task, text }: Ending): Finding => ({
+  code: 'constant-result',
+  subject: task,
+  seen: `Whenever task ${task} succeeds, it ${text}.`,
+  why: 'If the code catches all errors, this may be the result of a wrong setup, which would explain the unreachable witness.',
+  remedy: 'To see the error, let it escape the task.',
+});
+
+/** The warning about a task that exceeds the bound on its steps. */
+export const taskCutOff = (task: string, answers: number): Finding => ({
+  code: 'task-cut-off',
+  subject: task,
+  seen: `Task ${task} was cut off after ${answers} responses and timer events.`,
+  why: 'Its later steps were not explored, and the clock stopped there for all other tasks too.',
+  remedy: `Raise the bound with --set answers=${2 * answers}, or limit its loop or heartbeat. If it is meant to run forever, accept this warning.`,
+});

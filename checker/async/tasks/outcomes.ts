@@ -1,0 +1,79 @@
+import type { Finding } from '../../language/findings/finding.ts';
+import { formatValue } from '../snapshots/format-value.ts';
+import {
+  abbreviated,
+  constantResult,
+  type Ending,
+  type FailureKind,
+  isViolation,
+  taskThrows,
+} from './endings.ts';
+import { type Reaction, stronger } from './property-reactions.ts';
+
+/** A kind of failure of one task, and the strongest reaction of the properties to it so far. */
+interface SeenFailure {
+  readonly ending: Ending;
+  readonly kind: FailureKind;
+  readonly reaction: Reaction;
+}
+
+/** Records how tasks end during one search, whichever executor runs them. */
+export class TaskOutcomes {
+  /** The first two distinct results of each task that has succeeded. */
+  readonly #results = new Map<string, Set<string>>();
+  readonly #failures = new Map<string, SeenFailure>();
+
+  noteResult(task: string, result: unknown): void {
+    const results = this.#results.get(task) ?? new Set();
+    if (results.size < 2) this.#results.set(task, results.add(formatValue(result)));
+  }
+
+  /** @param describe is called only for the first such failure */
+  noteFailure(task: string, kind: FailureKind, reaction: Reaction, describe: () => Ending): void {
+    const seen = this.#failures.get(`${kind} ${task}`);
+    const strongest = stronger(reaction, seen?.reaction ?? 'ignores');
+    const ending = seen?.ending ?? describe();
+    this.#failures.set(`${kind} ${task}`, { ending, kind, reaction: strongest });
+  }
+
+  /** Whether a failure violates the spec, because no property has reacted to it. */
+  violates(task: string, kind: FailureKind): boolean {
+    const { reaction = 'ignores' } = this.#failures.get(`${kind} ${task}`) ?? {};
+    return isViolation(kind) && reaction === 'ignores';
+  }
+
+  get failures(): readonly SeenFailure[] {
+    return [...this.#failures.values()];
+  }
+
+  /** Whether a task has succeeded, or has failed as a property expects. */
+  get hasTested(): boolean {
+    const isExpected = ({ kind, reaction }: SeenFailure) =>
+      kind !== 'fault' && reaction === 'expects';
+    return this.#results.size > 0 || this.failures.some(isExpected);
+  }
+
+  errorFindings(): readonly Finding[] {
+    return this.failures.flatMap(({ ending, kind, reaction }) => {
+      // A server that dies has no result of its own, but its requests may have.
+      const isAlways = ![...this.#results.keys()].some((task) =>
+        `${task}.`.startsWith(`${ending.task}.`),
+      );
+      const isDealtWith =
+        reaction === 'expects' || (reaction === 'notices' && !isViolation(kind) && !isAlways);
+      return kind === 'fault' || isDealtWith ? [] : taskThrows(ending, isAlways);
+    });
+  }
+
+  /** @param witnesses whether each witness was reached */
+  constantResults(witnesses: readonly boolean[]): readonly Finding[] {
+    if (!witnesses.includes(false)) return [];
+    // The finding stands only if the same witnesses are missing in every scope.
+    const site = String(witnesses);
+    return [...this.#results].flatMap(([task, [result, other]]) =>
+      other === undefined && result !== 'undefined'
+        ? { ...constantResult({ task, text: `returns ${abbreviated(result ?? '')}` }), site }
+        : [],
+    );
+  }
+}

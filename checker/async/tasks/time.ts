@@ -1,0 +1,45 @@
+import type { Finding } from '../../language/findings/finding.ts';
+import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
+
+/** A request to a healthy server may take up to this many milliseconds. A longer delay counts as a fault. */
+export const ORDINARY_LATENCY = 1000;
+
+/** A fake's sleep of up to so many milliseconds imitates latency. It takes no virtual time, because that would rule out interleavings. */
+export const LATENCY = 10;
+
+/** The longest pause in milliseconds, which outlasts ordinary timeouts and leases. */
+export const HOUR = 3_600_000;
+
+export const pauseText = (length: number): string => (length === HOUR ? 'an hour' : `${length} ms`);
+
+const TIME_CODES = ['timer-never-first', 'long-timer-never-first', 'clock-stands-still'] as const;
+
+/** The findings about a task that a scope with pauses removes. */
+export const exploredByPause = (task: string) =>
+  TIME_CODES.map((code) => ({ code, subject: task }));
+
+/**
+ * The findings about the timers of a task that a pending request of any task would outrun.
+ * @param requests the pending requests of this task
+ */
+export function outrunTimers(
+  task: string,
+  timers: ReadonlyMap<number, PendingTimer>,
+  time: () => number,
+  requests: readonly { readonly call: string }[],
+): readonly Finding[] {
+  const due = readyTimers(timers, time).map(([, timer]) => timer);
+  // A short timer, or a timeout that runs beside a request of the same call, is meant to fire first sometimes.
+  const mayFireFirst = ({ kind, wait, call }: PendingTimer) =>
+    wait < ORDINARY_LATENCY ||
+    (kind === 'timeout' && wait < HOUR && requests.some((request) => request.call === call));
+  return [...timers.values()]
+    .filter((timer) => timer.isNext && timer.kind !== 'transaction' && !due.includes(timer))
+    .map((timer) => ({
+      code: mayFireFirst(timer) ? 'timer-never-first' : 'long-timer-never-first',
+      subject: task,
+      seen: `A ${Math.round(timer.wait)} ms timer of task ${task} never fired while a request was pending, because requests take no virtual time.`,
+      why: 'Executions in which a request is slower than the timer were not explored.',
+      remedy: 'To explore them, add a scope with pause: 1.',
+    }));
+}

@@ -1,9 +1,0 @@
-import { patcherFor, type Replacement as ReplacementIn } from '../../../language/sources/patch.ts';
-import { currentRuntime, type Runtime } from './runtime.ts';
-
-export { isReplaced, REPLACED } from '../../../language/sources/patch.ts';
-
-export type Replacement = ReplacementIn<Runtime>;
-export type Replacements = Readonly<Record<string, Replacement>>;
-
-export const { replaceIn, wrapMethod, replaceProperty } = patcherFor(currentRuntime);
