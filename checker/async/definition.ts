@@ -6,7 +6,7 @@ import type {
 import type { Fault } from './scheduler/state.ts';
 import type { RunOf } from './scheduler/task.ts';
 import type { Server } from './servers/server.ts';
-import type { Data } from './snapshots/snapshot.ts';
+import type { Data } from './tasks/values/snapshot.ts';
 
 /** What a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
 export type Client<Own> = {

@@ -3,7 +3,6 @@ import { a, aText, fields, isObject, named, optional, refuseUnlike } from '../la
 import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
 import type { System } from '../language/model/system.ts';
 import { UNSHOWN } from '../language/values/shape.ts';
-import { connectTo, type Replaced } from './clients.ts';
 import type {
   Client,
   Definition,
@@ -13,15 +12,16 @@ import type {
   ParametersAndBounds,
   View,
 } from './definition.ts';
+import { replaceObject } from './modules/replaced-object.ts';
 import { consistsOfServers, LIVE_BOUNDS, reexecutedInstance } from './reexecution/model.ts';
 import type { World as Members, Program } from './reexecution/program.ts';
-import { replaceObject } from './replaced-object.ts';
 import type { Code } from './replay/execution.ts';
 import { Replayer, ReplayGroup } from './replay/replayer.ts';
 import { replaceGlobals } from './runtime/globals.ts';
 import { Process } from './scheduler/process-steps.ts';
 import type { BuiltInBound, Settings, State } from './scheduler/state.ts';
 import { transitionSystem } from './scheduler/transition-system.ts';
+import { connectTo, type Replaced } from './snapshot/clients.ts';
 import { type Fake, fakesOf } from './snapshots/fake.ts';
 import { bypassFindings, fakeFindings } from './snapshots/fake-findings.ts';
 import { watchBugClasses } from './tasks/deliberate-errors.ts';

@@ -1,8 +1,8 @@
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
 import { detailsOf, type KeyDetails } from '../servers/views.ts';
-import { formatValue } from '../snapshots/format-value.ts';
-import { dataOf } from '../snapshots/snapshot.ts';
 import { messageOf } from '../tasks/status.ts';
+import { formatValue } from '../tasks/values/format-value.ts';
+import { dataOf } from '../tasks/values/snapshot.ts';
 
 /** The data of a value that the code owns. Live values may be anything, so one that cannot be shown is only named. */
 export function dataOrName(value: unknown): unknown {

@@ -1,6 +1,6 @@
 import { isObject } from '../../language/expected.ts';
-import { isAsyncGenerator, isPart, methodsOf } from '../snapshots/fake-data.ts';
 import { PROBED } from '../tasks/client-findings.ts';
+import { isAsyncGenerator, isPart, methodsOf } from '../tasks/values/fake-data.ts';
 
 /** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
 export type Submit = (

@@ -1,11 +1,11 @@
 import { inWords, ModelError, saidBy } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
 import { textOf } from '../../language/values/canonical.ts';
-import { driverOf } from '../fakes/driver.ts';
-import { replaceObject } from '../replaced-object.ts';
+import { replaceObject } from '../modules/replaced-object.ts';
 import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
-import { isPart, methodsOf } from '../snapshots/fake-data.ts';
+import { driverOf } from '../tasks/driver.ts';
+import { isPart, methodsOf } from '../tasks/values/fake-data.ts';
 import { formOfLive } from './forms.ts';
 import type { Program, World } from './program.ts';
 

@@ -1,7 +1,7 @@
 import type { Finding } from '../../language/findings/finding.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { keepsAlive } from '../runtime/virtual-timers.ts';
-import { dataOf } from '../snapshots/snapshot.ts';
+import { dataOf } from '../tasks/values/snapshot.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
 import { type Connect, type Program, replayProcess } from './execution.ts';
 

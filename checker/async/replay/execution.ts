@@ -1,15 +1,15 @@
 import { ModelError } from '../../language/errors.ts';
-import { asWritten } from '../fakes/driver.ts';
 import { inCurrentContext } from '../runtime/async-context.ts';
 import { requireGlobals } from '../runtime/globals.ts';
 import { settle } from '../runtime/microtasks.ts';
 import { raise } from '../runtime/process-events.ts';
 import { type Runtime, refuse, refusing, within } from '../runtime/runtime.ts';
 import { VirtualHost } from '../runtime/virtual-host.ts';
-import type { ClassTable } from '../snapshots/class-table.ts';
-import { dataOf, restore, snapshotOf } from '../snapshots/snapshot.ts';
+import { asWritten } from '../tasks/driver.ts';
 import { type ErrorSource, type Failure, failureOf } from '../tasks/endings.ts';
 import { isServer, refuseServerInstance, type Server } from '../tasks/server.ts';
+import type { ClassTable } from '../tasks/values/class-table.ts';
+import { dataOf, restore, snapshotOf } from '../tasks/values/snapshot.ts';
 import type { Event, EventLog, Outcome, ProcessSnapshot, Request } from './event-log.ts';
 import { isPlainMethod, onAwait } from './ignored-promise.ts';
 

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Outcome, ProcessSnapshot } from '../replay/event-log.ts';
-import { formatValue } from '../snapshots/format-value.ts';
 import { ORDINARY_LATENCY } from '../tasks/time.ts';
+import { formatValue } from '../tasks/values/format-value.ts';
 import { withoutPreemption } from './preemption.ts';
 import type { Process } from './process-steps.ts';
 import { effectOf, type LiveProcess } from './ready-events.ts';

@@ -1,6 +1,6 @@
 import { UNSHOWN } from '../../language/values/shape.ts';
 import type { Outcome } from '../replay/event-log.ts';
-import { snapshotOf } from '../snapshots/snapshot.ts';
+import { snapshotOf } from '../tasks/values/snapshot.ts';
 import { nextEventTime } from './clock.ts';
 import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';

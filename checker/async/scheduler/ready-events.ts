@@ -1,9 +1,9 @@
-import { connectionOf, variantsOf } from '../fakes/driver.ts';
 import { type Event, type ProcessSnapshot, type Request, START } from '../replay/event-log.ts';
 import { readyTimers } from '../runtime/virtual-timers.ts';
 import type { Fake } from '../snapshots/fake.ts';
-import type { Fields } from '../snapshots/snapshot.ts';
+import { connectionOf, variantsOf } from '../tasks/driver.ts';
 import { inCall } from '../tasks/step-text.ts';
+import type { Fields } from '../tasks/values/snapshot.ts';
 import type { State, Step } from './state.ts';
 import { progressText, requestText, responseText } from './step-text.ts';
 import type { Progress } from './task.ts';

@@ -1,6 +1,6 @@
 import { UNSHOWN } from '../../language/values/shape.ts';
 import type { Request } from '../replay/event-log.ts';
-import type { Fields } from '../snapshots/snapshot.ts';
+import type { Fields } from '../tasks/values/snapshot.ts';
 
 /** The faults that may happen to tasks. Their budgets are parameters, so `--set crash=1` and scopes set them. */
 export const FAULTS = ['crash', 'restart', 'loss', 'duplication', 'pause'] as const;

@@ -1,6 +1,6 @@
-import { asWritten } from '../fakes/driver.ts';
 import type { Outcome, ProcessSnapshot, Request } from '../replay/event-log.ts';
-import { formatValue } from '../snapshots/format-value.ts';
+import { asWritten } from '../tasks/driver.ts';
+import { formatValue } from '../tasks/values/format-value.ts';
 
 /** Longer arguments, such as scripts, are abbreviated. */
 const LONGEST = 70;

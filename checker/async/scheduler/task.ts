@@ -1,7 +1,6 @@
 import { UNSHOWN } from '../../language/values/shape.ts';
 import type { Event, EventLog, Outcome, ProcessSnapshot } from '../replay/event-log.ts';
 import { keepsAlive } from '../runtime/virtual-timers.ts';
-import type { Data } from '../snapshots/snapshot.ts';
 import type { FailureKind } from '../tasks/endings.ts';
 import {
   type Calls,
@@ -11,6 +10,7 @@ import {
   type Run,
   visibleResults,
 } from '../tasks/status.ts';
+import type { Data } from '../tasks/values/snapshot.ts';
 
 /** The functions among the fields of an object. */
 type Functions<Fields> = Extract<Fields[keyof Fields], (...given: never[]) => unknown>;

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { RecentCache } from '../recent-cache.ts';
-import type { FakeData } from './fake-data.ts';
+import { RecentCache } from '../modules/recent-cache.ts';
+import type { FakeData } from '../tasks/values/fake-data.ts';
 import { execute } from './fake-execution.ts';
 import type { Circumstances } from './fake-runtime.ts';
 import { type Execution, type FakeEvent, type FakeState, placeOf } from './fake-state.ts';

@@ -4,11 +4,11 @@ import { onCrash } from '../caller.ts';
 import type { Outcome } from '../replay/event-log.ts';
 import { refuse, within } from '../runtime/runtime.ts';
 import type { PendingTimer } from '../runtime/virtual-timers.ts';
-import type { Captured } from './capture.ts';
-import type { FakeData } from './fake-data.ts';
+import type { Captured } from '../tasks/values/capture.ts';
+import type { FakeData } from '../tasks/values/fake-data.ts';
+import { restore } from '../tasks/values/snapshot.ts';
 import { type Circumstances, FakeRuntime } from './fake-runtime.ts';
 import { type Execution, type FakeEvent, type FakeState, ON_CRASH, placeOf } from './fake-state.ts';
-import { restore } from './snapshot.ts';
 
 /** The label of the timers that another timer has started. */
 const BY_TIMER = 'timer';

@@ -3,7 +3,7 @@ import { settle } from '../runtime/microtasks.ts';
 import { type Runtime, refuse } from '../runtime/runtime.ts';
 import { VirtualHost } from '../runtime/virtual-host.ts';
 import { type PendingTimer, VirtualTimers } from '../runtime/virtual-timers.ts';
-import { hashOf } from './snapshot.ts';
+import { hashOf } from '../tasks/values/snapshot.ts';
 
 /** The circumstances of a call. Each is read only if the fake depends on it. */
 export interface Circumstances {

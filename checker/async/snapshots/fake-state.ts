@@ -1,6 +1,6 @@
-import { asWritten } from '../fakes/driver.ts';
 import type { Outcome } from '../replay/event-log.ts';
 import type { PendingTimer } from '../runtime/virtual-timers.ts';
+import { asWritten } from '../tasks/driver.ts';
 
 /** The name under which the method `[onCrash]` is called. */
 export const ON_CRASH = '[onCrash]';

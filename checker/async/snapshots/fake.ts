@@ -3,13 +3,19 @@ import { isObject } from '../../language/expected.ts';
 import type { RandomChoices } from '../../language/sources/random-choices.ts';
 import { UNSHOWN } from '../../language/values/shape.ts';
 import { onCrash } from '../caller.ts';
-import { driverOf } from '../fakes/driver.ts';
 import type { Request } from '../replay/event-log.ts';
 import { START } from '../runtime/virtual-host.ts';
-import type { ClassTable } from './class-table.ts';
-import type { Fields } from './data.ts';
+import { driverOf } from '../tasks/driver.ts';
+import type { ClassTable } from '../tasks/values/class-table.ts';
+import type { Fields } from '../tasks/values/data.ts';
+import {
+  FakeData,
+  isAsyncGenerator,
+  isPart,
+  methodsOf,
+  objectsOf,
+} from '../tasks/values/fake-data.ts';
 import { ExecutionCache } from './execution-cache.ts';
-import { FakeData, isAsyncGenerator, isPart, methodsOf, objectsOf } from './fake-data.ts';
 import { type Execution, type FakeEvent, type FakeState, ON_CRASH } from './fake-state.ts';
 import { atVirtualTime, type RecentDate, recentDatesIn } from './initial-dates.ts';
 import { type Effect, effectOfCall } from './sleeping-calls.ts';

@@ -1,6 +1,6 @@
 import type { Ask } from '../replay/execution.ts';
+import { isAsyncGenerator } from '../tasks/values/fake-data.ts';
 import type { Fake } from './fake.ts';
-import { isAsyncGenerator } from './fake-data.ts';
 
 /** For a browser, async generators are compiled to ordinary functions, so any method may be one. */
 const ARE_COMPILED = !isAsyncGenerator(async function* () {});

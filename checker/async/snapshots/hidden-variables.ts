@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { currentInspector, type HiddenVariable } from '../../language/inspector.ts';
-import { type FakeData, methodsOf } from './fake-data.ts';
-import { KINDS, keysOf, kindOf } from './kinds.ts';
+import { type FakeData, methodsOf } from '../tasks/values/fake-data.ts';
+import { KINDS, keysOf, kindOf } from '../tasks/values/kinds.ts';
 
 /** The most objects that are watched behind one variable. */
 const MAX_OBJECTS = 1000;

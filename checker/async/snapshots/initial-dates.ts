@@ -1,9 +1,9 @@
 import { within } from '../runtime/runtime.ts';
 import { START } from '../runtime/virtual-host.ts';
-import { capture } from './capture.ts';
-import { nameOf } from './class-table.ts';
+import { capture } from '../tasks/values/capture.ts';
+import { nameOf } from '../tasks/values/class-table.ts';
+import { isLeaf, type Tree } from '../tasks/values/tree.ts';
 import { FakeRuntime } from './fake-runtime.ts';
-import { isLeaf, type Tree } from './tree.ts';
 
 const MINUTE = 60_000;
 const YEAR = 365 * 24 * 60 * MINUTE;

@@ -1,6 +1,6 @@
 import type { Outcome, Request, Waiting } from '../replay/event-log.ts';
 import { LATENCY } from '../tasks/time.ts';
-import type { Fields } from './data.ts';
+import type { Fields } from '../tasks/values/data.ts';
 import type { Execution } from './fake-state.ts';
 
 /** What a call does. */

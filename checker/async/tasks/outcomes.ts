@@ -1,5 +1,4 @@
 import type { Finding } from '../../language/findings/finding.ts';
-import { formatValue } from '../snapshots/format-value.ts';
 import {
   abbreviated,
   constantResult,
@@ -9,6 +8,7 @@ import {
   taskThrows,
 } from './endings.ts';
 import { type Reaction, stronger } from './property-reactions.ts';
+import { formatValue } from './values/format-value.ts';
 
 /** A kind of failure of one task, and the strongest reaction of the properties to it so far. */
 interface SeenFailure {

@@ -1,4 +1,4 @@
-import type { Data, Fields } from '../snapshots/data.ts';
+import type { Data, Fields } from './values/data.ts';
 
 /** The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message. */
 export interface Run<Result = unknown> {

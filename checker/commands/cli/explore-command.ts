@@ -1,4 +1,4 @@
-import { hashOf } from '../../async/snapshots/snapshot.ts';
+import { hashOf } from '../../async/tasks/values/snapshot.ts';
 import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';

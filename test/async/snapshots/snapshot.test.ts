@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import '../../../checker/search/check.ts';
-import { ClassTable } from '../../../checker/async/snapshots/class-table.ts';
-import { formatExactly, formatValue } from '../../../checker/async/snapshots/format-value.ts';
-import { dataOf, restore, snapshotOf } from '../../../checker/async/snapshots/snapshot.ts';
+import { ClassTable } from '../../../checker/async/tasks/values/class-table.ts';
+import { formatExactly, formatValue } from '../../../checker/async/tasks/values/format-value.ts';
+import { dataOf, restore, snapshotOf } from '../../../checker/async/tasks/values/snapshot.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { readable } from '../../../checker/language/values/readable.ts';
 

@@ -1,6 +1,6 @@
 import { isObject } from '../../../language/expected.ts';
 import { currentRuntime, refuse } from '../../runtime/runtime.ts';
-import { type Driver, EXECUTE, type Link, type Send } from '../driver.ts';
+import { type Driver, EXECUTE, type Link, type Send } from '../../tasks/driver.ts';
 import { isRead, type Mode, WAITS } from './database.ts';
 import { transactionError } from './errors.ts';
 import type { Isolation } from './transaction.ts';

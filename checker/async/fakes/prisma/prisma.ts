@@ -1,7 +1,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { a, named, refuseUnlike } from '../../../language/expected.ts';
 import { caller, onCrash } from '../../caller.ts';
-import { setDriver } from '../driver.ts';
+import { setDriver } from '../../tasks/driver.ts';
 import { PRISMA_DRIVER, type TransactionOptions } from './client.ts';
 import { Database, type Mode } from './database.ts';
 import { FakeTable } from './table.ts';

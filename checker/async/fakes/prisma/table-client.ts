@@ -1,4 +1,4 @@
-import type { Driver, Send } from '../driver.ts';
+import type { Driver, Send } from '../../tasks/driver.ts';
 import { uniqueKeyIn } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
 import { type Columns, comparable, definedEntries, isLiteral } from './values.ts';

@@ -1,6 +1,6 @@
 import { ModelError } from '../../../language/errors.ts';
 import { fields, listOf, named, optional, refuseUnlike } from '../../../language/expected.ts';
-import { setDriver } from '../driver.ts';
+import { setDriver } from '../../tasks/driver.ts';
 import { type Change, changeOf, projectionOf, type Select } from './columns.ts';
 import { imitatePrismaErrors, invalid, notFound, unsupported } from './errors.ts';
 import { predicateOf, requireUnique, type Where } from './filter.ts';

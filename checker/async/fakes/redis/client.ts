@@ -1,5 +1,5 @@
 import { refuse } from '../../runtime/runtime.ts';
-import type { Driver, Send } from '../driver.ts';
+import type { Driver, Send } from '../../tasks/driver.ts';
 import { isCommand } from './arguments.ts';
 
 export type Commands = readonly (readonly [name: string, ...args: unknown[]])[];

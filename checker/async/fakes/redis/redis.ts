@@ -1,5 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
-import { setDriver } from '../driver.ts';
+import { setDriver } from '../../tasks/driver.ts';
 import {
   type Argument,
   arityError,

@@ -1,4 +1,4 @@
-import { refuse } from '../runtime/runtime.ts';
+import { refuse } from '../../runtime/runtime.ts';
 import { abortSignal } from './signals.ts';
 
 /** A kind of built-in object, whose contents are not in its properties. */

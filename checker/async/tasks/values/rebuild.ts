@@ -1,4 +1,4 @@
-import { refuse } from '../runtime/runtime.ts';
+import { refuse } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { clearProperties, KINDS, type Kind } from './kinds.ts';
 import { flaws, isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';

@@ -1,6 +1,6 @@
 import { OrderedMap, OrderedSet } from 'immutable';
-import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { isUnshown } from '../../language/values/shape.ts';
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { isUnshown } from '../../../language/values/shape.ts';
 import { CLASS, type Fields } from './data.ts';
 import { dataIn, hashOf, isSnapshot } from './snapshot.ts';
 

@@ -1,6 +1,6 @@
 import { OrderedMap, OrderedSet } from 'immutable';
-import { ModelError } from '../../language/errors.ts';
-import { UNSHOWN } from '../../language/values/shape.ts';
+import { ModelError } from '../../../language/errors.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
 import { nameIn } from './class-table.ts';
 import { type KindName, pairsOf } from './kinds.ts';
 import { isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';

@@ -1,5 +1,5 @@
-import { ModelError } from '../../language/errors.ts';
-import { UNSHOWN } from '../../language/values/shape.ts';
+import { ModelError } from '../../../language/errors.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
 import { type CapturePolicy, capture, primitiveFrom } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
 import { dataFrom } from './data.ts';

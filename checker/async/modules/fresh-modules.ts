@@ -1,13 +1,13 @@
 import type { SourceMap } from 'node:module';
-import { ModelError } from '../language/errors.ts';
-import { a, isObject, named, refuseUnlike } from '../language/expected.ts';
-import type { SourceLocation } from '../language/findings/source-location.ts';
-import { useSourceMapOf } from '../language/findings/stack.ts';
+import { ModelError } from '../../language/errors.ts';
+import { a, isObject, named, refuseUnlike } from '../../language/expected.ts';
+import type { SourceLocation } from '../../language/findings/source-location.ts';
+import { useSourceMapOf } from '../../language/findings/stack.ts';
+import { outsideOfCode, refusing } from '../runtime/runtime.ts';
+import { builtIn, shared } from '../runtime/shared.ts';
 import { FreshClasses } from './fresh-classes.ts';
 import { processGlobals } from './process-globals.ts';
 import { RecentCache } from './recent-cache.ts';
-import { outsideOfCode, refusing } from './runtime/runtime.ts';
-import { builtIn, shared } from './runtime/shared.ts';
 
 type Modules = Readonly<Record<string, object>>;
 
@@ -81,11 +81,11 @@ let count = 0;
 function bundled(url: URL, names: readonly string[]): Start {
   if (builtIn === undefined) throw new ModelError('freshModules works only in Node.js.');
   const load = builtIn('node:module').createRequire(import.meta.url);
-  const { moduleContexts } = load('../loading/modules/module-context.cjs');
+  const { moduleContexts } = load('../../loading/modules/module-context.cjs');
   const { resolve } = builtIn('node:path');
   const path = builtIn('node:url').fileURLToPath(url.href);
   const { code, map, files } = build(
-    load.resolve('../loading/modules/fresh-bundle.mjs'),
+    load.resolve('../../loading/modules/fresh-bundle.mjs'),
     path,
     names,
   );

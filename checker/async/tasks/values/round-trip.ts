@@ -1,5 +1,5 @@
-import { currentInspector } from '../../language/inspector.ts';
-import { outsideOfCode } from '../runtime/runtime.ts';
+import { currentInspector } from '../../../language/inspector.ts';
+import { outsideOfCode } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { KINDS, type KindName, keysOf } from './kinds.ts';
 

@@ -1,7 +1,7 @@
-import { userFrames } from '../language/findings/stack.ts';
-import { refusalOf } from './runtime/real-operations.ts';
-import { currentRuntime, outsideOfCode, refuse } from './runtime/runtime.ts';
-import { shared } from './runtime/shared.ts';
+import { userFrames } from '../../language/findings/stack.ts';
+import { refusalOf } from '../runtime/real-operations.ts';
+import { currentRuntime, outsideOfCode, refuse } from '../runtime/runtime.ts';
+import { shared } from '../runtime/shared.ts';
 
 // `freshModules` makes a new copy of each class in every replay, while a fake holds instances of the spec's copy or of an earlier one. In the
 // real program all of these are one class, so `instanceof` must treat them as one.

@@ -1,5 +1,5 @@
-import { ModelError } from '../../language/errors.ts';
-import { RandomChoices } from '../../language/sources/random-choices.ts';
+import { ModelError } from '../../../language/errors.ts';
+import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { type Captured, type CapturePolicy, capture } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
 import { CLASS, dataFrom, type Fields } from './data.ts';

@@ -1,5 +1,5 @@
-import { ModelError } from '../../language/errors.ts';
-import { currentRuntime } from '../runtime/runtime.ts';
+import { ModelError } from '../../../language/errors.ts';
+import { currentRuntime } from '../../runtime/runtime.ts';
 
 /** A prototype, a function or a symbol: a snapshot refers to it instead of copying it. */
 export type Identity = object | symbol;

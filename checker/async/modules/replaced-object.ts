@@ -1,6 +1,6 @@
-import { ModelError } from '../language/errors.ts';
-import { isObject } from '../language/expected.ts';
-import { currentRuntime } from './runtime/runtime.ts';
+import { ModelError } from '../../language/errors.ts';
+import { isObject } from '../../language/expected.ts';
+import { currentRuntime } from '../runtime/runtime.ts';
 
 /** The methods and getters that this module has installed. */
 const replacements = new WeakSet<object>();

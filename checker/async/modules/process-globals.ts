@@ -1,5 +1,5 @@
-import { currentRuntime } from './runtime/runtime.ts';
-import { shared } from './runtime/shared.ts';
+import { currentRuntime } from '../runtime/runtime.ts';
+import { shared } from '../runtime/shared.ts';
 
 // Modules often keep a singleton on `globalThis`. Real processes do not share it, so each virtual one has its own value of every global
 // variable that fresh modules have created.

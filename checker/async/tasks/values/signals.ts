@@ -1,5 +1,5 @@
-import { currentRuntime, refuse } from '../runtime/runtime.ts';
-import { LATENCY } from '../tasks/time.ts';
+import { currentRuntime, refuse } from '../../runtime/runtime.ts';
+import { LATENCY } from '../time.ts';
 
 const controllers = new WeakMap<AbortSignal, AbortController>();
 
