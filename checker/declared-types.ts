@@ -4,7 +4,7 @@
  */
 
 export type { LiveView, ParametersAndBounds, View } from './async/definition.ts';
-export type { FakePrisma } from './async/fakes/prisma/prisma.ts';
+export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
 export type * from './language/model/mutable/definition.ts';

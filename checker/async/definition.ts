@@ -3,9 +3,9 @@ import type {
   ParameterDeclarations,
   ValuesOf,
 } from '../language/model/parameters.ts';
-import type { Fault } from './scheduler/state.ts';
-import type { RunOf } from './scheduler/task.ts';
 import type { Server } from './servers/server.ts';
+import type { Fault } from './snapshot/scheduler/state.ts';
+import type { RunOf } from './snapshot/scheduler/task.ts';
 import type { Data } from './tasks/values/snapshot.ts';
 
 /** What a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */

@@ -15,15 +15,15 @@ import type {
 import { replaceObject } from './modules/replaced-object.ts';
 import { consistsOfServers, LIVE_BOUNDS, reexecutedInstance } from './reexecution/model.ts';
 import type { World as Members, Program } from './reexecution/program.ts';
-import type { Code } from './replay/execution.ts';
-import { Replayer, ReplayGroup } from './replay/replayer.ts';
 import { replaceGlobals } from './runtime/globals.ts';
-import { Process } from './scheduler/process-steps.ts';
-import type { BuiltInBound, Settings, State } from './scheduler/state.ts';
-import { transitionSystem } from './scheduler/transition-system.ts';
 import { connectTo, type Replaced } from './snapshot/clients.ts';
-import { type Fake, fakesOf } from './snapshots/fake.ts';
-import { bypassFindings, fakeFindings } from './snapshots/fake-findings.ts';
+import { type Fake, fakesOf } from './snapshot/fakes/fake.ts';
+import { bypassFindings, fakeFindings } from './snapshot/fakes/fake-findings.ts';
+import type { Code } from './snapshot/replay/execution.ts';
+import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
+import { Process } from './snapshot/scheduler/process-steps.ts';
+import type { BuiltInBound, Settings, State } from './snapshot/scheduler/state.ts';
+import { transitionSystem } from './snapshot/scheduler/transition-system.ts';
 import { watchBugClasses } from './tasks/deliberate-errors.ts';
 
 export type { Client };

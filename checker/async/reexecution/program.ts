@@ -1,4 +1,4 @@
-import { FAULTS } from '../scheduler/state.ts';
+import { FAULTS } from '../snapshot/scheduler/state.ts';
 
 /** Re-executed tasks may share memory, so a late response matters even to a task that waits for nothing else. */
 export const LIVE_FAULTS = [...FAULTS, 'delay'] as const;

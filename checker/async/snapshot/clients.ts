@@ -1,9 +1,9 @@
-import type { Ask, Connect } from '../replay/execution.ts';
 import { refuse } from '../runtime/runtime.ts';
-import type { Fake } from '../snapshots/fake.ts';
-import { withGenerators } from '../snapshots/generators.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { driverOf, type Send } from '../tasks/driver.ts';
+import type { Fake } from './fakes/fake.ts';
+import { withGenerators } from './fakes/generators.ts';
+import type { Ask, Connect } from './replay/execution.ts';
 
 /** An object that modules import, and the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
 export type Replaced = readonly [object: object, path: readonly string[]];

@@ -1,5 +1,5 @@
 import { isObject } from '../../language/expected.ts';
-import type { Request } from '../replay/event-log.ts';
+import type { Request } from '../snapshot/replay/event-log.ts';
 
 /** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */
 export type Send = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;

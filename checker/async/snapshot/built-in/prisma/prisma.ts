@@ -1,0 +1,68 @@
+import { ModelError } from '../../../../language/errors.ts';
+import { a, named, refuseUnlike } from '../../../../language/expected.ts';
+import { caller, onCrash } from '../../../caller.ts';
+import { setDriver } from '../../../tasks/driver.ts';
+import { PRISMA_DRIVER, type TransactionOptions } from './client.ts';
+import { Database, type Mode } from './database.ts';
+import { FakeTable } from './table.ts';
+import type { Isolation } from './transaction.ts';
+
+/**
+ * A fake of a Prisma client on PostgreSQL, with a table for each model:
+ *
+ * ```ts
+ * world: { prisma: fakePrisma({ user: new FakeTable<User>({ unique: ['email'] }) }) }
+ * ```
+ */
+export function fakePrisma<Tables extends Readonly<Record<string, object>>>(
+  tables: Tables,
+): FakePrisma<Tables> & Tables {
+  refuseUnlike('fakePrisma', { tables: named(aTable) }, { tables });
+  return Object.assign(new FakePrisma<Tables>(), tables);
+}
+
+const aTable = a('created with new FakeTable(…)', (value) => value instanceof FakeTable);
+
+export class FakePrisma<Tables> {
+  /**
+   * Runs a callback whose writes take effect together or not at all. As in PostgreSQL, a write locks its row until the transaction ends, and
+   * an error of the database aborts the transaction.
+   */
+  async $transaction<Result>(
+    _work: (tx: Tables) => Promise<Result>,
+    _options?: TransactionOptions,
+  ): Promise<Result> {
+    // In a task, the driver handles this call.
+    throw new ModelError(
+      "fakePrisma's $transaction works only in a task of inEveryOrder. Put the fake directly in world, and call it through the client that the task receives.",
+    );
+  }
+
+  /** Receives a statement, or the end of a transaction, from the driver. It is not part of Prisma's API. */
+  async $execute(
+    id: number,
+    mode: Mode,
+    isolation: Isolation | null,
+    call: string,
+    ...args: readonly unknown[]
+  ): Promise<unknown> {
+    const database = new Database(this);
+    if (isolation === null && database.isIdle) {
+      const [name = '', method = ''] = call.split('.');
+      const table: object = Reflect.get<object, string>(this, name);
+      return Reflect.apply(Reflect.get(table, method), table, args);
+    }
+    const session = { owner: caller(), id, isolation };
+    if (call === 'commit') return database.commit(session, mode);
+    if (call === 'rollback') return database.rollBack(session);
+    if (call === 'abandon') return database.abandon(session);
+    return database.execute(session, mode, call, args);
+  }
+
+  /** PostgreSQL rolls back the transactions of a connection that closes. */
+  [onCrash](task: string): void {
+    new Database(this).rollBackAllOf(task);
+  }
+}
+
+setDriver(FakePrisma, PRISMA_DRIVER);

@@ -1,0 +1,68 @@
+import { isObject } from '../../../../language/expected.ts';
+
+export type Columns = Readonly<Record<string, unknown>>;
+
+/** Whether a value is an object literal: a filter, an operation or a Json value, as opposed to a Date or a Decimal. */
+export const isLiteral = (value: unknown): value is Columns =>
+  isObject(value) && [Object.prototype, null].includes(Object.getPrototypeOf(value));
+
+/** Prisma ignores every argument that is `undefined`. */
+export const definedEntries = (object: object): [string, unknown][] =>
+  Object.entries(object).filter(([, value]) => value !== undefined);
+
+/** The value of a column. One that was never set is NULL. */
+export const columnOf = (row: object, column: string): unknown =>
+  Object.hasOwn(row, column) ? (Reflect.get(row, column) ?? null) : null;
+
+/** The methods of Prisma's Decimal that a table uses. */
+interface Decimal {
+  plus(other: unknown): unknown;
+  minus(other: unknown): unknown;
+  toNumber(): number;
+}
+
+export const isDecimal = (value: unknown): value is Decimal =>
+  isObject(value) && ['plus', 'minus', 'toNumber'].every((name) => name in value);
+
+/** A primitive that compares as the value does in SQL. NULL is null, and so is NaN, which Prisma sends as JSON. */
+export function comparable(value: unknown): unknown {
+  if (value === undefined || Number.isNaN(value)) return null;
+  if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
+  if (!isObject(value)) return value;
+  if (value instanceof Date) return value.getTime();
+  return isDecimal(value) ? value.toNumber() : jsonText(value);
+}
+
+/** PostgreSQL's jsonb orders keys by length, and then alphabetically. */
+export const jsonText = (value: unknown): string =>
+  JSON.stringify(value, (_, part: unknown) => {
+    if (typeof part === 'bigint') return String(part);
+    if (!isLiteral(part)) return part;
+    return Object.fromEntries(
+      Object.entries(part).sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1)),
+    );
+  });
+
+/** Converts a value as Prisma does for a column that holds values like the sample. */
+export function coerced(value: unknown, sample: unknown): unknown {
+  if (typeof sample === 'bigint' && /^-?\d+$/.test(String(value))) return BigInt(String(value));
+  if (sample instanceof Date && typeof value === 'string') return new Date(value);
+  if (isDecimal(sample) && (typeof value === 'string' || typeof value === 'number'))
+    return Reflect.construct(sample.constructor, [value]);
+  return value;
+}
+
+/** A copy that shares no arrays, literals or Dates with the original. Other instances are taken to be immutable. */
+export function copyOf<Value>(value: Value): Value;
+export function copyOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (value instanceof Date) return new Date(value);
+  if (!isLiteral(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyOf(part)]));
+}
+
+/** Sets a field that states keep, but properties and traces do not show. `undefined` removes it, so that equal states stay equal. */
+export function setHidden(object: object, name: string, value: unknown): void {
+  if (value === undefined) Reflect.deleteProperty(object, name);
+  else Object.defineProperty(object, name, { value, configurable: true, writable: true });
+}

@@ -1,0 +1,137 @@
+import { ModelError } from '../../../../language/errors.ts';
+import { isObject } from '../../../../language/expected.ts';
+
+/** An argument as ioredis accepts it. */
+export type Argument = string | number | Uint8Array;
+
+/** An error that the server reports. The class has the same name in ioredis. */
+export class ReplyError extends Error {
+  override get name(): string {
+    return 'ReplyError';
+  }
+}
+
+/** The least and the greatest number of arguments of each command. */
+const ARITIES: Readonly<Record<string, readonly [least: number, most: number]>> = {
+  get: [1, 1],
+  mget: [1, Infinity],
+  set: [2, Infinity],
+  setnx: [2, 2],
+  setex: [3, 3],
+  del: [1, Infinity],
+  exists: [1, Infinity],
+  incr: [1, 1],
+  decr: [1, 1],
+  incrby: [2, 2],
+  expire: [2, Infinity],
+  pexpire: [2, Infinity],
+  ttl: [1, 1],
+  pttl: [1, 1],
+  eval: [2, Infinity],
+};
+
+export const isCommand = (name: string): boolean => Object.hasOwn(ARITIES, name);
+
+/** The error for a wrong number of arguments, which Redis reports before it runs or queues a command. */
+export function arityError(command: string, args: readonly unknown[]): ReplyError | undefined {
+  const [least = 0, most = Infinity] = ARITIES[command] ?? [];
+  const { length } = args.flat();
+  return length < least || length > most
+    ? new ReplyError(`ERR wrong number of arguments for '${command}' command`)
+    : undefined;
+}
+
+/** The strings that ioredis sends for the arguments of a command. Those that every command has are typed as present. */
+export function encode(command: string, args: readonly unknown[]): [string, string, ...string[]] {
+  if (args.some((one) => typeof one === 'function'))
+    throw new ModelError(
+      `FakeRedis.${command} does not support a callback here. Await its result.`,
+    );
+  const error = arityError(command, args);
+  if (error !== undefined) throw error;
+  // A command that reads the second string has at least two.
+  return args.flat().map((one) => String(one ?? '')) as [string, string, ...string[]];
+}
+
+export const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
+
+/** Redis accepts only the shortest decimal form: neither `007` nor `1.0` is an integer. */
+export function parseInteger(text: string): bigint {
+  if (/^(0|-?[1-9]\d*)$/.test(text) && isInt64(BigInt(text))) return BigInt(text);
+  throw new ReplyError('ERR value is not an integer or out of range');
+}
+
+/** The time to live of a key that is being set, in milliseconds. */
+export function parseLifetime(command: string, text: string, unit: 'EX' | 'PX'): number {
+  const lifetime = parseInteger(text) * (unit === 'EX' ? 1000n : 1n);
+  if (lifetime > 0 && isInt64(lifetime)) return Number(lifetime);
+  throw new ReplyError(`ERR invalid expire time in '${command}' command`);
+}
+
+/** Spells out options in the style of node-redis: `{ PX: 1000, NX: true }` is `'PX', 1000, 'NX'`. */
+export const spelledOut = (option: unknown): readonly unknown[] =>
+  !isObject(option) || Array.isArray(option) || option instanceof Uint8Array
+    ? [option]
+    : Object.entries(option).flatMap(([name, value]) => {
+        if (value === undefined || value === false) return [];
+        if (!SET_OPTIONS.includes(name.toUpperCase())) rejectSetOption(name);
+        return value === true ? [name] : [name, value];
+      });
+
+const SET_OPTIONS = ['NX', 'XX', 'EX', 'PX'];
+const UNSUPPORTED_SET_OPTIONS = [
+  'GET',
+  'KEEPTTL',
+  'EXAT',
+  'PXAT',
+  'IFEQ',
+  'IFNE',
+  'IFDEQ',
+  'IFDNE',
+];
+
+function rejectSetOption(name: string): never {
+  throw new ModelError(
+    `FakeRedis.set supports NX, XX, EX and PX, but not ${name}. Override set in a subclass.`,
+  );
+}
+
+export interface SetOptions {
+  readonly condition: string | undefined;
+  readonly lifetime: number | undefined;
+}
+
+export function parseSetOptions(options: readonly string[]): SetOptions {
+  const words = options.map((one) => one.toUpperCase());
+  let condition: string | undefined;
+  let expiry: readonly [text: string, unit: 'EX' | 'PX'] | undefined;
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (UNSUPPORTED_SET_OPTIONS.includes(word)) rejectSetOption(word);
+    if ((word === 'NX' || word === 'XX') && (condition ?? word) === word) condition = word;
+    else if ((word === 'EX' || word === 'PX') && (expiry?.[1] ?? word) === word && words.length > 0)
+      expiry = [words.shift()!, word];
+    else throw new ReplyError('ERR syntax error');
+  }
+  return { condition, lifetime: expiry && parseLifetime('set', ...expiry) };
+}
+
+/** Whether each option of `expire` allows a new expiry time. A key without one expires at infinity. */
+const EXPIRE_CONDITIONS: Readonly<Record<string, (current: number, next: number) => boolean>> = {
+  NX: (current) => current === Infinity,
+  XX: (current) => current !== Infinity,
+  GT: (current, next) => next > current,
+  LT: (current, next) => next < current,
+};
+
+export function parseExpireOptions(
+  options: readonly string[],
+): (current: number, next: number) => boolean {
+  const unknown = options.find((one) => !Object.hasOwn(EXPIRE_CONDITIONS, one.toUpperCase()));
+  if (unknown !== undefined) throw new ReplyError(`ERR Unsupported option ${unknown}`);
+  const names = new Set(options.map((one) => one.toUpperCase()));
+  if (names.has('NX') && names.size > 1)
+    throw new ReplyError('ERR NX and XX, GT or LT options at the same time are not compatible');
+  if (names.has('GT') && names.has('LT'))
+    throw new ReplyError('ERR GT and LT options at the same time are not compatible');
+  return (current, next) => [...names].every((name) => EXPIRE_CONDITIONS[name]!(current, next));
+}

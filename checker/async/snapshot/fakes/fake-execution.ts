@@ -1,0 +1,217 @@
+import { ModelError, saidBy } from '../../../language/errors.ts';
+import { isObject } from '../../../language/expected.ts';
+import { onCrash } from '../../caller.ts';
+import { refuse, within } from '../../runtime/runtime.ts';
+import type { PendingTimer } from '../../runtime/virtual-timers.ts';
+import type { Captured } from '../../tasks/values/capture.ts';
+import type { FakeData } from '../../tasks/values/fake-data.ts';
+import { restore } from '../../tasks/values/snapshot.ts';
+import type { Outcome } from '../replay/event-log.ts';
+import { type Circumstances, FakeRuntime } from './fake-runtime.ts';
+import { type Execution, type FakeEvent, type FakeState, ON_CRASH, placeOf } from './fake-state.ts';
+
+/** The label of the timers that another timer has started. */
+const BY_TIMER = 'timer';
+
+/** A call that has slept this often is taken to wait for something. */
+const MAX_SLEEPS = 100;
+
+/** After that, a moving clock grows by this factor with each sleep, so that it reaches any deadline of up to a year. */
+const LEAP = 1.05;
+const MAX_LEAPS = 400;
+
+/** The most items that a generator may yield. */
+const MAX_ITEMS = 10_000;
+
+/** Restores a fake, replays its log, and runs one more event. */
+export function execute(
+  name: string,
+  data: FakeData,
+  state: FakeState,
+  event: FakeEvent,
+  circumstances: Circumstances,
+): Execution {
+  return data.withRestored(state.snapshot, (fake) => {
+    const run = new FakeExecution(name, data, fake);
+    try {
+      return within(run.runtime, () => run.after(state, event, circumstances));
+    } finally {
+      run.runtime.host.discard();
+    }
+  });
+}
+
+type Ending = { readonly value: unknown; readonly isError: boolean };
+
+class FakeExecution {
+  readonly runtime: FakeRuntime;
+  readonly #name: string;
+  readonly #data: FakeData;
+  readonly #fake: object;
+  #count = 0;
+  #isSynchronous = false;
+  #returnsPromise = true;
+
+  constructor(name: string, data: FakeData, fake: object) {
+    this.runtime = new FakeRuntime(data.choices.note);
+    this.#name = name;
+    this.#data = data;
+    this.#fake = fake;
+  }
+
+  after(state: FakeState, event: FakeEvent, circumstances: Circumstances): Execution {
+    this.runtime.host.origin = state.events?.[0]?.time;
+    for (const { caller, seed, time, ...logged } of state.events ?? [])
+      this.#run(logged, { caller: () => caller, seed: () => seed, time: () => time });
+    const before = state.events && this.#observe();
+    const textBefore = before?.text ?? state.snapshot;
+    let actsFirst = false;
+    const { ending, sleeps } = this.#run(event, circumstances, () => {
+      actsFirst = this.#observe().text !== textBefore;
+    });
+    const place = placeOf(this.#name, event);
+    this.#rejectFailures(place, ending);
+    const now = this.#observe();
+    const isSame = now.text === textBefore && areSame(before, now);
+    const { slept, hasReadDate } = this.runtime.host;
+    return {
+      ...{ sleeps, slept, actsFirst, hasReadDate, isSynchronous: this.#isSynchronous },
+      returnsPromise: this.#returnsPromise,
+      outcome: ending && this.#outcomeOf(place, ending, now),
+      next: isSame || !ending ? undefined : this.#next(state, event, circumstances, now),
+    };
+  }
+
+  #run(event: FakeEvent, circumstances: Circumstances, onFirstSleep?: () => void) {
+    const { runtime } = this;
+    const { method, given = [], age } = event;
+    runtime.begin(circumstances, BY_TIMER);
+    if (method === undefined) {
+      runtime.fire(runtime.firstTimer()![0]);
+      return { ending: { value: undefined, isError: false }, sleeps: 0 };
+    }
+    // Timers that are overdue, as after a pause, come first.
+    for (const [id, { due }] of [...runtime.host.timers.pending()].sort(byDue))
+      if (due < runtime.host.sinceOrigin()) runtime.fire(id);
+    const label = `call ${this.#count++}`;
+    runtime.begin(circumstances, label, age);
+    let ending: Ending | undefined;
+    const end = (isError: boolean) => (value: unknown) => {
+      ending = { value, isError };
+    };
+    new Promise((resolve) => resolve(this.#call(method, given))).then(end(false), end(true));
+    runtime.settle();
+    const sleeps = this.#sleep(label, () => ending !== undefined, onFirstSleep);
+    return { ending, sleeps };
+  }
+
+  /** Fires the timers of the present call until it has ended, and returns their number. */
+  #sleep(label: string, hasEnded: () => boolean, onFirstSleep?: () => void): number {
+    const { runtime } = this;
+    const most = MAX_SLEEPS + (runtime.host.age === undefined ? 0 : MAX_LEAPS);
+    let sleeps = 0;
+    for (; !hasEnded() && sleeps < most; sleeps++) {
+      const [id] = runtime.firstTimer(({ call }) => call === label) ?? [];
+      if (id === undefined) break;
+      if (sleeps === 0) onFirstSleep?.();
+      if (sleeps >= MAX_SLEEPS) runtime.host.slept = Math.ceil(runtime.host.slept * LEAP);
+      runtime.fire(id);
+    }
+    return sleeps;
+  }
+
+  #call(method: string, given: readonly unknown[]): unknown {
+    const path = method.split('.');
+    const name = method === ON_CRASH ? onCrash : path.at(-1)!;
+    const self = path
+      .slice(0, -1)
+      .reduce((outer, part): object => Reflect.get(outer, part), this.#fake);
+    const values = given.map((one) => restore(one, this.#data.classes));
+    const body = Reflect.get(self, name);
+    this.#returnsPromise = false;
+    const result: unknown = Reflect.apply(body, self, values);
+    this.#isSynchronous = false;
+    if (isObject(result) && Symbol.asyncIterator in result && 'next' in result)
+      return this.#itemsOf(Object(result), method);
+    this.#returnsPromise = 'then' in Object(result);
+    this.#isSynchronous = result !== undefined && !this.#returnsPromise;
+    return result;
+  }
+
+  /** A generator is read to its end in one step, which is faithful only if reading it has no effects. */
+  async #itemsOf(generator: AsyncIterable<unknown>, method: string): Promise<readonly unknown[]> {
+    const before = this.#observe().text;
+    const items: unknown[] = [];
+    for await (const item of generator) if (items.push(item) > MAX_ITEMS) break;
+    if (items.length > MAX_ITEMS || this.#observe().text !== before)
+      refuse(
+        `${this.#name}.${method} is a generator that changes the fake or does not end, but Holds reads all its items in one step. Return the generator function from a getter, and let it call another method for each item.`,
+      );
+    return items;
+  }
+
+  #rejectFailures(place: string, ending: Ending | undefined): void {
+    const { uncaughtErrors } = this.runtime;
+    if (ending?.isError && ending.value instanceof ModelError) refuse(ending.value.message);
+    if (uncaughtErrors.length > 0)
+      refuse(`${place}: the error "${saidBy(uncaughtErrors[0])}" was not caught.`);
+    this.#data.rejectSharedChanges(place);
+  }
+
+  #observe(): Observation {
+    const captured = this.#data.capture(this.#fake);
+    const timers = JSON.stringify([...this.runtime.host.timers.pending()]);
+    return { ...captured, text: JSON.stringify(captured.tree), timers };
+  }
+
+  #outcomeOf(place: string, { value, isError }: Ending, { objects }: Captured): Outcome {
+    const snapshot = (what: string) =>
+      this.#data.snapshotOfResult(value, what, place, this.#fake, objects);
+    if (isError) return { threw: snapshot('the error thrown by') };
+    if (isObject(value) && hasMethodFields(value))
+      refuse(
+        `the result of ${place} contains functions, which cannot be stored in a state. Use a getter, which runs as part of the calling task: get ${place.split('.').at(-1)}() { return () => … }.`,
+      );
+    return { returned: snapshot('the result of') };
+  }
+
+  #next(state: FakeState, event: FakeEvent, circumstances: Circumstances, now: Observation) {
+    const data = this.#data.dataFrom(now.tree);
+    const [, first] = this.runtime.firstTimer() ?? [];
+    if (first === undefined) return { state: { snapshot: now.text }, data };
+    const { caller, seed, time } = circumstances;
+    const logged = { ...event, caller: caller(), seed: seed(), time: time() };
+    const events = [...(state.events ?? []), logged];
+    const { kind, wait } = first;
+    const due = events[0]!.time + first.due;
+    const lasting = this.runtime.firstTimer((one) => one.hasRef && one.kind !== 'interval');
+    const timer = {
+      wait,
+      due,
+      isInterval: kind === 'interval',
+      outlivesTasks: lasting !== undefined,
+    };
+    return { state: { snapshot: state.snapshot, events, timer }, data };
+  }
+}
+
+interface Observation extends Captured {
+  readonly text: string;
+  readonly timers: string;
+}
+
+/** Whether the timers are as before. Their callbacks can tell an object from an equal one, so the objects must be the same, too. */
+function areSame(before: Observation | undefined, now: Observation): boolean {
+  if (before === undefined) return now.timers === '[]';
+  return (
+    before.timers === now.timers &&
+    [...now.objects].every(([object, number]) => before.objects.get(object) === number)
+  );
+}
+
+const byDue = ([, one]: [number, PendingTimer], [, other]: [number, PendingTimer]): number =>
+  one.due - other.due;
+
+const hasMethodFields = (value: object): boolean =>
+  !ArrayBuffer.isView(value) &&
+  Object.entries(value).some(([name, one]) => typeof one === 'function' && name !== 'constructor');

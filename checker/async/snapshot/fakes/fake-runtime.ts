@@ -1,0 +1,125 @@
+import { randomNumbers } from '../../../language/values/random-numbers.ts';
+import { settle } from '../../runtime/microtasks.ts';
+import { type Runtime, refuse } from '../../runtime/runtime.ts';
+import { VirtualHost } from '../../runtime/virtual-host.ts';
+import { type PendingTimer, VirtualTimers } from '../../runtime/virtual-timers.ts';
+import { hashOf } from '../../tasks/values/snapshot.ts';
+
+/** The circumstances of a call. Each is read only if the fake depends on it. */
+export interface Circumstances {
+  /** The name of the calling task. */
+  caller(): string;
+  /** Identifies the call among all calls of an execution, whatever their order. */
+  seed(): string;
+  /** The milliseconds since the virtual clock started. */
+  time(): number;
+}
+
+export type TimerEntry = readonly [id: number, timer: PendingTimer];
+
+/**
+ * The clock, the timers and the random numbers of a fake. Random numbers are seeded for each call, so a task gets the same ids in every
+ * interleaving, and the states merge.
+ */
+class FakeHost extends VirtualHost {
+  /** The label of the timers that are started now. */
+  label = '';
+  /** How long the present call has slept. */
+  slept = 0;
+  /** If this is set, the call began so long ago, and its sleeps move its clock. Otherwise the clock stands still. */
+  age: number | undefined;
+  /** The time from which timers count. If it is undefined, they count from the present call, which then does not depend on the time. */
+  origin: number | undefined;
+  circumstances: Circumstances | undefined;
+  draw: ((limit: number) => number) | undefined;
+  #count = 0;
+
+  override readonly timers = new VirtualTimers({
+    elapsed: () => this.sinceOrigin() + this.slept,
+    advanceTo: (due) => {
+      this.slept = Math.max(this.slept, due - this.sinceOrigin());
+    },
+    identify: () => [this.#count++, this.label],
+  });
+
+  constructor(onChoice: (source: string) => void) {
+    super({
+      onChoice,
+      seed: '',
+      time: () => this.#start() + (this.age === undefined ? 0 : this.slept),
+    });
+  }
+
+  /** The time as the timers count it. */
+  sinceOrigin(): number {
+    return this.origin === undefined ? 0 : (this.circumstances?.time() ?? 0) - this.origin;
+  }
+
+  #start(): number {
+    return (this.circumstances?.time() ?? 0) - (this.age ?? 0);
+  }
+
+  override random(): number {
+    this.hasDrawn = true;
+    this.draw ??= randomNumbers(hashOf(this.circumstances?.seed() ?? ''));
+    return this.draw(2 ** 32) / 2 ** 32;
+  }
+}
+
+/** The runtime in which the methods and the timers of a fake run. */
+export class FakeRuntime implements Runtime {
+  readonly host: FakeHost;
+  /** The errors that nothing has caught. */
+  readonly uncaughtErrors: unknown[] = [];
+
+  /** @param onChoice see `HostOptions` */
+  constructor(onChoice = (_source: string): void => {}) {
+    this.host = new FakeHost(onChoice);
+  }
+
+  /** Starts a call or the callback of a timer. */
+  begin(circumstances: Circumstances, label: string, age?: number): void {
+    Object.assign(this.host, { circumstances, label, age });
+    Object.assign(this.host, { slept: 0, hasReadDate: false, draw: undefined });
+    this.host.beginCallback(true);
+  }
+
+  /** The pending timer that is due first, among those that pass a test. */
+  firstTimer(test: (timer: PendingTimer) => boolean = () => true): TimerEntry | undefined {
+    let first: TimerEntry | undefined;
+    for (const entry of this.host.timers.pending())
+      if (test(entry[1]) && entry[1].due < (first?.[1].due ?? Infinity)) first = entry;
+    return first;
+  }
+
+  fire(id: number): void {
+    try {
+      this.host.timers.fire(id);
+    } catch (error) {
+      this.uncaught(error);
+    }
+    this.settle();
+  }
+
+  settle(): void {
+    settle((error) => this.uncaught(error));
+  }
+
+  ask(of: string): never {
+    return refuse(`a fake calls ${of}, but only the code under test may do that.`);
+  }
+
+  instead(): never {
+    return refuse(
+      'a fake uses an object listed in replaces, but only the code under test may do that.',
+    );
+  }
+
+  caller(): string {
+    return this.host.circumstances?.caller() ?? '';
+  }
+
+  uncaught(error: unknown): void {
+    this.uncaughtErrors.push(error);
+  }
+}

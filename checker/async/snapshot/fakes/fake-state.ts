@@ -1,0 +1,57 @@
+import type { PendingTimer } from '../../runtime/virtual-timers.ts';
+import { asWritten } from '../../tasks/driver.ts';
+import type { Outcome } from '../replay/event-log.ts';
+
+/** The name under which the method `[onCrash]` is called. */
+export const ON_CRASH = '[onCrash]';
+
+/** A call of a method or, without one, the firing of the first timer. */
+export interface FakeEvent {
+  readonly method?: string;
+  readonly given?: readonly unknown[];
+  /** See `FakeHost.age`. */
+  readonly age?: number;
+}
+
+interface LoggedEvent extends FakeEvent {
+  readonly caller: string;
+  readonly seed: string;
+  readonly time: number;
+}
+
+/**
+ * The exact state of a fake. The callback of a timer cannot be copied, so while timers are pending the state is the last snapshot without
+ * any, plus the events since.
+ */
+export interface FakeState {
+  readonly snapshot: string;
+  readonly events?: readonly LoggedEvent[];
+  /** The timer that is due first. */
+  readonly timer?: FakeTimer;
+}
+
+export interface FakeTimer extends Pick<PendingTimer, 'wait' | 'due'> {
+  readonly isInterval: boolean;
+  /** Whether any pending timer is worth waiting for once all tasks have ended. Intervals and timers after `unref()` are not. */
+  readonly outlivesTasks: boolean;
+}
+
+/** What an event has done. */
+export interface Execution {
+  /** Undefined if the call has not ended. */
+  readonly outcome: Outcome | undefined;
+  /** The state and the data afterwards; undefined if nothing has changed. */
+  readonly next: { readonly state: FakeState; readonly data: unknown } | undefined;
+  /** How often, and for how many milliseconds, the call has slept. */
+  readonly sleeps: number;
+  readonly slept: number;
+  /** Whether the call has changed the data before it first slept. */
+  readonly actsFirst: boolean;
+  readonly hasReadDate: boolean;
+  /** Whether the method has returned a value without a promise. */
+  readonly isSynchronous: boolean;
+  readonly returnsPromise: boolean;
+}
+
+export const placeOf = (name: string, { method, given }: FakeEvent): string =>
+  method === undefined ? `a timer of ${name}` : asWritten(name, method, given).name;

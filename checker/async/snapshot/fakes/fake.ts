@@ -1,0 +1,184 @@
+import { ModelError } from '../../../language/errors.ts';
+import { isObject } from '../../../language/expected.ts';
+import type { RandomChoices } from '../../../language/sources/random-choices.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { onCrash } from '../../caller.ts';
+import { START } from '../../runtime/virtual-host.ts';
+import { driverOf } from '../../tasks/driver.ts';
+import type { ClassTable } from '../../tasks/values/class-table.ts';
+import type { Fields } from '../../tasks/values/data.ts';
+import {
+  FakeData,
+  isAsyncGenerator,
+  isPart,
+  methodsOf,
+  objectsOf,
+} from '../../tasks/values/fake-data.ts';
+import type { Request } from '../replay/event-log.ts';
+import { ExecutionCache } from './execution-cache.ts';
+import { type Execution, type FakeEvent, type FakeState, ON_CRASH } from './fake-state.ts';
+import { atVirtualTime, type RecentDate, recentDatesIn } from './initial-dates.ts';
+import { type Effect, effectOfCall } from './sleeping-calls.ts';
+
+type Call = Pick<Request, 'method' | 'given' | 'waiting'>;
+
+/** Who calls a fake, and when. A result is cached under these only if the method depends on them. */
+export interface CallContext {
+  readonly caller: string;
+  /** Tells the call from the caller's other calls. It seeds the random numbers. */
+  readonly id: string;
+  readonly now: () => number;
+}
+
+/** The fakes of a world, by name. */
+export function fakesOf(world: Readonly<Record<string, object>>): ReadonlyMap<string, Fake> {
+  const all = Object.entries(world);
+  const owners = all.flatMap(([name, own]) =>
+    objectsOf(name, own).map((one) => [one, name] as const),
+  );
+  const others = (name: string) => new Map(owners.filter(([, owner]) => owner !== name));
+  return new Map(all.map(([name, own]) => [name, new Fake(name, own, others(name))]));
+}
+
+/**
+ * A user's fake as a pure function from a state and a call to an effect. A call whose promise does not settle is blocked, and is tried
+ * again in later states.
+ */
+export class Fake {
+  readonly name: string;
+  /** The user's object. */
+  readonly own: object;
+  readonly methods: readonly string[];
+  /** The methods of each part, such as `order` in `prisma.order.create(…)`. */
+  readonly parts: Readonly<Record<string, readonly string[]>>;
+  /** The methods that are async generators, including those of parts, as in `order.stream`. */
+  readonly generators: ReadonlySet<string>;
+  /** The hidden field of a state that holds the `FakeState`. The field with the fake's name holds what properties see. */
+  readonly field: string;
+  /** Both fields in the initial state. */
+  readonly initial: Fields;
+  /** The dates in the initial data that do not fit the virtual clock. */
+  readonly recentDates: readonly RecentDate[];
+  /** The members that tasks have read and that it lacks, as in `store.readOnly`. */
+  readonly missingMembers = new Set<string>();
+  readonly #data: FakeData;
+  readonly #executions: ExecutionCache;
+  #hasReadDate = false;
+
+  /** @param others the objects of the other fakes, each with the name of its fake */
+  constructor(name: string, own: object, others: ReadonlyMap<object, string> = new Map()) {
+    this.name = name;
+    this.own = own;
+    this.field = `${UNSHOWN} ${name}`;
+    this.methods = [...methodsOf(own).keys()];
+    const parts = Object.entries(own).flatMap(([field, part]: [string, unknown]) =>
+      isObject(part) && isPart(part) ? [[field, methodsOf(part)] as const] : [],
+    );
+    this.parts = Object.fromEntries(parts.map(([field, methods]) => [field, [...methods.keys()]]));
+    this.generators = new Set([
+      ...generatorsAmong(methodsOf(own), ''),
+      ...parts.flatMap(([field, methods]) => generatorsAmong(methods, `${field}.`)),
+    ]);
+    this.#data = new FakeData(name, own, others);
+    this.#executions = new ExecutionCache(name, this.#data);
+    const tree = atVirtualTime(own, JSON.parse(this.#data.original));
+    const snapshot = JSON.stringify(tree);
+    this.recentDates = snapshot === this.#data.original ? recentDatesIn(tree, name) : [];
+    this.initial = {
+      [name]: this.#data.dataFrom(tree),
+      [this.field]: { snapshot },
+    };
+  }
+
+  /** The classes in the arguments and results of its methods. */
+  get classes(): ClassTable {
+    return this.#data.classes;
+  }
+
+  /** The random numbers that its methods have drawn. */
+  get choices(): RandomChoices {
+    return this.#data.choices;
+  }
+
+  /** Whether the fake wants to learn of crashes. */
+  get observesCrashes(): boolean {
+    return onCrash in this.own;
+  }
+
+  get synchronousMethods(): ReadonlySet<string> {
+    return this.#executions.synchronousMethods;
+  }
+
+  /** Whether a method has returned objects that the fake also holds. The built-in fakes rely on their results being copied. */
+  sharesResult(method: string): boolean {
+    const [part = ''] = method.split('.');
+    if (driverOf(this.own) ?? (part in this.parts && driverOf(Reflect.get(this.own, part))))
+      return false;
+    return this.#data.sharingCalls.has(`${this.name}.${method}`);
+  }
+
+  /** Calls a method. Returns undefined if the call is blocked. */
+  after(state: Fields, { method, given, waiting }: Call, context: CallContext): Effect | undefined {
+    const run = (fields: Fields, age?: number) =>
+      this.#execute(
+        this.stateIn(fields),
+        { method, given, ...(age !== undefined && { age }) },
+        context,
+      );
+    return effectOfCall(waiting, {
+      run: (age) => run(state, age),
+      runInInitialState: () => run(this.initial),
+      changesOf: (execution) => this.#changesOf(execution),
+      time: () => context.now() - START,
+    });
+  }
+
+  /** The changes by which the fake learns that its caller has crashed. */
+  afterCrash(state: Fields, context: CallContext): Fields {
+    const effect = this.after(state, { method: ON_CRASH, given: [context.caller] }, context);
+    if (effect === undefined || 'threw' in effect.outcome)
+      throw new ModelError(
+        `${this.name}${ON_CRASH} threw an error or never finished. It must return at once, because it is part of the crash.`,
+      );
+    return effect.changes;
+  }
+
+  /** The changes by which the first timer fires. */
+  afterTimer(state: Fields, now: () => number): Fields {
+    const own = this.stateIn(state);
+    const context = { caller: '', id: String(own.events?.length), now };
+    return this.#changesOf(this.#execute(own, {}, context));
+  }
+
+  stateIn(state: Fields): FakeState {
+    // Only this class writes the field.
+    return state[this.field] as FakeState;
+  }
+
+  /** @throws ModelError if anything has changed the user's object */
+  rejectChangesToOriginal(): void {
+    this.#data.rejectChangesToOriginal();
+  }
+
+  #changesOf({ next }: Execution): Fields {
+    return next ? { [this.name]: next.data, [this.field]: next.state } : {};
+  }
+
+  #execute(state: FakeState, event: FakeEvent, { caller, id, now }: CallContext): Execution {
+    const execution = this.#executions.get(state, event, {
+      caller: () => caller,
+      seed: () => `${this.name} ${caller} ${id}`,
+      time: () => now() - START,
+    });
+    this.#hasReadDate ||= execution.hasReadDate;
+    return execution;
+  }
+
+  /** Whether a method has read the clock. */
+  get hasReadDate(): boolean {
+    return this.#hasReadDate;
+  }
+}
+
+const generatorsAmong = (methods: ReadonlyMap<string, object>, prefix: string): readonly string[] =>
+  [...methods].flatMap(([name, method]) => (isAsyncGenerator(method) ? prefix + name : []));

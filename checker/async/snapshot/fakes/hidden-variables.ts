@@ -1,0 +1,117 @@
+import { ModelError } from '../../../language/errors.ts';
+import { currentInspector, type HiddenVariable } from '../../../language/inspector.ts';
+import { type FakeData, methodsOf } from '../../tasks/values/fake-data.ts';
+import { KINDS, keysOf, kindOf } from '../../tasks/values/kinds.ts';
+
+/** The most objects that are watched behind one variable. */
+const MAX_OBJECTS = 1000;
+
+/** How many of the first calls of each method are inspected. After that, the calls at powers of two are. */
+const INSPECTED_CALLS = 16;
+
+/**
+ * Notices a fake that keeps state where a snapshot does not reach: in variables of closures or modules, or in private fields. Objects there
+ * are compared around every call. Reading the variables themselves takes milliseconds, so assignments are looked for in a sample of calls.
+ */
+export class HiddenVariables {
+  readonly #data: FakeData;
+  readonly #calls = new Map<string, number>();
+  /** The variables by function or object, as last seen. */
+  readonly #variables = new Map<object, readonly HiddenVariable[]>();
+
+  /** A variable stays changed, so a later check would not notice the same write again. */
+  #error: ModelError | undefined;
+
+  constructor(data: FakeData) {
+    this.#data = data;
+  }
+
+  /** @throws ModelError if the call has changed a hidden variable */
+  around<Result>(place: string, call: () => Result): Result {
+    if (this.#error) throw this.#error;
+    if (this.#calls.size === 0) this.#discover();
+    const count = (this.#calls.get(place) ?? 0) + 1;
+    this.#calls.set(place, count);
+    const isInspected = count <= INSPECTED_CALLS || Number.isInteger(Math.log2(count));
+    const before = this.#read(isInspected);
+    const result = call();
+    const after = this.#read(isInspected);
+    const changed = before.find(([, parts], at) => !areSame(parts, after[at]?.[1] ?? parts));
+    if (changed === undefined) return result;
+    const [name] = changed;
+    this.#error = new ModelError(
+      name.startsWith('#')
+        ? `${place} changes the private field ${name}, which Holds cannot store in a state. Remove the #.`
+        : `${place} changes the variable ${name}, so the fake has mutable state outside its fields, which Holds cannot store in a state. Move that state into a field.`,
+    );
+    throw this.#error;
+  }
+
+  /** Finds the variables that hold data, through the methods and the local functions that they call. */
+  #discover(): void {
+    const instances = this.#data.pinned.filter((one) => kindOf(one) === undefined);
+    const methods = instances.flatMap((one) => [...methodsOf(one).values()]);
+    const holders = new Set([...instances.filter((one) => !isPlain(one)), ...methods]);
+    const direct = new Set(holders);
+    for (const holder of holders) {
+      // A mock of Vitest or Jest records its calls, which does not affect its results.
+      if ('_isMockFunction' in holder) continue;
+      const variables = currentInspector()?.hiddenVariablesOf(holder) ?? [];
+      const functions = variables
+        .map(({ value }) => value)
+        .filter((one) => typeof one === 'function');
+      if (direct.has(holder)) for (const one of functions) holders.add(one);
+      if (variables.length > 0) this.#variables.set(holder, variables);
+    }
+    for (const { name, compared } of [...this.#variables.values()].flat())
+      for (const value of compared) this.#data.noteComparison(name, value);
+  }
+
+  #read(isInspected: boolean): readonly (readonly [name: string, parts: readonly unknown[]])[] {
+    if (isInspected)
+      for (const [holder, variables] of this.#variables)
+        if (variables.some(({ isAssigned }) => isAssigned))
+          this.#variables.set(holder, currentInspector()?.hiddenVariablesOf(holder) ?? []);
+    return [...this.#variables.values()]
+      .flat()
+      .map(({ name, value }) => [name, partsOf(value, name.startsWith('#'))]);
+  }
+}
+
+const isPlain = (object: object): boolean => Object.getPrototypeOf(object) === Object.prototype;
+
+const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
+  one.length === other.length && one.every((part, at) => Object.is(part, other[at]));
+
+/**
+ * A value and everything in it.
+ * @param entersInstances is false for shared variables, because the instances of libraries have caches
+ */
+export function partsOf(value: unknown, entersInstances: boolean): readonly unknown[] {
+  const parts = [value];
+  const seen = new Set<object>();
+  for (const part of parts) {
+    if (typeof part !== 'object' || part === null || seen.has(part)) continue;
+    if (seen.add(part).size > MAX_OBJECTS) break;
+    for (const inner of directPartsOf(part, entersInstances)) parts.push(inner);
+  }
+  return parts;
+}
+
+function directPartsOf(object: object, entersInstances: boolean): readonly unknown[] {
+  try {
+    const kind = kindOf(object);
+    if (kind === undefined ? !entersInstances && !isPlain(object) : KINDS[kind].fill === undefined)
+      return [];
+    return [
+      ...(kind ? KINDS[kind].read(object) : []),
+      ...keysOf(object, kind).flatMap((key) => [
+        key,
+        Reflect.getOwnPropertyDescriptor(object, key)?.value,
+      ]),
+    ];
+  } catch {
+    // A proxy may refuse to be read.
+    return [];
+  }
+}

@@ -1,0 +1,67 @@
+import type { Finding } from '../../../language/findings/finding.ts';
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { keepsAlive } from '../../runtime/virtual-timers.ts';
+import { dataOf } from '../../tasks/values/snapshot.ts';
+import type { EventLog, ProcessSnapshot } from './event-log.ts';
+import { type Connect, type Program, replayProcess } from './execution.ts';
+
+/** So many complete logs of each process are examined. */
+const EXAMINED = 32;
+
+/** A copy of a fake's own object, as a task has received it. */
+interface Received {
+  readonly of: string;
+  readonly method: string;
+  readonly hasChanged: () => boolean;
+}
+
+/** Finds the tasks that change a result as if it were the fake's own object, which it would be without Holds. */
+export class ChangedResults {
+  readonly #counts = new Map<Program, number>();
+  readonly #findings = new Map<string, Finding>();
+
+  /** Replays a log once more if the process has finished its work. */
+  examine(program: Program, log: EventLog, snapshot: ProcessSnapshot): void {
+    const { requests, calls, timers, failures } = snapshot;
+    const count = this.#counts.get(program) ?? 0;
+    const isFinished = requests.size + calls.length + failures.size === 0 && !keepsAlive(timers);
+    if (!isFinished || count >= EXAMINED) return;
+    this.#counts.set(program, count + 1);
+    const received = new Set<Received>();
+    replayProcess({ ...program, connect: watching(program.connect, received) }, log);
+    for (const { of, method, hasChanged } of received)
+      if (hasChanged()) this.#findings.set(`${of}.${method}`, changedInPlace(`${of}.${method}`));
+  }
+
+  findings(): readonly Finding[] {
+    return [...this.#findings.values()];
+  }
+}
+
+/** Collects the results that the fakes also hold. A call of a fake is taken to save the changes to its earlier results. */
+const watching =
+  (connect: Connect, received: Set<Received>): Connect =>
+  (ask) => {
+    const connection = connect((of, method, given) => {
+      for (const one of received) if (one.of === of && one.hasChanged()) received.delete(one);
+      const response = ask(of, method, given);
+      const note = (value: unknown) => {
+        const first = keyOf(value);
+        received.add({ of, method, hasChanged: () => keyOf(value) !== first });
+      };
+      if (connection.sharesResult(of, method)) response.then(note, () => {});
+      return response;
+    });
+    return connection;
+  };
+
+const keyOf = (value: unknown): string => canonicalKey(dataOf(value, 'a result'));
+
+const changedInPlace = (method: string): Finding => ({
+  code: 'result-changed-in-place',
+  subject: method,
+  seen: `${method} returns an object that the fake also stores, and a task changes that object without saving it.`,
+  why: 'Holds copies results, as a network would, so neither the fake nor other tasks see the change.',
+  remedy:
+    'Save the change with a method of the fake. If it is meant to be local, let the fake return a copy.',
+});

@@ -1,0 +1,70 @@
+import type { PendingTimer } from '../../runtime/virtual-timers.ts';
+import type { Failure } from '../../tasks/endings.ts';
+
+export { START } from '../../runtime/virtual-host.ts';
+
+/** How a call ended: for a call of a fake as a snapshot, for a task as data. */
+export type Outcome =
+  | { readonly returned: unknown; readonly waiting?: Waiting }
+  | { readonly threw: unknown; readonly isFault?: true };
+
+/** A call of a fake that has begun to sleep in virtual time. Its request stays pending. */
+export interface Waiting {
+  readonly since: number;
+  /** When the sleep ends; undefined for a poll, which may end sooner. */
+  readonly until?: number;
+  /** The response, if the call has taken effect before it slept. */
+  readonly outcome?: Outcome;
+}
+
+/**
+ * What happens to a process: a request gets its response or a timer fires, both identified by a number, or a named call begins. The time is
+ * recorded only if the code then read the clock, so that it does not distinguish states otherwise.
+ */
+export type Event = readonly [about: number | string, outcome?: Outcome | null, time?: number];
+
+/** Everything that determines the state of a process. */
+export interface EventLog {
+  readonly events: readonly Event[];
+  /** How often the process has restarted. Each incarnation has its own random numbers and process id. */
+  readonly life?: number;
+  /** When it started, if its code then read the clock. */
+  readonly began?: number;
+}
+
+/** A call of a fake's method that has no response yet. */
+export interface Request {
+  readonly of: string;
+  readonly method: string;
+  readonly given: readonly unknown[];
+  readonly waiting?: Waiting;
+  /** Whether the method is not declared `async`, and the code has not waited for its promise. */
+  readonly isIgnored?: boolean;
+  /** The call that made it; see `ProcessSnapshot.calls`. */
+  readonly call: string;
+}
+
+/** What a process waits for, and what it has done so far. */
+export interface ProcessSnapshot {
+  readonly requests: ReadonlyMap<number, Request>;
+  readonly timers: ReadonlyMap<number, PendingTimer>;
+  /** The calls of a server that have not begun, and those that have. Other tasks have none. */
+  readonly calls: readonly string[];
+  readonly begun: readonly string[];
+  /** The call that received the last event. It is empty unless the process is a server. */
+  readonly current: string;
+  /** The outcomes of its calls. The outcome of the task itself has an empty name. */
+  readonly ended: ReadonlyMap<string, Outcome>;
+  /** The fields that a server shows to properties. It is undefined for other tasks. */
+  readonly shown: Readonly<Record<string, unknown>> | undefined;
+  /** The uncaught error that ended the process. */
+  readonly died: unknown;
+  /** Why calls have failed, keyed like `ended`. */
+  readonly failures: ReadonlyMap<string, Failure>;
+  /** Whether the code read the clock after the last event. */
+  readonly hasReadClock: boolean;
+  /** Whether it has ever read the clock other than by starting a timer. */
+  readonly hasReadDate: boolean;
+  /** The time to which its timers and busy waiting have moved the clock. */
+  readonly reached: number;
+}

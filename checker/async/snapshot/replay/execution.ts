@@ -1,0 +1,250 @@
+import { ModelError } from '../../../language/errors.ts';
+import { inCurrentContext } from '../../runtime/async-context.ts';
+import { requireGlobals } from '../../runtime/globals.ts';
+import { settle } from '../../runtime/microtasks.ts';
+import { raise } from '../../runtime/process-events.ts';
+import { type Runtime, refuse, refusing, within } from '../../runtime/runtime.ts';
+import { VirtualHost } from '../../runtime/virtual-host.ts';
+import { asWritten } from '../../tasks/driver.ts';
+import { type ErrorSource, type Failure, failureOf } from '../../tasks/endings.ts';
+import { isServer, refuseServerInstance, type Server } from '../../tasks/server.ts';
+import type { ClassTable } from '../../tasks/values/class-table.ts';
+import { dataOf, restore, snapshotOf } from '../../tasks/values/snapshot.ts';
+import type { Event, EventLog, Outcome, ProcessSnapshot, Request } from './event-log.ts';
+import { isPlainMethod, onAwait } from './ignored-promise.ts';
+
+/** The code of a process. It gets the clients of the fakes. */
+export type Code = (clients: never) => unknown;
+
+/** Calls a method of a fake. */
+export type Ask = (of: string, method: string, given: readonly unknown[]) => Promise<unknown>;
+
+/** Creates the clients of the fakes, and maps each imported object that a fake replaces to its client. */
+export type Connect = (ask: Ask) => {
+  readonly clients: object;
+  readonly instead: ReadonlyMap<object, object>;
+  readonly classesOf: (fake: string) => ClassTable | undefined;
+  readonly fakeOf: (name: string) => object | undefined;
+  /** Whether a method has returned objects that its fake also holds. */
+  readonly sharesResult: (of: string, method: string) => boolean;
+};
+
+/** What a process runs. */
+export interface Program {
+  readonly name: string;
+  readonly code: Code;
+  readonly connect: Connect;
+  /** See `HostOptions`. */
+  readonly onChoice: (source: string) => void;
+}
+
+/**
+ * Runs the code of a process from its start through all events of a log.
+ * @param beforeEvent is called outside the process, with the index of each event
+ */
+export function replayProcess(
+  program: Program,
+  log: EventLog,
+  beforeEvent?: (index: number) => void,
+): ProcessSnapshot {
+  requireGlobals();
+  const execution = new Execution(program, log);
+  try {
+    if (beforeEvent === undefined)
+      return within(execution, () => {
+        execution.start(program);
+        for (const event of log.events) execution.deliver(event);
+        return execution.snapshot();
+      });
+    within(execution, () => execution.start(program));
+    for (const [index, event] of log.events.entries()) {
+      beforeEvent(index);
+      within(execution, () => execution.deliver(event));
+    }
+    return within(execution, () => execution.snapshot());
+  } finally {
+    execution.host.discard();
+  }
+}
+
+/** One replay of a process. It is also the runtime of that process's code. */
+class Execution implements Runtime {
+  readonly host: VirtualHost;
+  readonly #name: string;
+  readonly #events: EventLog['events'];
+  readonly #requests = new Map<number, Request>();
+  /** What to call when a request gets its response. */
+  readonly #continuations = new Map<number, (outcome?: Outcome | null) => void>();
+  readonly #ended = new Map<string, Outcome>();
+  readonly #failures = new Map<string, Failure>();
+  /** The errors that the code has received as responses. */
+  readonly #sources = new Map<unknown, ErrorSource>();
+  #connection: ReturnType<Connect> | undefined;
+  #server: Server | undefined;
+  readonly #begun = new Set<string>();
+  /** Requests and timers share one sequence of ids. */
+  #count = 0;
+  #current = '';
+  #time: number;
+  #died: unknown;
+
+  constructor({ name, onChoice }: Program, { events, life = 0, began = 0 }: EventLog) {
+    this.#events = events;
+    this.#name = name;
+    this.#time = began;
+    this.host = new VirtualHost({
+      seed: `${name} ${life}`,
+      time: () => this.#time,
+      identify: () => [this.#count++, this.#current],
+      onChoice,
+    });
+  }
+
+  start({ code, connect }: Program): void {
+    this.#connection = connect((of, method, given) => this.ask(of, method, given));
+    const { clients } = this.#connection;
+    // The types of the definition say which clients the code gets.
+    this.#begin('', () => code(clients as never));
+  }
+
+  deliver([about, outcome, time = this.#time]: Event): void {
+    this.#time = time;
+    this.host.hasReadClock = false;
+    if (typeof about === 'string') {
+      const call = this.#server?.[about];
+      if (typeof call === 'function')
+        this.#begin(about, () => Reflect.apply(call, this.#server, []));
+      return;
+    }
+    const continuation = this.#continuations.get(about);
+    const call = this.#requests.get(about)?.call ?? this.host.timers.callOf(about);
+    if (call === undefined)
+      throw new ModelError(
+        `${this.#name} has no pending request or timer with the number ${about}.`,
+      );
+    this.#current = call;
+    if (continuation === undefined) {
+      this.#run(() => this.host.timers.fire(about));
+      return;
+    }
+    if (outcome && 'waiting' in outcome) {
+      this.#requests.set(about, { ...this.#requests.get(about)!, waiting: outcome.waiting });
+      return;
+    }
+    this.#requests.delete(about);
+    this.host.beginCallback(true);
+    this.#run(() => continuation(outcome));
+  }
+
+  snapshot(): ProcessSnapshot {
+    const server = this.#server && Object.entries(this.#server);
+    return {
+      requests: this.#requests,
+      timers: this.host.timers.pending(),
+      calls: (server ?? []).flatMap(([name, one]) =>
+        typeof one === 'function' && !this.#begun.has(name) ? [name] : [],
+      ),
+      begun: [...this.#begun].filter((name) => name !== ''),
+      current: this.#current,
+      ended: this.#ended,
+      shown:
+        server &&
+        Object.fromEntries(
+          server.flatMap(([name, one]) =>
+            typeof one === 'function' ? [] : [[name, dataOf(one, `${this.#name}.${name}`, true)]],
+          ),
+        ),
+      died: this.#died,
+      failures: this.#failures,
+      hasReadClock: this.host.hasReadClock,
+      hasReadDate: this.host.hasReadDate,
+      reached: this.host.reached,
+    };
+  }
+
+  #begin(name: string, call: () => unknown): void {
+    this.#begun.add(name);
+    this.#current = name;
+    this.host.beginCallback(false);
+    const returned = (value: unknown) => {
+      if (name === '') refuseServerInstance(this.#name, value, this.#count > 0);
+      if (name === '' && isServer(value)) this.#server = value;
+      else this.#ended.set(name, { returned: this.#resultOf(name, value) });
+    };
+    const threw = (error: unknown) => {
+      this.#ended.set(name, { threw: this.#resultOf(name, error) });
+      if (this.#died === undefined)
+        this.#failures.set(name, failureOf(error, this.#sources.get(error)));
+    };
+    this.#run(() => {
+      try {
+        // Each call has its own async context, so that `enterWith` in one does not reach the next.
+        Promise.resolve(inCurrentContext(call)()).then(returned, threw);
+      } catch (error) {
+        threw(error);
+      }
+    });
+  }
+
+  #resultOf(call: string, value: unknown): unknown {
+    try {
+      return dataOf(value, `the result of ${call || this.#name}`, true);
+    } catch (error) {
+      return refuse(
+        `${error instanceof Error ? error.message : error} Return plain data, or nothing.`,
+      );
+    }
+  }
+
+  /** Runs code until it can only wait for a response or a timer. */
+  #run(code: () => void): void {
+    try {
+      code();
+    } catch (error) {
+      raise(this, error);
+    }
+    settle((error) => raise(this, error));
+  }
+
+  ask(of: string, method: string, given: readonly unknown[]): Promise<unknown> {
+    const place = `an argument of ${asWritten(of, method, given).name}`;
+    const classes = this.#connection?.classesOf(of);
+    const data = refusing(() => given.map((one) => snapshotOf(one, place, classes)));
+    const number = this.#count++;
+    const isIgnored = isPlainMethod(this.#connection?.fakeOf(of), method);
+    const request = { of, method, given: data, call: this.#current, isIgnored };
+    this.#requests.set(number, request);
+    const response = new Promise((resolve, reject) => {
+      // Capturing a stack is slow, so it is done only for requests that will fail.
+      const willFail = this.#events.some(
+        ([id, outcome]) => id === number && outcome && 'threw' in outcome,
+      );
+      const callSite = willFail ? new Error() : undefined;
+      this.#continuations.set(number, (outcome) => {
+        if (!outcome || 'returned' in outcome) return resolve(restore(outcome?.returned, classes));
+        const error = restore(outcome.threw, classes);
+        this.#sources.set(error, { isFault: outcome.isFault === true, callSite });
+        reject(error);
+      });
+    });
+    if (isIgnored)
+      onAwait(response, () => {
+        request.isIgnored = false;
+      });
+    return response;
+  }
+
+  instead(object: object): object | undefined {
+    return this.#connection?.instead.get(object);
+  }
+
+  caller(): string {
+    return this.#name;
+  }
+
+  uncaught(error: unknown): void {
+    if (this.#died === undefined)
+      this.#failures.set('', { kind: 'uncaught', error, source: this.#sources.get(error) });
+    this.#died ??= this.#resultOf('', error) ?? null;
+  }
+}

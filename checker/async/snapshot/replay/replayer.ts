@@ -1,0 +1,121 @@
+import { ModelError } from '../../../language/errors.ts';
+import type { Finding } from '../../../language/findings/finding.ts';
+import { RandomChoices } from '../../../language/sources/random-choices.ts';
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { RecentCache } from '../../modules/recent-cache.ts';
+import { refuseOutsidePromises, withPlaceOfWait } from '../../runtime/outside-promises.ts';
+import { UnlocatedOperation } from '../../runtime/runtime.ts';
+import { formatExactly } from '../../tasks/values/format-value.ts';
+import { ChangedResults } from './changed-results.ts';
+import type { EventLog, ProcessSnapshot } from './event-log.ts';
+import { type Code, type Connect, type Program, replayProcess } from './execution.ts';
+
+/** The first logs of a process are all replayed twice, and later one in `SAMPLED`. */
+const VERIFIED = 1 << 10;
+const SAMPLED = 16;
+
+/** In the second replay of the first logs, if they are short, other processes run between the events. */
+const INTERLEAVED = 64;
+const SHORT_LOG = 16;
+
+/** The replayers of all processes of one model. */
+export class ReplayGroup {
+  readonly members: Replayer[] = [];
+  readonly choices = new RandomChoices();
+  readonly changedResults = new ChangedResults();
+
+  findings(): readonly Finding[] {
+    return [...this.choices.findings(), ...this.changedResults.findings()];
+  }
+}
+
+/** The code of a process as a pure function from its event log to its snapshot. */
+export class Replayer {
+  readonly #program: Program;
+  readonly #group: ReplayGroup;
+  readonly #snapshots = new RecentCache<ProcessSnapshot>();
+  #count = 0;
+  #longest: EventLog = { events: [] };
+  #isServer = false;
+  #hasResult = false;
+
+  constructor(name: string, code: Code, connect: Connect, group: ReplayGroup) {
+    this.#program = { name, code, connect, onChoice: group.choices.note };
+    this.#group = group;
+    group.members.push(this);
+  }
+
+  after(log: EventLog): ProcessSnapshot {
+    const { events, life = 0, began = 0 } = log;
+    const key = `${life} ${began} ${canonicalKey(events)}`;
+    return this.#snapshots.get(key) ?? this.#snapshots.keep(key, this.#replay(log));
+  }
+
+  #replay(log: EventLog): ProcessSnapshot {
+    const replay = () => replayProcess(this.#program, log);
+    let snapshot: ProcessSnapshot;
+    try {
+      snapshot = replay();
+    } catch (error) {
+      throw error instanceof UnlocatedOperation ? withPlaceOfWait(error, replay) : error;
+    }
+    if (this.#count++ < VERIFIED || this.#count % SAMPLED === 0) this.#verify(log, snapshot);
+    if (isStuck(snapshot)) refuseOutsidePromises(this.#program.name, replay);
+    this.#refuseMixedResults(snapshot);
+    this.#group.changedResults.examine(this.#program, log, snapshot);
+    const { length } = log.events;
+    if (length > this.#longest.events.length && length <= SHORT_LOG) this.#longest = log;
+    return snapshot;
+  }
+
+  /** @throws ModelError if the code behaves differently in another replay of the same log */
+  #verify(log: EventLog, snapshot: ProcessSnapshot): void {
+    const { name } = this.#program;
+    const first = textOf(snapshot);
+    const isInterleaved = this.#count <= INTERLEAVED && log.events.length <= SHORT_LOG;
+    const others = isInterleaved ? this.#group.members.filter((one) => one !== this) : [];
+    const runOther = (event: number) => {
+      const other = others[(this.#count + event) % others.length]!;
+      replayProcess(other.#program, other.#longest);
+    };
+    const second = textOf(replayProcess(this.#program, log, others.length ? runOther : undefined));
+    if (first === second) return;
+    const again = others.length === 0 ? second : textOf(replayProcess(this.#program, log));
+    throw new ModelError(
+      again === first
+        ? `${name} behaved differently when another task ran in between, so the tasks share mutable state, such as a module-level variable. Each task is a separate process.\n  alone: ${first}\n  then: ${second}\nIf they are requests to one server, make them one task, as in server: (world) => ({ ann: () => …, bob: () => … }). If they are separate processes, load the modules with freshModules.`
+        : `${name} behaved differently when it was replayed with the same responses, so it has hidden mutable state, such as a module-level variable.\n  first: ${first}\n  then: ${again}\nCreate that state inside the task, as in server: (world) => { const cache = new Cache(); return { ann: () => … }; }, or load the modules with freshModules.`,
+    );
+  }
+
+  /** A task that is a server in only some executions returns a result with a function, which Holds must not call as a request. */
+  #refuseMixedResults({ shown, ended }: ProcessSnapshot): void {
+    this.#isServer ||= shown !== undefined;
+    this.#hasResult ||= 'returned' in (ended.get('') ?? {});
+    if (this.#isServer && this.#hasResult)
+      throw new ModelError(
+        `${this.#program.name} returns an object with functions in some executions, and a plain result in others. Holds would call those functions as the requests of a server. Return only data, and call functions such as release() inside the task.`,
+      );
+  }
+}
+
+/** Whether a call is unfinished although no event can reach the process any more. */
+const isStuck = ({ requests, timers, calls, begun, ended, shown, died }: ProcessSnapshot) =>
+  requests.size + timers.size + calls.length === 0 &&
+  died === undefined &&
+  (shown === undefined ? [''] : begun).some((call) => !ended.has(call));
+
+/** Describes all that can be observed of a process. */
+function textOf({ requests, timers, ended, shown = {}, died }: ProcessSnapshot): string {
+  const parts = [
+    ...Array.from(
+      requests.values(),
+      ({ of, method, given }) => `calls ${of}.${method}${formatExactly(given)}`,
+    ),
+    ...Array.from(timers.values(), ({ wait }) => `waits ${wait} ms`),
+    ...Array.from(ended, ([call, outcome]) => `${call} ends with ${formatExactly(outcome)}`.trim()),
+    ...Object.entries(shown).map(([name, one]) => `${name} is ${formatExactly(one)}`),
+    ...(died === undefined ? [] : [`fails with uncaught ${formatExactly(died)}`]),
+  ];
+  return parts.length === 0 ? 'nothing' : parts.join(', ');
+}

@@ -1,0 +1,71 @@
+import { ModelError } from '../../../language/errors.ts';
+import { ORDINARY_LATENCY } from '../../tasks/time.ts';
+import { formatValue } from '../../tasks/values/format-value.ts';
+import type { Outcome, ProcessSnapshot } from '../replay/event-log.ts';
+import { withoutPreemption } from './preemption.ts';
+import type { Process } from './process-steps.ts';
+import { effectOf, type LiveProcess } from './ready-events.ts';
+
+/**
+ * Whether a process would behave differently if it were a second later. The clock stands still during requests, so the search misses such
+ * behaviour. A timestamp that is only stored or returned makes no difference.
+ */
+export function dependsOnDelay(actor: Process, live: LiveProcess): boolean {
+  try {
+    return changesEffects(actor, live) || changesCourse(actor, live);
+  } catch (error) {
+    // The later process does something that Holds rejects, or no longer fits its log.
+    if (error instanceof ModelError) return true;
+    throw error;
+  }
+}
+
+const delayed = (live: LiveProcess): LiveProcess => ({
+  ...live,
+  time: () => live.time() + ORDINARY_LATENCY,
+});
+
+/** Whether a pending request would have another effect if the whole process had run later, as with a key that contains the time. */
+function changesEffects(actor: Process, live: LiveProcess): boolean {
+  const { progress, snapshot, fakes } = live;
+  const { requests } = snapshot.hasReadDate
+    ? actor.snapshotAfter({
+        ...progress,
+        began: (progress.began ?? 0) + ORDINARY_LATENCY,
+        events: progress.events.map(([about, outcome = null, time]) =>
+          time === undefined ? [about, outcome] : [about, outcome, time + ORDINARY_LATENCY],
+        ),
+      })
+    : snapshot;
+  return live.ready.some(({ event: [about], effect }) => {
+    const id = Number(about);
+    const [request, later] = [snapshot.requests.get(id), requests.get(id)];
+    if (effect === undefined || request === undefined || request.waiting) return false;
+    if (!snapshot.hasReadDate && !fakes.get(request.of)?.hasReadDate) return false;
+    const [now, then] = [effectOf(live, id, request), later && effectOf(delayed(live), id, later)];
+    return now?.isRead !== then?.isRead || textOf(now?.outcome) !== textOf(then?.outcome);
+  });
+}
+
+/** Whether the code would take another branch if its next event came later, as after a deadline. */
+function changesCourse(actor: Process, live: LiveProcess): boolean {
+  if (!actor.readsClock) return false;
+  const ready = live.ready.filter(({ isQueued }) => !isQueued);
+  return [...withoutPreemption(ready, live.snapshot.current)].some(({ event }) => {
+    const { snapshot } = actor.after(live, event);
+    if (!snapshot.hasReadDate || !snapshot.hasReadClock) return false;
+    return courseOf(snapshot) !== courseOf(actor.after(delayed(live), event).snapshot);
+  });
+}
+
+const courseOf = ({ requests, ended }: ProcessSnapshot): string =>
+  String([
+    ...Array.from(requests.values(), ({ of, method }) => `${of}.${method}`),
+    ...Array.from(ended.values(), textOf),
+  ]);
+
+/** A date in ISO format, or the seconds or milliseconds since 1970. */
+const TIMESTAMP = /\d{4}-\d\d-\d\dT[\d:.]*|\d{10,}/g;
+
+const textOf = (outcome: Outcome | undefined): string =>
+  formatValue(outcome).replaceAll(TIMESTAMP, '');

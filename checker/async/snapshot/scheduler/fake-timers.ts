@@ -1,0 +1,57 @@
+import type { Finding } from '../../../language/findings/finding.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { START } from '../../runtime/virtual-host.ts';
+import { LATENCY } from '../../tasks/time.ts';
+import type { Fake } from '../fakes/fake.ts';
+import { nextEventTime } from './clock.ts';
+import type { Process } from './process-steps.ts';
+import { prunedStep, type State, type Step, withShared } from './state.ts';
+
+/** The steps in which the timers of a fake fire after the calls that started them have returned. */
+export class FakeTimers {
+  readonly name: string;
+  readonly #fake: Fake;
+  readonly #all: readonly Process[];
+  readonly #most: number;
+  #wasCutOff = false;
+
+  /** @param most how often its timers may fire before none is pending */
+  constructor(fake: Fake, all: readonly Process[], most: number) {
+    this.name = fake.name;
+    this.#fake = fake;
+    this.#all = all;
+    this.#most = most;
+  }
+
+  /** A timer fires when the clock reaches it. A short one imitates latency, so it may fire at any moment. */
+  steps(state: State): readonly Step[] {
+    const { timer, events = [] } = this.#fake.stateIn(state);
+    if (timer === undefined) return [];
+    const hasTasks = this.#all.some((one) => one.replayedIn(state) !== undefined);
+    if (!hasTasks && !timer.outlivesTasks) return [];
+    const { time } = state[UNSHOWN];
+    const isReady = timer.due <= time || (timer.wait <= LATENCY && !timer.isInterval);
+    if (!isReady && nextEventTime(this.#all, state) !== timer.due) return [];
+    if (events.filter(({ method }) => method === undefined).length >= this.#most) {
+      this.#wasCutOff ||= hasTasks;
+      return [prunedStep(state, 'answers')];
+    }
+    const then = isReady ? time : timer.due;
+    const changes = this.#fake.afterTimer(state, () => START + then);
+    const step = { words: () => `a ${timer.wait} ms timer of ${this.name} fires`, changes };
+    return [withShared(state, step, { time: then })];
+  }
+
+  findings(): readonly Finding[] {
+    if (!this.#wasCutOff) return [];
+    return [
+      {
+        code: 'task-cut-off',
+        subject: this.name,
+        seen: `The fake ${this.name} was cut off after ${this.#most} timer events.`,
+        why: 'The clock stopped there for all tasks, so their later steps were not explored.',
+        remedy: `Raise the bound with --set answers=${2 * this.#most}, or let the fake compare stored times with Date.now() instead of using a repeating timer.`,
+      },
+    ];
+  }
+}

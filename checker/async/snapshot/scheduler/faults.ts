@@ -1,0 +1,125 @@
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { snapshotOf } from '../../tasks/values/snapshot.ts';
+import type { Outcome } from '../replay/event-log.ts';
+import { nextEventTime } from './clock.ts';
+import { pauseSteps } from './pauses.ts';
+import type { Process } from './process-steps.ts';
+import { effectOf, type LiveProcess, type ReadyEvent } from './ready-events.ts';
+import { type Fault, type State, type Step, withShared } from './state.ts';
+import { requestText } from './step-text.ts';
+import { crashedTask, type TaskState } from './task.ts';
+
+type Steps = (actor: Process, state: State, all: readonly Process[]) => readonly Step[];
+
+const STEPS: Readonly<Record<Fault, Steps>> = {
+  crash: crashSteps,
+  restart: (actor, state, all) =>
+    actor.taskIn(state).at === 'down' ? startSteps('restarts', actor, state, all) : [],
+  duplication: (actor, state, all) =>
+    actor.taskIn(state).at === 'idle' ? startSteps('begins', actor, state, all) : [],
+  loss(actor, state) {
+    const live = actor.liveIn(state);
+    return live?.ready.flatMap((ready) => lossSteps(actor, live, ready)) ?? [];
+  },
+  pause: pauseSteps,
+};
+
+/** The steps in which a fault happens to a process within its budget, or an earlier fault has its delayed effect. */
+export function faultSteps(
+  fault: Fault,
+  budget: number,
+  actor: Process,
+  state: State,
+  all: readonly Process[],
+): readonly Step[] {
+  const { [fault]: count = 0 } = state[UNSHOWN];
+  const steps = count < budget ? STEPS[fault](actor, state, all) : [];
+  return [
+    ...steps.map((step) => withShared(state, step, { [fault]: count + 1 })),
+    ...(fault === 'loss' ? straySteps(actor, state) : []),
+  ];
+}
+
+/** A process can crash at any time, even between the effect of a request and its response. */
+function crashSteps(actor: Process, state: State): readonly Step[] {
+  const live = actor.liveIn(state);
+  if (live === undefined) return [];
+  const down = { [actor.name]: crashedTask(live.progress, live.snapshot) };
+  const afterEffects = live.ready.flatMap(({ effect, words, reads }) =>
+    effect === undefined
+      ? []
+      : [{ words: () => `${words()}, then crashes`, reads, changes: { ...effect, ...down } }],
+  );
+  return [{ words: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
+    actor.disconnect(live, step),
+  );
+}
+
+/**
+ * A restart or a duplicate never sees the same time as the first attempt. It begins a millisecond later, which expires hardly anything.
+ * If the code reads the clock and nothing else is going on, it may also begin a second later, so that times in seconds differ too.
+ */
+function startSteps(
+  verb: string,
+  actor: Process,
+  state: State,
+  all: readonly Process[],
+): readonly Step[] {
+  const later = (text: string, milliseconds: number) => {
+    const time = state[UNSHOWN].time + milliseconds;
+    return withShared(state, { words: () => text, changes: actor.start(state, time) }, { time });
+  };
+  // The state has the status of each task in the field of its name.
+  const usesClock = [actor.name, actor.original].some(
+    (name) => (state[name] as TaskState)[UNSHOWN]?.usesClock,
+  );
+  return usesClock && nextEventTime(all, state) === Infinity
+    ? [later(verb, 1), later(`${verb} a second later`, 1000)]
+    : [later(verb, 1)];
+}
+
+const NO_RESPONSE: Outcome = {
+  threw: snapshotOf(new Error('no answer'), 'the error of a lost request'),
+  isFault: true,
+};
+
+/** A request throws, and its caller cannot know whether it has taken effect, never will, or is still on its way. */
+function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readonly Step[] {
+  const { state, progress, snapshot } = live;
+  const [id] = ready.event;
+  const request = snapshot.requests.get(Number(id));
+  if (request === undefined || !ready.event[1]) return [];
+  const failing = (text: string, changes: Partial<ReadyEvent> = {}) =>
+    actor.deliver(
+      live,
+      { ...ready, event: [id, NO_RESPONSE], words: () => ready.words() + text, ...changes },
+      progress.preemptions,
+    );
+  const lostResponse = failing(', but the response is lost');
+  if (ready.effect === undefined) return [lostResponse];
+  const unsent = { effect: {}, reads: undefined };
+  const timedOut = failing(' times out on its way', unsent);
+  const strays = [
+    ...(state[UNSHOWN].strays ?? []),
+    { task: actor.name, life: live.life, id: Number(id), request },
+  ];
+  const hasDied = actor.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
+  return [
+    failing(' is lost', unsent),
+    lostResponse,
+    ...(hasDied ? [] : [withShared(state, timedOut, { strays })]),
+  ];
+}
+
+/** A request that has timed out takes effect after all. Nobody receives its response. */
+function straySteps({ name, fakes }: Process, state: State): readonly Step[] {
+  const { strays = [], time } = state[UNSHOWN];
+  return strays.flatMap(({ task, life, id, request }, at) => {
+    const effect =
+      task === name && effectOf({ name, life, fakes, state, time: () => time }, id, request);
+    if (!effect || effect.isRead) return [];
+    const words = () => `${requestText(request)}, which had timed out, takes effect`;
+    const step = { words, changes: effect.changes };
+    return [withShared(state, step, { strays: strays.toSpliced(at, 1) })];
+  });
+}

@@ -1,0 +1,70 @@
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HOUR, pauseText } from '../../tasks/time.ts';
+import { START } from '../replay/event-log.ts';
+import type { Process } from './process-steps.ts';
+import type { LiveProcess, ReadyEvent } from './ready-events.ts';
+import { type State, type Step, withShared } from './state.ts';
+import { startedTask } from './task.ts';
+
+/** A process stalls before its next event, or between the effect of a request and its response. */
+export function pauseSteps(actor: Process, state: State, all: readonly Process[]): readonly Step[] {
+  const live = actor.liveIn(state);
+  if (live === undefined || live.ready.length === 0) return [];
+  const delays = live.ready
+    .filter((ready) => ready.effect !== undefined && noticesDelay(actor, live, ready))
+    .map((ready) => {
+      const step = actor.delay(live, ready, live.progress.preemptions ?? 0, false);
+      return { ...step, words: () => `${ready.words()}, but before the response it ` };
+    });
+  const { time } = state[UNSHOWN];
+  const pauses = [STALL, ...delays].flatMap((step: Step) =>
+    pauseLengths(all, state, step).map((length) => {
+      const words = () => `${step.words()}is paused for ${pauseText(length)}`;
+      return withShared(state, { ...step, words }, { time: time + length });
+    }),
+  );
+  return [...pauses, ...lateStarts(actor, live, all)];
+}
+
+const STALL: Step = { words: () => '', changes: {} };
+
+/** Code that reads the clock before its first event has done so already in the initial state, so a pause must also move its start. */
+function lateStarts(actor: Process, live: LiveProcess, all: readonly Process[]): readonly Step[] {
+  const { state, progress, snapshot } = live;
+  if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
+  return pauseLengths(all, state, STALL).map((length) => {
+    const time = state[UNSHOWN].time + length;
+    const words = () => `starts ${pauseText(length)} late`;
+    return withShared(
+      state,
+      { words, changes: { [actor.name]: startedTask({ ...progress, began: time }) } },
+      { time },
+    );
+  });
+}
+
+/** Whether a pause before a response differs from a pause after it. */
+const noticesDelay = (actor: Process, live: LiveProcess, { event }: ReadyEvent): boolean =>
+  live.snapshot.timers.size > 0 || actor.after(live, event).snapshot.hasReadClock;
+
+/** Times in the years around `START` have 13 digits. A number that only looks like one adds a pause that is possible anyway. */
+const TIMESTAMP = /(?<!\d)\d{13}(?!\d)/g;
+
+/** A pause lasts an hour, or until a pending timer is due, or until just after a time that a fake has stored, such as the end of a lease. */
+function pauseLengths(all: readonly Process[], state: State, { changes }: Step): readonly number[] {
+  const dues = all.flatMap((actor) =>
+    Array.from(actor.replayedIn(state)?.snapshot.timers.values() ?? [], ({ due }) => due),
+  );
+  for (const fake of all[0]?.fakes.values() ?? []) dues.push(fake.stateIn(state).timer?.due ?? 0);
+  const stored = [...(all[0]?.fakes.keys() ?? [])].flatMap((of) =>
+    Array.from(
+      canonicalKey(changes[of] ?? state[of]).matchAll(TIMESTAMP),
+      ([digits]) => Number(digits) - START,
+    ),
+  );
+  const { time } = state[UNSHOWN];
+  const ends = [...dues, ...stored.flatMap((end) => (end > time ? end + 1 : []))];
+  const lengths = ends.map((end) => end - time).filter((length) => length > 0 && length < HOUR);
+  return [HOUR, ...new Set(lengths.toSorted((one, other) => one - other))];
+}

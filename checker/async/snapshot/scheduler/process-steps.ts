@@ -1,0 +1,225 @@
+import { ModelError } from '../../../language/errors.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { stateValue } from '../../../language/values/state-value.ts';
+import { type Failure, isViolation } from '../../tasks/endings.ts';
+import type { Fields } from '../../tasks/values/snapshot.ts';
+import type { Fake } from '../fakes/fake.ts';
+import { type Event, type EventLog, type ProcessSnapshot, START } from '../replay/event-log.ts';
+import type { Replayer } from '../replay/replayer.ts';
+import { nextEventTime, nextWakeOf } from './clock.ts';
+import { forfeitedBy, waitsForMore, withoutPreemption } from './preemption.ts';
+import { type LiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
+import { prunedStep, type Settings, type State, type Step, withShared } from './state.ts';
+import { progressText } from './step-text.ts';
+import { type Progress, startedTask, type TaskState, taskAfter } from './task.ts';
+
+/** More pending requests than this are rejected, unless the bound `answers` allows for them. */
+const MOST_PENDING = 100;
+
+/** A task or a server, and the steps that it can take in each state. */
+export class Process {
+  readonly name: string;
+  /** The name in `runs`, which a duplicate shares with its original. */
+  readonly original: string;
+  readonly fakes: ReadonlyMap<string, Fake>;
+  #readsClock = false;
+  readonly #code: Replayer;
+  readonly #settings: Settings;
+  /** The latest error behind each failed status. States hold no stacks, because any edit of the source would then outdate saved traces. */
+  readonly #failures = new Map<string, Failure>();
+
+  constructor(
+    names: Pick<Process, 'name' | 'original'>,
+    code: Replayer,
+    fakes: ReadonlyMap<string, Fake>,
+    settings: Settings,
+  ) {
+    this.name = names.name;
+    this.original = names.original;
+    this.fakes = fakes;
+    this.#code = code;
+    this.#settings = settings;
+  }
+
+  /** Whether its code has depended on the clock in any state so far. A public field that changes would be reported as hidden state. */
+  get readsClock(): boolean {
+    return this.#readsClock;
+  }
+
+  /** The state has the status of each task in the field of its name. */
+  taskIn = (state: State): TaskState => state[this.name] as TaskState;
+
+  /** The event log and what it leads to; undefined if the process has finished, has crashed or has not begun. */
+  replayedIn(state: State): Pick<LiveProcess, 'progress' | 'snapshot'> | undefined {
+    const progress = this.taskIn(state)[UNSHOWN];
+    if (progress === undefined || !('events' in progress)) return undefined;
+    return { progress, snapshot: this.#code.after(progress) };
+  }
+
+  /** What its code does after a log, which need not be in any state. */
+  snapshotAfter = (log: EventLog): ProcessSnapshot => this.#code.after(log);
+
+  /** @throws ModelError if it has too many pending requests */
+  liveIn(state: State, time = () => state[UNSHOWN].time): LiveProcess | undefined {
+    const replayed = this.replayedIn(state);
+    if (replayed === undefined) return undefined;
+    const { progress, snapshot } = replayed;
+    const { name, fakes } = this;
+    if (snapshot.requests.size > Math.max(MOST_PENDING, this.#settings.answers))
+      throw new ModelError(
+        `${name} has ${snapshot.requests.size} requests pending at once, which have too many interleavings to explore. Check the code with a small input: two or three parallel requests show the same races.`,
+      );
+    const { life = 0 } = progress;
+    const ready = readyEvents({ name, life, fakes, state, time }, progress, snapshot);
+    return { name, life, fakes, state, time, progress, snapshot, ready };
+  }
+
+  /** The steps of its code. If no process can continue, time passes until one can. */
+  steps(state: State, all: readonly Process[]): readonly Step[] {
+    const live = this.liveIn(state);
+    if (live === undefined) return [];
+    if (live.ready.length > 0) return this.#stepsOf(live);
+    if (nextWakeOf(live) === Infinity) return [];
+    const time = nextEventTime(all, state);
+    if (time === undefined) return [];
+    const later = this.liveIn(state, () => time);
+    if (later === undefined || later.ready.length === 0) return [];
+    const passed = { [UNSHOWN]: { ...state[UNSHOWN], time } };
+    return this.#stepsOf(later).map((step) => ({
+      ...step,
+      changes: { ...passed, ...step.changes },
+    }));
+  }
+
+  #stepsOf(live: LiveProcess): readonly Step[] {
+    const { state, progress, snapshot, ready } = live;
+    const { answers, interruptions: most } = this.#settings;
+    if (progress.events.length >= answers) return [prunedStep(state, 'answers')];
+    const spent = Math.max(progress.preemptions ?? 0, forfeitedBy(live, most));
+    const free = withoutPreemption(
+      ready.filter(({ isQueued }) => !isQueued),
+      snapshot.current,
+    );
+    let isPruned = false;
+    const steps = ready.flatMap((event) => {
+      const preemptions = spent + (free.has(event) || event.isQueued ? 0 : 1);
+      const canDelay = event.effect !== undefined && (event.isQueued || waitsForMore(live));
+      isPruned ||= preemptions + (canDelay ? 1 : 0) > most;
+      return [event, ...(event.alternatives ?? [])].flatMap((one) => [
+        ...(preemptions > most || event.isQueued ? [] : [this.deliver(live, one, preemptions)]),
+        ...(canDelay && preemptions < most ? [this.delay(live, one, preemptions + 1)] : []),
+      ]);
+    });
+    return isPruned ? [...steps, prunedStep(state, 'interruptions')] : steps;
+  }
+
+  /** The step in which the code receives an event and continues. */
+  deliver(live: LiveProcess, ready: ReadyEvent, preemptions = 0): Step {
+    const { state, time } = live;
+    const { progress, snapshot } = this.after(live, ready.event, preemptions);
+    const task = taskAfter(progress, snapshot);
+    for (const [call, failure] of snapshot.failures)
+      this.#failures.set(failureKey(task, call), failure);
+    const step = {
+      words: () => [ready.words(), ...progressText(snapshot, live.snapshot)].join(', '),
+      reads: ready.reads,
+      changes: { ...ready.effect, [this.name]: task },
+    };
+    const isAhead = snapshot.reached > live.snapshot.reached && snapshot.reached > time();
+    const hasFailure = [...snapshot.failures.values()].some(({ kind }) => isViolation(kind));
+    if (!isAhead && !hasFailure) return step;
+    const shared = { time: isAhead ? snapshot.reached : time(), ...(hasFailure && { hasFailure }) };
+    const changed = withShared(state, step, shared);
+    return snapshot.died === undefined ? changed : this.disconnect(live, changed);
+  }
+
+  /** The process after an event. The log records the time only if the code reads the clock. */
+  after(
+    live: LiveProcess,
+    event: Event,
+    preemptions = 0,
+  ): Pick<LiveProcess, 'progress' | 'snapshot'> {
+    const { events, life, began, earlier, usesClock } = live.progress;
+    const delayed = live.progress.delayed?.filter((one) => one.event[0] !== event[0]) ?? [];
+    const withEvent = (last: Event) => {
+      const progress: Progress = {
+        // The canonical key of a state value is cached.
+        events: stateValue([...events, last]),
+        ...(life !== undefined && { life }),
+        ...(began !== undefined && { began }),
+        ...(earlier && { earlier }),
+        ...(delayed.length > 0 && { delayed }),
+        ...(preemptions > 0 && { preemptions }),
+      };
+      return { progress, snapshot: this.#code.after(progress) };
+    };
+    const first = withEvent(event);
+    const { hasReadClock } = first.snapshot;
+    this.#readsClock ||= hasReadClock || live.snapshot.hasReadClock;
+    const next =
+      hasReadClock && live.time() > 0
+        ? withEvent([event[0], event[1] ?? null, live.time()])
+        : first;
+    const canRepeat = this.#settings.restart + this.#settings.duplication > 0;
+    return canRepeat && (usesClock || hasReadClock || live.snapshot.hasReadClock)
+      ? { ...next, progress: { ...next.progress, usesClock: true } }
+      : next;
+  }
+
+  /**
+   * The step in which a request takes effect, but its response does not arrive yet.
+   * @param mustBeOvertaken whether another event has to come before the response
+   */
+  delay(live: LiveProcess, ready: ReadyEvent, preemptions: number, mustBeOvertaken = true): Step {
+    const { state, progress, snapshot } = live;
+    const { delayed = [], events } = progress;
+    // It queues behind everything that is pending now.
+    const age = Math.max(...snapshot.requests.keys(), ...snapshot.timers.keys()) + 0.5;
+    const since = mustBeOvertaken ? events.length : -1;
+    const next: Progress = {
+      ...progress,
+      ...(preemptions > 0 && { preemptions }),
+      delayed: [...delayed, { event: ready.event, since, age }],
+    };
+    return {
+      words: () => `${ready.words()}, response delayed`,
+      reads: ready.reads,
+      changes: { ...ready.effect, [this.name]: { ...this.taskIn(state), [UNSHOWN]: next } },
+    };
+  }
+
+  /** Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its requests. */
+  disconnect({ state, time }: LiveProcess, step: Step): Step {
+    const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
+    if (observers.length === 0) return step;
+    const context = { caller: this.name, id: 'crash', now: () => START + time() };
+    const released = observers.map(([, fake]) =>
+      fake.afterCrash(fake.field in step.changes ? step.changes : state, context),
+    );
+    const strays = (state[UNSHOWN].strays ?? []).filter(
+      ({ task, request }) => task !== this.name || !observers.some(([of]) => of === request.of),
+    );
+    const changes = Object.assign({}, step.changes, ...released);
+    return withShared(state, { ...step, changes }, { strays });
+  }
+
+  /** The changes with which it begins at a time, as a duplicate or after a crash. */
+  start(state: State, time: number): Fields {
+    const { at, [UNSHOWN]: { life = 0, ...kept } = {} } = this.taskIn(state);
+    const first: Progress = { ...kept, events: [], ...(at === 'down' && { life: life + 1 }) };
+    const { hasReadClock } = this.#code.after(first);
+    return { [this.name]: startedTask(hasReadClock ? { ...first, began: time } : first) };
+  }
+
+  /** The error with which a call has failed. The step to this status must have been computed. */
+  failureOf(task: TaskState, call: string): Failure | undefined {
+    return this.#failures.get(failureKey(task, call));
+  }
+}
+
+const failureKey = (task: TaskState, call: string): string =>
+  JSON.stringify([
+    call,
+    task[UNSHOWN]?.failures?.[call],
+    (call ? Reflect.get(task, call) : task)?.error,
+  ]);

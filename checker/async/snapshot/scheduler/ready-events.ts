@@ -1,0 +1,155 @@
+import { readyTimers } from '../../runtime/virtual-timers.ts';
+import { connectionOf, variantsOf } from '../../tasks/driver.ts';
+import { inCall } from '../../tasks/step-text.ts';
+import type { Fields } from '../../tasks/values/snapshot.ts';
+import type { Fake } from '../fakes/fake.ts';
+import { type Event, type ProcessSnapshot, type Request, START } from '../replay/event-log.ts';
+import type { State, Step } from './state.ts';
+import { progressText, requestText, responseText } from './step-text.ts';
+import type { Progress } from './task.ts';
+
+/** An event that a process can receive next. */
+export interface Candidate {
+  /** The server request to which it belongs. */
+  readonly call: string;
+  /** Lower for events that have waited longer. */
+  readonly age: number;
+}
+
+/** An event that a process can receive now: a call begins, a timer fires, a request takes effect, or a delayed response arrives. */
+export interface ReadyEvent extends Candidate {
+  readonly event: Event;
+  readonly words: () => string;
+  /** For a request: the new data of the fake that it changes. */
+  readonly effect?: Fields;
+  readonly reads?: Step['reads'];
+  /** For a request: what else the fake may do instead. */
+  readonly alternatives?: readonly ReadyEvent[];
+  /** For a request: whether its response has to queue behind a delayed one on the same connection. */
+  readonly isQueued?: boolean;
+}
+
+/** A task that calls fakes in a state. */
+export interface Caller {
+  readonly name: string;
+  /** How often it has restarted. */
+  readonly life: number;
+  readonly fakes: ReadonlyMap<string, Fake>;
+  readonly state: State;
+  /** The virtual time. It is read only when needed, so that other steps are memoised independently of it. */
+  readonly time: () => number;
+}
+
+/** A process that is alive in a state. */
+export interface LiveProcess extends Caller {
+  readonly progress: Progress;
+  readonly snapshot: ProcessSnapshot;
+  readonly ready: readonly ReadyEvent[];
+}
+
+/** What a request would do now; undefined if it has to wait. */
+export function effectOf({ name, life, fakes, state, time }: Caller, id: number, request: Request) {
+  const context = { caller: name, id: `${life} ${id}`, now: () => START + time() };
+  return fakes.get(request.of)?.after(state, request, context);
+}
+
+export function readyEvents(
+  caller: Caller,
+  { events, delayed = [] }: Progress,
+  snapshot: ProcessSnapshot,
+): readonly ReadyEvent[] {
+  const { requests, timers, calls, ended, died } = snapshot;
+  // Code that ends before it waits for anything takes one step, so that traces show its result.
+  if (events.length === 0 && (ended.size > 0 || died !== undefined)) {
+    const words = () => ['starts', ...progressText(snapshot, undefined)].join(', ');
+    return [{ call: '', age: 0, event: [''], words }];
+  }
+  const unsent = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
+  const heldBack = heldBackCalls(caller, unsent);
+  const pending = unsent.filter((one) => !heldBack.includes(one));
+  const connections = delayed.map(({ event }) =>
+    connectionIn(caller, requests.get(Number(event[0]))!),
+  );
+  const others = [
+    ...calls.map((call): ReadyEvent => {
+      return { call, age: -1, event: [call], words: () => `${call} begins` };
+    }),
+    ...eventsInOrder(caller, pending, connections),
+    ...readyTimers(timers, caller.time).map(([id, { kind, wait, call }]): ReadyEvent => {
+      const text =
+        kind === 'transaction'
+          ? `a transaction times out after ${wait} ms`
+          : `a ${wait} ms timer fires`;
+      return { call, age: id, event: [id], words: () => inCall(call, text) };
+    }),
+  ];
+  const responses = delayed.flatMap(({ event, since, age }, at): readonly ReadyEvent[] => {
+    if (connections[at] !== undefined && connections.indexOf(connections[at]) < at) return [];
+    if (since === events.length && others.length > 0) return [];
+    const request = requests.get(Number(event[0]))!;
+    const words = () => inCall(request.call, `receives the response to ${requestText(request)}`);
+    return [{ call: request.call, age, event, words }];
+  });
+  return [...others, ...responses];
+}
+
+const connectionIn = ({ fakes }: Pick<Caller, 'fakes'>, request: Request): string | undefined =>
+  connectionOf(fakes.get(request.of)?.own, request);
+
+/** How many requests can overtake each other. Those on one connection count as one. */
+export const parallelismOf = (
+  caller: Pick<Caller, 'fakes'>,
+  requests: ProcessSnapshot['requests'],
+): number =>
+  requests.size < 2
+    ? requests.size
+    : new Set(Array.from(requests, ([id, request]) => connectionIn(caller, request) ?? id)).size;
+
+/**
+ * The requests that can take effect. On a connection only the oldest can, but a blocked one holds back no others, because real code gives
+ * blocking commands a connection of their own.
+ * @param busy the connections with delayed responses
+ */
+function eventsInOrder(
+  caller: Caller,
+  pending: readonly (readonly [id: number, request: Request])[],
+  busy: readonly (string | undefined)[],
+): readonly ReadyEvent[] {
+  const taken = new Set<string | undefined>();
+  return pending.flatMap(([id, request]) => {
+    const connection = connectionIn(caller, request);
+    if (connection !== undefined && taken.has(connection)) return [];
+    const [events = [], ...others] = variantsOf(caller.fakes.get(request.of)?.own, request).map(
+      (variant) => requestEvents(caller, id, variant),
+    );
+    if (events.length > 0) taken.add(connection);
+    const isQueued = connection !== undefined && busy.includes(connection);
+    if (!isQueued && others.length === 0) return events;
+    return events.map((event) => ({ ...event, alternatives: others.flat(), isQueued }));
+  });
+}
+
+function requestEvents(caller: Caller, id: number, request: Request): readonly ReadyEvent[] {
+  const effect = effectOf(caller, id, request);
+  if (effect === undefined) return [];
+  const { of, call } = request;
+  return (effect.slow ? [effect, effect.slow] : [effect]).map(({ isRead, outcome, changes }) => {
+    const words = () => inCall(call, requestText(request) + responseText(outcome, isRead));
+    const access = isRead ? { effect: {}, reads: of } : { effect: changes };
+    return { call, age: id, event: [id, outcome], words, ...access };
+  });
+}
+
+/**
+ * The synchronous calls that must wait for an earlier one to the same fake. A call is taken to be synchronous, as to a logger or a cache,
+ * if the method returns no promise and the code waits for none.
+ */
+export function heldBackCalls<Entry extends readonly [id: number, request: Request]>(
+  caller: Caller,
+  requests: readonly Entry[],
+): readonly Entry[] {
+  const calls = requests.filter(
+    ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
+  );
+  return calls.filter(([, { of }], at) => calls.findIndex(([, first]) => first.of === of) < at);
+}

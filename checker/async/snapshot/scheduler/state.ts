@@ -1,0 +1,64 @@
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import type { Fields } from '../../tasks/values/snapshot.ts';
+import type { Request } from '../replay/event-log.ts';
+
+/** The faults that may happen to tasks. Their budgets are parameters, so `--set crash=1` and scopes set them. */
+export const FAULTS = ['crash', 'restart', 'loss', 'duplication', 'pause'] as const;
+export type Fault = (typeof FAULTS)[number];
+
+/** The public names of the preemption bound and of the bound on a task's events. */
+export type BuiltInBound = 'interruptions' | 'answers';
+
+/** How often each fault may happen, and the limits of the built-in bounds. */
+export type Settings = Readonly<Record<Fault | BuiltInBound, number>>;
+
+/** A request that has timed out for its task, but may still take effect. */
+export interface StrayRequest {
+  readonly task: string;
+  readonly life: number;
+  readonly id: number;
+  readonly request: Request;
+}
+
+/** The hidden state that belongs to no task or fake, including how often each fault has happened. */
+export interface SharedState extends Partial<Readonly<Record<Fault, number>>> {
+  /** The virtual time in milliseconds. */
+  readonly time: number;
+  readonly strays?: readonly StrayRequest[];
+  /** Whether a task has failed in a way that may be a violation. */
+  readonly hasFailure?: true;
+  /** The bound that this state exceeds, so that the search prunes it. */
+  readonly beyond?: BuiltInBound;
+}
+
+/** The data of each fake and the status of each task, by name. */
+export type State = Fields & { readonly [UNSHOWN]: SharedState };
+
+/** A transition. */
+export interface Step {
+  /** Describes it for traces. */
+  readonly words: () => string;
+  readonly changes: Fields;
+  /** The fake that a request reads without changing it. */
+  readonly reads?: string | undefined;
+}
+
+/** Adds a change of the shared state to the changes of a step. */
+export function withShared(state: State, step: Step, change: Partial<SharedState>): Step {
+  const { changes } = step;
+  // A step that changes the shared state has all of it.
+  const { strays = [], ...shared } = {
+    ...((changes[UNSHOWN] ?? state[UNSHOWN]) as SharedState),
+    ...change,
+  };
+  const next = strays.length === 0 ? shared : { ...shared, strays };
+  return { ...step, changes: { ...changes, [UNSHOWN]: next } };
+}
+
+/** A step that a bound prunes. The search counts it, but does not continue there. */
+export const prunedStep = (state: State, beyond: BuiltInBound): Step =>
+  withShared(
+    state,
+    { words: () => `more than the bound ${beyond} allows`, changes: {} },
+    { beyond },
+  );

@@ -1,0 +1,150 @@
+import type { Finding } from '../../../language/findings/finding.ts';
+import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import {
+  type Ending,
+  endingOf,
+  isViolation,
+  noTaskSucceeds,
+  taskWaitsForever,
+  violationText,
+} from '../../tasks/endings.ts';
+import { TaskOutcomes } from '../../tasks/outcomes.ts';
+import { noticesWaiting, reactionTo } from '../../tasks/property-reactions.ts';
+import { callName, isStatus, pathOf, type Run } from '../../tasks/status.ts';
+import { exploredByPause } from '../../tasks/time.ts';
+import { nextEventTime } from './clock.ts';
+import type { Process } from './process-steps.ts';
+import type { Settings, State } from './state.ts';
+import { requestText } from './step-text.ts';
+import { unexploredIn } from './unexplored.ts';
+
+/** Records how tasks end in the reachable states of one search, and turns that into violations and findings. */
+export class TaskMonitor implements Monitor {
+  readonly probes: readonly ((state: State) => boolean)[];
+  readonly refuted: Monitor['refuted'];
+  readonly #all: readonly Process[];
+  readonly #settings: Settings;
+  readonly #tests: readonly PropertyTest[];
+  readonly #outcomes = new TaskOutcomes();
+  readonly #waits = new Map<string, Ending & { readonly isNoticed: boolean }>();
+  readonly #unexplored = new Map<string, Finding>();
+
+  constructor(all: readonly Process[], settings: Settings, tests: readonly PropertyTest[]) {
+    this.#all = all;
+    this.#settings = settings;
+    this.#tests = tests;
+    this.refuted =
+      settings.pause > 0 ? all.flatMap(({ original }) => exploredByPause(original)) : [];
+    // The shared flag comes first, so that the probes read no task until one has failed.
+    this.probes = all.map(
+      (actor) => (state: State) =>
+        state[UNSHOWN].hasFailure === true && violationsOf(actor, state).length > 0,
+    );
+  }
+
+  observe({ name, member }: Parameters<Monitor['observe']>[0], state: State): void {
+    const actor = this.#all.find((one) => one.name === name && name === member);
+    if (actor === undefined) return;
+    this.#noteEndings(actor, state);
+    this.#noteWaits(actor, state);
+    for (const finding of unexploredIn(actor, state, this.#all, this.#settings)) {
+      const key = `${finding.code} ${finding.subject}`;
+      if (!this.#unexplored.has(key)) this.#unexplored.set(key, finding);
+    }
+  }
+
+  violationIn(state: State): string | undefined {
+    // The search may have stopped before it computed the actions of this state.
+    for (const actor of this.#all) this.#noteEndings(actor, state);
+    const [ending] = this.#all.flatMap((actor) =>
+      violationsOf(actor, state).flatMap(([call, kind]) => {
+        const failure = actor.failureOf(actor.taskIn(state), call);
+        const isIgnored = this.#outcomes.violates(callName(actor.original, call), kind);
+        return isIgnored && failure ? endingOf(callName(actor.name, call), failure) : [];
+      }),
+    );
+    return ending && violationText(ending);
+  }
+
+  findings(search: SearchSummary): readonly Finding[] {
+    const waits = [...this.#waits.values()].filter(
+      ({ isNoticed }) => !isNoticed || search.isViolated,
+    );
+    if (search.isViolated) return waits.map(taskWaitsForever);
+    const unexplored = [...this.#unexplored.values()];
+    // Whether a property deals with a failure, or a task never succeeds, is known only after the last state.
+    if (!search.isComplete) return [...waits.map(taskWaitsForever), ...unexplored];
+    if (this.#hasTestedNothing(search)) {
+      const failures = this.#outcomes.failures.map(({ ending }) => ending);
+      return [noTaskSucceeds([...failures, ...this.#waits.values()]), ...unexplored];
+    }
+    return [
+      ...this.#outcomes.errorFindings(),
+      ...waits.map(taskWaitsForever),
+      ...this.#outcomes.constantResults(search.witnesses),
+      ...unexplored,
+    ];
+  }
+
+  /** A worker that loops, or waits for more work, never returns. It has still been tested if it was cut off or has reached a witness. */
+  #hasTestedNothing({ witnesses }: SearchSummary): boolean {
+    if (this.#outcomes.hasTested) return false;
+    if ([...this.#unexplored.values()].some(({ code }) => code === 'task-cut-off')) return false;
+    const waits = [...this.#waits.values()];
+    if (waits.length === 0) return this.#outcomes.failures.some(({ kind }) => kind !== 'fault');
+    return !witnesses.includes(true) && waits.some(({ isNoticed }) => !isNoticed);
+  }
+
+  #noteEndings(actor: Process, state: State): void {
+    const task = actor.taskIn(state);
+    for (const [call, { at, result }] of callsOf(task))
+      if (at === 'done') this.#outcomes.noteResult(callName(actor.original, call), result);
+    for (const [call, kind] of Object.entries(task[UNSHOWN]?.failures ?? {})) {
+      const name = callName(actor.original, call);
+      const others = isViolation(kind) ? ['running', 'done'] : ['running'];
+      const reaction = reactionTo(this.#tests, state, pathOf(actor.name, call), others);
+      this.#outcomes.noteFailure(name, kind, reaction, () =>
+        endingOf(name, actor.failureOf(task, call)!),
+      );
+    }
+  }
+
+  #noteWaits(actor: Process, state: State): void {
+    if (actor.liveIn(state)?.ready.length !== 0) return;
+    const unfinished = unfinishedCalls(actor, state);
+    if (unfinished.length === 0 || nextEventTime(this.#all, state) !== Infinity) return;
+    const isDown = this.#all.some((one) => one.taskIn(state).at === 'down');
+    if (isDown && (state[UNSHOWN].restart ?? 0) < this.#settings.restart) return;
+    for (const [call, awaited] of unfinished) {
+      const task = callName(actor.original, call);
+      const isNoticed = noticesWaiting(this.#tests, state, pathOf(actor.name, call));
+      if (this.#waits.get(task)?.isNoticed !== false)
+        this.#waits.set(task, { task, text: `waits forever for ${awaited}`, isNoticed });
+    }
+  }
+}
+
+/** The calls that have begun but not ended, each with what it waits for. */
+function unfinishedCalls(actor: Process, state: State): readonly (readonly [string, string])[] {
+  const snapshot = actor.replayedIn(state)?.snapshot;
+  if (snapshot === undefined) return [];
+  const { shown, begun, ended, requests } = snapshot;
+  return (shown === undefined ? [''] : begun)
+    .filter((call) => !ended.has(call))
+    .map((call) => {
+      const blocked = [...requests.values()].find((request) => request.call === call);
+      return [call, blocked ? requestText(blocked) : 'a promise that never settles'];
+    });
+}
+
+const violationsOf = (actor: Process, state: State) =>
+  Object.entries(actor.taskIn(state)[UNSHOWN]?.failures ?? {}).filter(([, kind]) =>
+    isViolation(kind),
+  );
+
+/** The statuses of a server's requests, or else the status of the task itself under the empty name. */
+function callsOf(task: Run): readonly (readonly [string, Run])[] {
+  const calls = Object.entries(task).filter(([name, one]) => name !== 'result' && isStatus(one));
+  return calls.length > 0 ? calls : [['', task]];
+}

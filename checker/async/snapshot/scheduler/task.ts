@@ -1,0 +1,117 @@
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { keepsAlive } from '../../runtime/virtual-timers.ts';
+import type { FailureKind } from '../../tasks/endings.ts';
+import {
+  type Calls,
+  doneWith,
+  failedWith,
+  liveStatus,
+  type Run,
+  visibleResults,
+} from '../../tasks/status.ts';
+import type { Data } from '../../tasks/values/snapshot.ts';
+import type { Event, EventLog, Outcome, ProcessSnapshot } from '../replay/event-log.ts';
+
+/** The functions among the fields of an object. */
+type Functions<Fields> = Extract<Fields[keyof Fields], (...given: never[]) => unknown>;
+
+/**
+ * The status of a task, derived from what its code returns: a result, or the requests of a server. Each of those requests has its own
+ * status, and the other fields expose the server's memory.
+ *
+ * It expands to a type without named parts, so that a project can export what `inEveryOrder` returns.
+ */
+export type RunOf<Result> =
+  Awaited<Result> extends Readonly<Record<string, unknown>>
+    ? [Functions<Awaited<Result>>] extends [never]
+      ? OneRun<Awaited<Result>>
+      : Omit<OneRun<unknown>, 'result'> & {
+          readonly [Name in keyof Awaited<Result>]?: Awaited<Result>[Name] extends () => infer Answer
+            ? OneRun<Awaited<Answer>>
+            : Data<Awaited<Result>[Name]>;
+        }
+    : OneRun<Awaited<Result>>;
+
+/** The fields of `Run`, which the compiler writes out one by one. */
+type OneRun<Result> = { readonly [Name in keyof Run]: Run<Result>[Name] };
+
+/** The response to a request that has taken effect, but that the process has not received yet. */
+export interface DelayedResponse {
+  readonly event: Event;
+  /** The length of the event log at which it may not arrive yet, because that would equal a response without delay. */
+  readonly since: number;
+  readonly age: number;
+}
+
+/** The hidden state that a task may have at any time. Calls are keyed by their names, and the task itself by the empty string. */
+interface Bookkeeping {
+  /** How often it has restarted. */
+  readonly life?: number;
+  /** How its calls ended before a crash. */
+  readonly earlier?: Calls;
+  readonly failures?: Readonly<Record<string, FailureKind>>;
+  /** Whether it has read the clock. This is tracked only if it can restart or be duplicated. */
+  readonly usesClock?: true;
+}
+
+/** The hidden state of a task that can still receive events. */
+export interface Progress extends EventLog, Bookkeeping {
+  readonly delayed?: readonly DelayedResponse[];
+  readonly preemptions?: number;
+}
+
+export type TaskState = Run & { readonly [UNSHOWN]?: Bookkeeping | Progress };
+
+export const STARTED: TaskState = { at: 'running', [UNSHOWN]: { events: [] } };
+
+/** The status of a task after its events. A finished task drops its event log, so that all ways to the same result are one state. */
+export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
+  const { requests, timers, calls, begun, ended, shown, died } = snapshot;
+  const { earlier = {}, usesClock } = progress;
+  const kinds = Array.from(snapshot.failures, ([call, { kind }]) => [call, kind]);
+  const lasting = {
+    ...(kinds.length > 0 && { failures: Object.fromEntries(kinds) }),
+    ...(usesClock && { usesClock }),
+  };
+  const finished = kinds.length > 0 || usesClock ? { [UNSHOWN]: lasting } : {};
+  if (died !== undefined) {
+    const results = visibleResults({ ...earlier, ...endedCalls(snapshot) });
+    return { ...results, ...failedWith(died), ...finished };
+  }
+  const isOver =
+    requests.size === 0 &&
+    calls.length === 0 &&
+    !keepsAlive(timers) &&
+    (shown === undefined ? ended.has('') : begun.every((call) => ended.has(call)));
+  // A server outlives its requests, so even its timers without a ref still fire.
+  const isGone = isOver && (shown === undefined || timers.size === 0);
+  const hidden = isGone ? finished : { [UNSHOWN]: { ...progress, ...lasting } };
+  const server = shown && { isOver, shown, idle: calls, begun };
+  return { ...liveStatus(earlier, endedCalls(snapshot), server), ...hidden };
+}
+
+/** The status of a task after a crash. Its callers have seen the results so far, so those stay visible. */
+export function crashedTask(progress: Progress, snapshot: ProcessSnapshot): TaskState {
+  const { life } = progress;
+  const usesClock = progress.usesClock || snapshot.hasReadClock;
+  const earlier = { ...progress.earlier, ...endedCalls(snapshot) };
+  const hidden = {
+    ...(life !== undefined && { life }),
+    ...(usesClock && { usesClock }),
+    ...(Object.keys(earlier).length > 0 && { earlier }),
+  };
+  return { ...visibleResults(earlier), at: 'down', [UNSHOWN]: hidden };
+}
+
+/** The status of a task that is about to run its code from the beginning. */
+export const startedTask = (progress: Progress): TaskState => ({
+  ...visibleResults(progress.earlier ?? {}),
+  at: 'running',
+  [UNSHOWN]: progress,
+});
+
+const endedCalls = ({ ended }: ProcessSnapshot): Calls =>
+  Object.fromEntries(Array.from(ended, ([call, outcome]) => [call, statusAfter(outcome)]));
+
+const statusAfter = (outcome: Outcome): Run =>
+  'threw' in outcome ? failedWith(outcome.threw) : doneWith(outcome.returned);

@@ -1,0 +1,64 @@
+import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { IDLE } from '../../tasks/status.ts';
+import type { Fake } from '../fakes/fake.ts';
+import { FakeTimers } from './fake-timers.ts';
+import { faultSteps } from './faults.ts';
+import type { Process } from './process-steps.ts';
+import { FAULTS, type Settings, type State, type Step } from './state.ts';
+import { STARTED } from './task.ts';
+import { TaskMonitor } from './task-monitor.ts';
+
+/** The state-machine model in which the processes call the fakes in every order. Duplicates are idle until their fault starts them. */
+export function transitionSystem(
+  name: string,
+  processes: readonly Process[],
+  fakes: readonly Fake[],
+  settings: Settings,
+): SystemInstance {
+  const timers = fakes.map((fake) => new FakeTimers(fake, processes, settings.answers));
+  const initial = Object.fromEntries([
+    ...fakes.flatMap((fake) => Object.entries(fake.initial)),
+    ...processes.map((one) => [one.name, one.name === one.original ? STARTED : IDLE]),
+    [UNSHOWN, { time: 0 }],
+  ]);
+  return {
+    ...{ kind: 'system', name, initial: [initial], isAsync: true },
+    actions: [
+      ...processes.flatMap((actor) => actionsOf(actor, processes, settings)),
+      ...timers.map(timerAction),
+    ],
+    monitor: (tests) => new TaskMonitor(processes, settings, tests),
+    findings: () => timers.flatMap((one) => one.findings()),
+    ...{ symmetricValues: [], roles: {}, processes: [], history: undefined },
+  };
+}
+
+const actionsOf = (
+  actor: Process,
+  all: readonly Process[],
+  settings: Settings,
+): readonly SystemAction[] => [
+  actionOf(actor.name, actor.name, (state) => actor.steps(state, all)),
+  ...FAULTS.filter((fault) => settings[fault] > 0).map((fault) =>
+    actionOf(fault, actor.name, (state) => faultSteps(fault, settings[fault], actor, state, all)),
+  ),
+];
+
+const timerAction = (timers: FakeTimers): SystemAction => ({
+  ...actionOf('timer of a fake', `timer of ${timers.name}`, (state) => timers.steps(state)),
+  isOptional: true,
+});
+
+function actionOf(
+  name: string,
+  member: string,
+  steps: (state: State) => readonly Step[],
+): SystemAction {
+  return {
+    ...{ name, member, checksItself: true },
+    act: (state) => steps(state).map(({ changes }) => changes),
+    choices: (state) =>
+      steps(state).map((step) => ({ ...step, member: undefined, words: step.words() })),
+  };
+}

@@ -1,0 +1,65 @@
+import type { Finding } from '../../../language/findings/finding.ts';
+import { UNSHOWN } from '../../../language/values/shape.ts';
+import { taskCutOff } from '../../tasks/endings.ts';
+import { outrunTimers } from '../../tasks/time.ts';
+import { dependsOnDelay } from './clock-dependence.ts';
+import { forfeitedBy } from './preemption.ts';
+import type { Process } from './process-steps.ts';
+import { heldBackCalls } from './ready-events.ts';
+import type { Settings, State } from './state.ts';
+
+/** The findings about executions that the scheduler leaves out, as far as they concern one process in one state. */
+export function unexploredIn(
+  actor: Process,
+  state: State,
+  all: readonly Process[],
+  { answers, interruptions, pause }: Settings,
+): readonly Finding[] {
+  const live = actor.liveIn(state);
+  if (live === undefined) return [];
+  const { requests, timers } = live.snapshot;
+  const task = actor.original;
+  const isCutOff =
+    live.progress.events.length >= answers &&
+    (timers.size > 0 || live.ready.length > 0) &&
+    all.some((one) => one.taskIn(state).at === 'running');
+  const forfeited = forfeitedBy(live, interruptions);
+  const outrun = outrunTimers(task, timers, () => state[UNSHOWN].time, [...requests.values()]);
+  const isOutrun = pause === 0 && outrun.length > 0 && all.some((one) => hasRequest(one, state));
+  const needsDelay =
+    pause === 0 && live.progress.events.length < answers && dependsOnDelay(actor, live);
+  return [
+    ...(needsDelay ? [clockStandsStill(task)] : []),
+    ...heldBackCalls(live, [...requests]).map(([, { of }]) => synchronousCalls(of)),
+    ...(isCutOff ? [taskCutOff(task, answers)] : []),
+    ...(forfeited > 0 ? [manyRequests(task, requests.size, interruptions - forfeited)] : []),
+    ...(isOutrun ? outrun : []),
+  ];
+}
+
+const hasRequest = (actor: Process, state: State): boolean =>
+  actor.liveIn(state)?.ready.some(({ effect }) => effect !== undefined) === true;
+
+const clockStandsStill = (task: string): Finding => ({
+  code: 'clock-stands-still',
+  subject: task,
+  seen: `Task ${task} would behave differently if it were a second later, but requests take no virtual time.`,
+  why: 'Readings of the clock that differ in production were equal, so a key made from the time, a deadline or an expiry was not tested.',
+  remedy: 'To let time pass, add a scope with pause: 1.',
+});
+
+const synchronousCalls = (fake: string): Finding => ({
+  code: 'synchronous-calls',
+  subject: fake,
+  seen: `The code calls methods of ${fake} that return no promise, and does not wait for them, so these calls were kept in order.`,
+  why: 'If the real methods are asynchronous, the executions in which one call overtakes another were not explored.',
+  remedy: "In that case, declare the fake's methods async. Otherwise, accept this warning.",
+});
+
+const manyRequests = (task: string, pending: number, preemptions: number): Finding => ({
+  code: 'many-parallel-requests',
+  subject: task,
+  seen: `Task ${task} has ${pending} requests pending at once, so its preemption bound was lowered to ${preemptions}.`,
+  why: 'Most orders of their effects and responses were not explored.',
+  remedy: 'Check the code with two or three parallel requests as well.',
+});
