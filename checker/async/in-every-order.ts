@@ -93,8 +93,13 @@ type ErasedSystem = Omit<System<never, never, NoRules>, 'types'>;
 function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
   const { name, replaces = {} } = definition;
   return {
-    ...{ name, kind: 'system', rules: {}, bounds: LIVE_BOUNDS },
-    ...{ hasFaults: true, isAsync: true, isReexecuted: true },
+    name,
+    kind: 'system',
+    rules: {},
+    bounds: LIVE_BOUNDS,
+    hasFaults: true,
+    isAsync: true,
+    isReexecuted: true,
     parameters: { ...definition.parameters, ...PARAMETERS, delay: budget },
     instantiate: (values) => {
       const tasks = Object.entries(definition.runs).map(
@@ -116,7 +121,12 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
     ([of, object]) => (object === undefined ? [] : replacedBy(of, object, fakes.get(of))),
   );
   return {
-    ...{ name, kind: 'system', rules: {}, bounds: BOUNDS, hasFaults: true, isAsync: true },
+    name,
+    kind: 'system',
+    rules: {},
+    bounds: BOUNDS,
+    hasFaults: true,
+    isAsync: true,
     parameters: { ...definition.parameters, ...PARAMETERS },
     instantiate: (values) => {
       // The values were validated against these declarations.

@@ -69,7 +69,10 @@ const unconfirmed = (
   { name, kind }: Pick<PropertyResult, 'name' | 'kind'>,
   path: Path,
 ): PropertyResult => ({
-  ...{ name, kind, path, unconfirmed: true },
+  name,
+  kind,
+  path,
+  unconfirmed: true,
   status: isWitness(kind) ? 'reached' : 'violated',
   reason: 'the search found this trace, but was stopped before a replay confirmed it',
 });

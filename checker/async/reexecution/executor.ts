@@ -96,8 +96,11 @@ function executedBy(search: ScheduleSearch, context: Context): Executed {
   const paused = settings.pause > 0 ? [...program.tasks.keys()] : [];
   const faults = isReplay ? [] : LIVE_FAULTS.filter((fault) => settings[fault] > 0);
   return {
-    ...{ complete: isComplete, stopped: search.stopped, depth: search.depth },
-    ...{ states: search.executions, transitions: search.steps },
+    complete: isComplete,
+    stopped: search.stopped,
+    depth: search.depth,
+    states: search.executions,
+    transitions: search.steps,
     actions: faults.map((name) => ({ name, taken: search.faults.get(name) ?? 0 })),
     cuts: { interruptions: schedules.pruned, answers: runner.cuts },
     properties: [

@@ -36,7 +36,14 @@ const lazyExecutor = (program: Program): Executor => ({
 
 /** A model without states or actions of its own. */
 export const reexecutedInstance = (name: string, program: Program): SystemInstance => ({
-  ...{ kind: 'system', name, isAsync: true, executor: lazyExecutor(program) },
-  ...{ initial: [], actions: [], symmetricValues: [], roles: {}, processes: [] },
+  kind: 'system',
+  name,
+  isAsync: true,
+  executor: lazyExecutor(program),
+  initial: [],
+  actions: [],
+  symmetricValues: [],
+  roles: {},
+  processes: [],
   history: undefined,
 });

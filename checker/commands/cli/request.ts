@@ -10,7 +10,14 @@ const searchOf = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Optio
   const { symmetry = options.all ? 'prove' : 'on', keepGoing = false, strict = false } = options;
   const seconds = maxSeconds ?? options.for ?? (strategy === 'random' ? RANDOM_SECONDS : undefined);
   return {
-    ...{ engine, strategy, seed, symmetry: SYMMETRY[symmetry], workers, disk, queue, keepGoing },
+    engine,
+    strategy,
+    seed,
+    symmetry: SYMMETRY[symmetry],
+    workers,
+    disk,
+    queue,
+    keepGoing,
     strict,
     /** The options that override the search that a variant declares. */
     explicit: {

@@ -249,10 +249,20 @@ function unfinished(
   const { parameters, properties } = configuration;
   return {
     ...selectionOf(configuration),
-    ...{ parameters, strategy, stopped },
-    ...{ outcome: 'inconclusive', complete: false, symmetry: false, workers: 1 },
-    ...{ states: 0, transitions: 0, depth: 0, seconds: 0, bytesPerState: 0 },
-    ...{ actions: [], limits: [] },
+    parameters,
+    strategy,
+    stopped,
+    outcome: 'inconclusive',
+    complete: false,
+    symmetry: false,
+    workers: 1,
+    states: 0,
+    transitions: 0,
+    depth: 0,
+    seconds: 0,
+    bytesPerState: 0,
+    actions: [],
+    limits: [],
     properties: properties.map(({ name, kind }) => ({ name, kind, status: 'undecided' })),
   };
 }

@@ -35,7 +35,9 @@ export function ablationsOf(
       places.map((within) => {
         const relevant = all.filter(([caller]) => caller === (within ?? caller));
         return {
-          ...{ subject: name, within, by: wordsOf(replacement) },
+          subject: name,
+          within,
+          by: wordsOf(replacement),
           removal: { rule: name, within, replacement },
           changes: relevant.some(([, answered]) => isOther(replacement, answered)),
         };

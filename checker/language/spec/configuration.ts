@@ -207,7 +207,8 @@ function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
   const fromFirst = !isRising(spec, values);
   const measures = [
     ...Object.entries(spec.bounds).map(([name, { measure, words }]) => ({
-      ...{ name, measure },
+      name,
+      measure,
       ...(words && { words: words(Number(values[name])) }),
     })),
     ...spec.rising.map((family) => ({

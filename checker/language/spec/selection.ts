@@ -18,5 +18,9 @@ export interface Selection {
 
 /** The selection alone, from what also has other fields. */
 export const selectionOf = ({ spec, variant, scope, set, removal }: Selection): Selection => ({
-  ...{ spec, variant, scope, set, removal },
+  spec,
+  variant,
+  scope,
+  set,
+  removal,
 });

@@ -244,7 +244,9 @@ export function spec<
     without: definition.without ?? [],
     scopes,
     spare: definition.spare ?? {},
-    ...{ accept, variants, declaration: new Declaration() },
+    accept,
+    variants,
+    declaration: new Declaration(),
   };
 }
 

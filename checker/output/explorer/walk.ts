@@ -17,7 +17,9 @@ export interface Walk extends Selection {
 /** A walk without steps. */
 export const beginningOf = (selection: Selection): Walk => ({
   ...selectionOf(selection),
-  ...{ start: 0, choices: [], taken: 0 },
+  start: 0,
+  choices: [],
+  taken: 0,
 });
 
 /** The same walk after another number of its steps. */
@@ -34,7 +36,8 @@ export function withChoice(walk: Walk, choice: number): Walk {
     ...walk,
     choices: [...choices.slice(0, taken), choice],
     taken: taken + 1,
-    ...{ shows: undefined, loop: undefined },
+    shows: undefined,
+    loop: undefined,
   };
 }
 

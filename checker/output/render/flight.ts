@@ -29,7 +29,10 @@ export const flightsOf = (
     const { from, to, start, doubledAt, isCopy } = journey;
     const doubled = doubledAt.findLast((step) => step < toStep);
     return {
-      ...{ journey, toStep, into, fromStep: doubled ?? start },
+      journey,
+      toStep,
+      into,
+      fromStep: doubled ?? start,
       fromLane: processes.indexOf(from),
       toLane: processes.indexOf(to),
       fromMark: isCopy || doubled !== undefined,

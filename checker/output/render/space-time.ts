@@ -46,7 +46,10 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
   const gap = trace.loop === undefined ? undefined : { row: trace.loop, height: LOOP_GAP };
   const layout = layoutOf(headers, rows, top + header + 10, gap);
   const calls = callsColumn(trace, {
-    ...{ top, header, right: layout.right, bottom: layout.bottom },
+    top,
+    header,
+    right: layout.right,
+    bottom: layout.bottom,
     steps: [top + header, ...rows.map(({ height }, index) => layout.tops[index]! + height / 2)],
   });
   const arrows = arrowsOf(rows, layout, colourOf);
@@ -149,12 +152,10 @@ const accesses = ({ scene, lane, cells }: Row, index: number, layout: Layout): r
       return {
         name: `access_${scene.number}`,
         points: ends.map((x) => ({ x, y })),
-        ...{
-          colour: look.border,
-          style: look.dashed ? 'dashed' : 'solid',
-          thickness: 1.2,
-          arrow: true,
-        },
+        colour: look.border,
+        style: look.dashed ? 'dashed' : 'solid',
+        thickness: 1.2,
+        arrow: true,
       };
     });
 

@@ -156,7 +156,8 @@ function fromNearestScope(
   parameters: ParameterValues,
 ): Partial<Selection> {
   const all = scopes.map(({ variant, scope, set, parameters: own }) => ({
-    ...{ variant, scope },
+    variant,
+    scope,
     set: { ...set, ...changedFrom(own, parameters) },
   }));
   const sizeOf = ({ set }: { readonly set: object }) => Object.keys(set).length;
@@ -219,7 +220,11 @@ export const jsonBeyond = ({ scopes, situation, guided, faults, seconds }: Widen
   next: unfinishedIn(situation) ?? null,
   unfinishedScopes: scopes.unfinished.map(({ scope }) => scope ?? null),
   guided: guided.map(({ scope, parameters, isComplete, rounds, states, seconds }) => ({
-    ...{ scope: scope ?? null, parameters, complete: isComplete, rounds, states },
+    scope: scope ?? null,
+    parameters,
+    complete: isComplete,
+    rounds,
+    states,
     seconds: rounded(seconds, 1000),
   })),
   faults,

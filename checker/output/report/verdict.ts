@@ -48,8 +48,10 @@ const isOneScope = ({ result, hasDeclaredSettings }: Answer): boolean =>
 
 export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['green'] =>
   ({
-    ...{ holds: paint.green, violated: paint.red },
-    ...{ inconclusive: paint.yellow, untested: paint.yellow },
+    holds: paint.green,
+    violated: paint.red,
+    inconclusive: paint.yellow,
+    untested: paint.yellow,
   })[verdict];
 
 /**

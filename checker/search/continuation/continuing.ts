@@ -118,7 +118,10 @@ function withPrefix(prefix: Path, exploration: Exploration): Exploration {
   } = exploration;
   const { length } = prefix.steps;
   const whole = ({ steps, loop, ...rest }: Path): Path => ({
-    ...{ ...rest, initial: prefix.initial, steps: [...prefix.steps, ...steps], prefix: length },
+    ...rest,
+    initial: prefix.initial,
+    steps: [...prefix.steps, ...steps],
+    prefix: length,
     ...(loop !== undefined && { loop: length + loop }),
   });
   return {

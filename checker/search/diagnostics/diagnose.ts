@@ -72,7 +72,10 @@ function diagnosticOf(finding: Finding, configurations: readonly Configuration[]
     subject,
     ...(property !== undefined && { property }),
     ...location,
-    ...{ seen, why, remedy, message: [seen, why, remedy].join(' ').trim() },
+    seen,
+    why,
+    remedy,
+    message: [seen, why, remedy].join(' ').trim(),
     ...(accepted !== undefined && { accepted }),
   };
 }

@@ -40,7 +40,11 @@ export async function runRound(
   const second = await search({ ...options, strategy: 'bfs', limits: { ...limits, ...time } });
   const { states, transitions } = second;
   return {
-    ...{ ...resultOfRounds([first, second]), states, transitions },
-    ...{ strategy: 'guided', rounds: 1, seconds: seconds() },
+    ...resultOfRounds([first, second]),
+    states,
+    transitions,
+    strategy: 'guided',
+    rounds: 1,
+    seconds: seconds(),
   };
 }

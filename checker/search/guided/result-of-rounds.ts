@@ -21,7 +21,8 @@ export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
   if (last.complete || last.stopped === 'continuations exhausted') return common;
   const properties = combineProperties(results);
   return {
-    ...{ ...common, properties },
+    ...common,
+    properties,
     outcome: properties.some(({ status }) => status === 'violated') ? 'violated' : 'inconclusive',
     states: sum(({ states }) => states),
     transitions: sum(({ transitions }) => transitions),
@@ -34,6 +35,9 @@ export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
       cut: sum(({ limits }) => limits[at]?.cut ?? 0),
     })),
     // These would describe one round, and say little about the state space.
-    ...{ symmetry: false, frontier: undefined, levels: undefined, parts: undefined },
+    symmetry: false,
+    frontier: undefined,
+    levels: undefined,
+    parts: undefined,
   };
 }

@@ -132,7 +132,10 @@ class Rounds {
     this.#statesLeft -= states;
     const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
     const result = this.#runner.check({
-      ...{ ...this.#options, round, signal: this.#signal, limits: { ...limits, ...time, states } },
+      ...this.#options,
+      round,
+      signal: this.#signal,
+      limits: { ...limits, ...time, states },
       onProgress: (progress) => this.#report(round, progress),
     });
     this.#running++;

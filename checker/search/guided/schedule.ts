@@ -12,7 +12,10 @@ export interface Round extends Pick<SearchOptions, 'episodes'> {
 /** Looks for replicas that disagree in a new way, mostly in executions that deliver their messages promptly. */
 const DISAGREEMENTS: Heuristic = {
   features: ['processes', 'columns'],
-  ...{ perInput: 4, perFault: 8, perMessage: 3, dive: 6 },
+  perInput: 4,
+  perFault: 8,
+  perMessage: 3,
+  dive: 6,
 };
 
 /** Looks for processes that act on an outdated view of the others. */
@@ -24,7 +27,10 @@ const RESTARTS: Heuristic = { ...DISAGREEMENTS, perInput: 3, perMessage: 2, favo
 /** Works through the combinations of two local states, however long their messages are delayed. */
 const COMBINATIONS: Heuristic = {
   features: ['processes', 'pairs'],
-  ...{ perInput: 1, perFault: 4, perMessage: 0, dive: 3 },
+  perInput: 1,
+  perFault: 4,
+  perMessage: 0,
+  dive: 3,
 };
 
 /**
@@ -83,7 +89,10 @@ export function optionsOfRound(options: SearchOptions, round: number): SearchOpt
   const { seed, limits } = options;
   const { states, ...search } = roundAt(round);
   return {
-    ...{ ...options, ...search, seed: seedOf(seed, round), isPartial: search.strategy !== 'bfs' },
+    ...options,
+    ...search,
+    seed: seedOf(seed, round),
+    isPartial: search.strategy !== 'bfs',
     limits: { ...limits, states: Math.min(states, limits.states ?? Infinity) },
   };
 }

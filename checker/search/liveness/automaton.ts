@@ -49,8 +49,13 @@ type Draft = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] }
 };
 
 const NOTHING: Draft = {
-  ...{ now: [], every: [], some: [], postponed: [], awaited: [] },
-  ...{ next: new Map(), seen: new Set() },
+  now: [],
+  every: [],
+  some: [],
+  postponed: [],
+  awaited: [],
+  next: new Map(),
+  seen: new Set(),
 };
 
 /**
@@ -93,7 +98,10 @@ export function* automatonOf(formula: Formula, name: string): Generator<void, Au
         ways(names, states[state]!, NOTHING)
           .map(withoutImpossible)
           .map(({ now, every, some, postponed, awaited, next }) => ({
-            ...{ to: numberOf(next), now, every, some },
+            to: numberOf(next),
+            now,
+            every,
+            some,
             postponed: postponed.map(eventuality).sort((one, other) => one - other),
             awaited: awaited.map((one) => ({ ...one, eventuality: eventuality(one.eventuality) })),
           })),

@@ -51,8 +51,11 @@ function acceptedLasso({ graph, fairness, states, edges }: Product): Lasso | und
 /** The states from which an automaton accepts some sequence of states and steps, of whatever model. */
 function* liveStatesOf(automaton: Automaton): Generator<void, ReadonlySet<number>, void> {
   const anything = {
-    ...{ size: 1, roots: Int32Array.of(0), starts: Int32Array.of(0, 1) },
-    ...{ targets: Int32Array.of(0), labels: Int32Array.of(0) },
+    size: 1,
+    roots: Int32Array.of(0),
+    starts: Int32Array.of(0, 1),
+    targets: Int32Array.of(0),
+    labels: Int32Array.of(0),
   };
   const letters = { now: any, step: any };
   const none = { classesOf: [], strong: [] };

@@ -88,8 +88,10 @@ const REFINEMENT = {
   name: aText,
   abstract: aModel('system'),
   definition: fields({
-    ...{ map: aFunction, parameters: optional(aFunction) },
-    ...{ keeps: SOME_FAIRNESS, fairness: SOME_FAIRNESS },
+    map: aFunction,
+    parameters: optional(aFunction),
+    keeps: SOME_FAIRNESS,
+    fairness: SOME_FAIRNESS,
   }),
 };
 

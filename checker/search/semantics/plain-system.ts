@@ -18,8 +18,11 @@ export const plainSystem = (system: SystemInstance): TransitionSystem<SystemStat
   successors: (state) => successorsOf(system, state),
   key: canonicalKey,
   view: (state) => ({
-    ...{ view: state, world: undefined, inFlight: [] },
-    ...{ locals: () => [], listeners: () => [] },
+    view: state,
+    world: undefined,
+    inFlight: [],
+    locals: () => [],
+    listeners: () => [],
   }),
   form: formOfSystemState,
   // A copy of a plain object is one with the same fields.

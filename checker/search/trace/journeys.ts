@@ -103,7 +103,11 @@ const begin = (
   start: number,
   isCopy: boolean,
 ): Growing => ({
-  ...{ from, to, message, start, isCopy },
+  from,
+  to,
+  message,
+  start,
+  isCopy,
   doubledAt: [],
   end: undefined,
   lostAt: undefined,

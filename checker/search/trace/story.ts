@@ -86,7 +86,9 @@ export function storyOf(trace: Trace): readonly Scene[] {
       transition.kind === 'action'
         ? systemStep(step, before, members)
         : {
-            ...{ transition: withChoice(step), lane: laneOf(transition), shared: [] },
+            transition: withChoice(step),
+            lane: laneOf(transition),
+            shared: [],
             changes: [...choiceOf(step), ...changesOf(before, changed, transition)],
           };
     return {

@@ -158,7 +158,9 @@ export function headingOf(
   const shows = isPruned ? 'pruned' : isWitness(kind) ? 'witness' : 'violation';
   return {
     format: model.kind === 'system' && model.isAsync ? 'holds-trace/2' : 'holds-trace/1',
-    ...{ spec, variant: variant ?? null, parameters },
+    spec,
+    variant: variant ?? null,
+    parameters,
     ...(Object.keys(replaced).length > 0 && { instead: replaced }),
     property: {
       name,
@@ -212,7 +214,9 @@ export function traceStep(run: Run, index: number, refinement: Refinement | unde
     ...(taken && { sentAt: firstWith(taken, run, index) }),
     ...(lost.length > 0 && {
       lost: lost.map((one) => ({
-        ...{ from: String(one.from), to: String(one.to), message: formOfMessage(one.message) },
+        from: String(one.from),
+        to: String(one.to),
+        message: formOfMessage(one.message),
         sentAt: firstWith(one, run, index),
       })),
     }),

@@ -175,8 +175,13 @@ const combined = (earlier: CheckResult | undefined, result: CheckResult): CheckR
   resultOfRounds(earlier === undefined ? [result] : [earlier, result]);
 
 export const unsearched = (parameters: ParameterValues, seed: number): GuidedProgress => ({
-  ...{ parameters, seed, round: 0 },
-  ...{ rounds: 0, states: 0, seconds: 0, isComplete: false },
+  parameters,
+  seed,
+  round: 0,
+  rounds: 0,
+  states: 0,
+  seconds: 0,
+  isComplete: false,
 });
 
 export const nextSeed = (seed: number): number => (seed + 1) % 2 ** 32;

@@ -19,7 +19,9 @@ type IsValid = (parameters: ParameterValues) => boolean;
 /** The scopes themselves, if their exhaustive search did not finish. The first is the one in which it stopped. */
 export const unfinishedTargets = (scopes: readonly Chosen[]): readonly Target[] =>
   scopes.map(({ scope, set = {}, parameters }, at) => ({
-    ...{ scope, set, parameters },
+    scope,
+    set,
+    parameters,
     rank: at === 0 ? 1 : 2,
   }));
 

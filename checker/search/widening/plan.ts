@@ -142,7 +142,9 @@ function openAbove(
       seen.add(key);
       const result = results.at(parameters);
       all.push({
-        ...{ parameters, isSize, result },
+        parameters,
+        isSize,
+        result,
         // Raising the bounds that choke a larger system counts as part of adding its process.
         ring: ring + (isChokedBelow && !isSize ? 0 : 1),
         expected: Math.max(result?.states ?? 0, lower.states * GROWTH),

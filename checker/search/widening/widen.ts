@@ -83,8 +83,14 @@ export async function widen(
   await schedule.run();
   const { result, seed = options.seed } = schedule.violation ?? {};
   const found = {
-    ...{ scopes, situation, guided: guided.searched, faults: [...schedule.faults] },
-    ...{ seconds: total - budget.left(), resumed, isOutdated: kept?.isOutdated ?? false, seed },
+    scopes,
+    situation,
+    guided: guided.searched,
+    faults: [...schedule.faults],
+    seconds: total - budget.left(),
+    resumed,
+    isOutdated: kept?.isOutdated ?? false,
+    seed,
   };
   const isWanted = result !== undefined && violates(result, wanted);
   if (scopes.isViolated && !isWanted) return { ...found, violated: undefined };
@@ -108,8 +114,10 @@ function plansFor(context: SearchContext, { complete, unfinished }: Scopes, kept
   );
   const situation = {
     scopes: scopes.map((result) => ({ ...searchedOf(result), end: 'complete' }) as const),
-    ...{ raisable, searched: [...(kept?.searched ?? [])] },
-    ...{ earlier: isWithinScopes ? [] : (kept?.earlier ?? []), running: [] },
+    raisable,
+    searched: [...(kept?.searched ?? [])],
+    earlier: isWithinScopes ? [] : (kept?.earlier ?? []),
+    running: [],
   };
   const isValid = (parameters: ParameterValues) =>
     configured(context, { parameters }) !== undefined;

@@ -118,7 +118,9 @@ function takenIn(
   const [, local] = from.locals(role ?? '').find(([id]) => String(id) === self) ?? [];
   const change = { before: local, after: step ? step.after : local };
   return {
-    ...{ name: actionOf(transition), role, sent: sent.map(({ message }) => message) },
+    name: actionOf(transition),
+    role,
+    sent: sent.map(({ message }) => message),
     ...(RUN_FUNCTIONS.includes(kind) && { change }),
   };
 }

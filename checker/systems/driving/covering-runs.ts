@@ -98,7 +98,10 @@ export async function waysToGoals(
   states: number,
 ): Promise<readonly Way[]> {
   const { properties, covered = new Map() } = await check(configuration, {
-    ...{ strategy: 'bfs', seed: 1, symmetry: true, limits: { states } },
+    strategy: 'bfs',
+    seed: 1,
+    symmetry: true,
+    limits: { states },
     covers: goals.of,
   });
   const found = [

@@ -26,9 +26,9 @@ export function callIn({ f, key, value }: HistoryLine): Call {
     throw new Error(`${f} needs a value${f === 'cas' ? ' such as [1, 2]' : ''}`);
   const call = { kind: f, ...(key !== undefined && { key }) };
   if (Array.isArray(value) && f === 'cas')
-    return { ...call, kind: 'compareAndSet', ...{ expected: value[0], value: value[1] } };
-  if (/^(add|fetchAndAdd)$/.test(f)) return { ...call, ...{ amount: value } };
-  return value === undefined || WITHOUT_VALUE.test(f) ? call : { ...call, ...{ value } };
+    return { ...call, kind: 'compareAndSet', expected: value[0], value: value[1] };
+  if (/^(add|fetchAndAdd)$/.test(f)) return { ...call, amount: value };
+  return value === undefined || WITHOUT_VALUE.test(f) ? call : { ...call, value };
 }
 
 const WITH_VALUE = /^(write|put|enqueue|add|fetchAndAdd)$/;

@@ -114,9 +114,14 @@ export class Replay {
     const starts = protocol.processes.map((_, at) => steps.starts(at));
     this.#isUnclear = starts.some(({ length }) => length > 1);
     this.#writers = protocol.processes.map(({ id }, at) => ({
-      ...{ at, id },
+      at,
+      id,
       follower: new Follower(at, steps, this.#projection, mayRepeat),
-      ...{ hasLines: false, first: undefined, last: undefined, mismatches: [], isLost: false },
+      hasLines: false,
+      first: undefined,
+      last: undefined,
+      mismatches: [],
+      isLost: false,
     }));
     this.#byId = new Map(this.#writers.map((one) => [one.id, one]));
     this.#byName = new Map(
@@ -158,7 +163,10 @@ export class Replay {
   end(): Explanation {
     const differences = this.#stuck().map((one) => this.#differenceOf(one));
     const found = {
-      ...{ lines: this.#lines, skipped: this.#skipped, differences, isUnclear: this.#isUnclear },
+      lines: this.#lines,
+      skipped: this.#skipped,
+      differences,
+      isUnclear: this.#isUnclear,
       silent: [...this.#byName].flatMap(([name, { hasLines }]) => (hasLines ? [] : [name])),
       neverShown: [...new Set(this.#writers.flatMap(({ follower }) => follower.neverShown))],
       lost: this.#writers.reduce((sum, { follower }) => sum + follower.arriving.count, 0),

@@ -35,9 +35,15 @@ export function pastOf(
   };
   const isReceived = (sent: Envelope) => past.some(({ received }) => received === sent);
   return {
-    ...{ format: 'holds-trace/1', spec, variant: null, parameters },
+    format: 'holds-trace/1',
+    spec,
+    variant: null,
+    parameters,
     property: {
-      ...{ name: 'the log is a run of the model', kind: 'invariant', shows: 'violation', reason },
+      name: 'the log is a run of the model',
+      kind: 'invariant',
+      shows: 'violation',
+      reason,
     },
     processes: involved.map(name),
     initial: Object.fromEntries(

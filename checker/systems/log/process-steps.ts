@@ -95,7 +95,8 @@ export class ProcessSteps {
       at,
       local: start.next,
       timers: afterTimerChanges(initialTimers(process.role.initialTimers), start.timers),
-      ...{ steps: [], taken: 0 },
+      steps: [],
+      taken: 0,
       sent: sentBy(this.#protocol, process, start),
     }));
   }
@@ -203,7 +204,17 @@ export class ProcessSteps {
       steps: [
         ...steps,
         {
-          ...{ kind, at, line, turn, number, action, received, cause: by, before, after, sent },
+          kind,
+          at,
+          line,
+          turn,
+          number,
+          action,
+          received,
+          cause: by,
+          before,
+          after,
+          sent,
           timers: step.timers,
         },
       ],

@@ -48,8 +48,10 @@ export function snapshotConflict(
 }
 
 const before = (from: number, append: Append | undefined): Before => ({
-  ...{ from, to: append?.by ?? from },
-  ...{ reason: 'appended before', append },
+  from,
+  to: append?.by ?? from,
+  reason: 'appended before',
+  append,
 });
 
 const isAmong = (orders: readonly Before[], { from, reason, append }: Before): boolean =>

@@ -104,7 +104,9 @@ export class ScheduleSearch {
     if (this.stopped !== undefined) return;
     for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {
       const moves = await this.runner.run({
-        ...{ guide: new SavedGuide(schedule), isRecorded: true, isOpen: this.#isOpen },
+        guide: new SavedGuide(schedule),
+        isRecorded: true,
+        isOpen: this.#isOpen,
         mode: { isLogged: true, isSilent: attempt > 0 },
         isExplained: true,
         onDecision: (decision, recording) => {
@@ -127,7 +129,9 @@ export class ScheduleSearch {
   /** Modules load, pools connect and drivers fill their caches in an execution that does not count. */
   async #warmUp(): Promise<void> {
     await this.runner.run({
-      ...{ guide: new SavedGuide([]), isRecorded: true, isOpen: this.#endsAll },
+      guide: new SavedGuide([]),
+      isRecorded: true,
+      isOpen: this.#endsAll,
       mode: { isLogged: true, isSilent: true },
       onDecision: (decision, recording) => {
         this.executions++;
@@ -142,7 +146,9 @@ export class ScheduleSearch {
       const guide = new PrefixGuide(prefix, this.schedules);
       const found = new Map<string, Found>();
       const moves = await this.runner.run({
-        ...{ guide, isRecorded: false, isOpen: (name) => this.#isOpen(name) && !found.has(name) },
+        guide,
+        isRecorded: false,
+        isOpen: (name) => this.#isOpen(name) && !found.has(name),
         mode: { isLogged: this.#hasServers, isSilent: true, choices: this.choices },
         onDecision: (decision, recording) => {
           found.set(decision.name, { decision, recording, last: guide.last });
@@ -167,7 +173,8 @@ export class ScheduleSearch {
     if ([...all.keys()].some(this.#endsAll)) return this.#decide(decision, recording);
     for (let attempt = 1; !this.decided.has(name); attempt++) {
       const moves = await this.runner.run({
-        ...{ guide: new PrefixGuide(last), isRecorded: true },
+        guide: new PrefixGuide(last),
+        isRecorded: true,
         mode: { isLogged: true, isSilent: true },
         isExplained: decision.kind !== 'reachable',
         isOpen: (other) => other === name || (decision.hasThrown === true && this.#isOpen(other)),
@@ -209,8 +216,13 @@ export class ScheduleSearch {
   #showProgress(seconds: number): void {
     const { executions, steps, depth, schedules } = this;
     this.#options.onProgress?.({
-      ...{ seconds, states: executions, transitions: steps, depth, megabytes: 0 },
-      ...{ frontier: schedules.size, completedCost: schedules.completedCost },
+      seconds,
+      states: executions,
+      transitions: steps,
+      depth,
+      megabytes: 0,
+      frontier: schedules.size,
+      completedCost: schedules.completedCost,
     });
   }
 }

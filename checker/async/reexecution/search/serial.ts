@@ -92,7 +92,8 @@ export class SerialOutcomes {
     if (this.#allowed.has(textOf(actual))) return undefined;
     const names = (form: Json) => Object.keys(Object(form)).sort().join();
     const [nearest] = Array.from(this.#allowed.values(), ({ order, form }) => ({
-      ...{ order, all: differences(actual, form) },
+      order,
+      all: differences(actual, form),
       hasOtherTasks: Number(names(form) !== names(actual)),
     })).sort((a, b) => a.hasOtherTasks - b.hasOtherTasks || a.all.length - b.all.length);
     if (nearest === undefined) return undefined;

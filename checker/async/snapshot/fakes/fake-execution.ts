@@ -75,7 +75,11 @@ class FakeExecution {
     const isSame = now.text === textBefore && areSame(before, now);
     const { slept, hasReadDate } = this.runtime.host;
     return {
-      ...{ sleeps, slept, actsFirst, hasReadDate, isSynchronous: this.#isSynchronous },
+      sleeps,
+      slept,
+      actsFirst,
+      hasReadDate,
+      isSynchronous: this.#isSynchronous,
       returnsPromise: this.#returnsPromise,
       outcome: ending && this.#outcomeOf(place, ending, now),
       next: isSame || !ending ? undefined : this.#next(state, event, circumstances, now),

@@ -23,14 +23,20 @@ export function transitionSystem(
     [UNSHOWN, { time: 0 }],
   ]);
   return {
-    ...{ kind: 'system', name, initial: [initial], isAsync: true },
+    kind: 'system',
+    name,
+    initial: [initial],
+    isAsync: true,
     actions: [
       ...processes.flatMap((actor) => actionsOf(actor, processes, settings)),
       ...timers.map(timerAction),
     ],
     monitor: (tests) => new TaskMonitor(processes, settings, tests),
     findings: () => timers.flatMap((one) => one.findings()),
-    ...{ symmetricValues: [], roles: {}, processes: [], history: undefined },
+    symmetricValues: [],
+    roles: {},
+    processes: [],
+    history: undefined,
   };
 }
 
@@ -56,7 +62,9 @@ function actionOf(
   steps: (state: State) => readonly Step[],
 ): SystemAction {
   return {
-    ...{ name, member, checksItself: true },
+    name,
+    member,
+    checksItself: true,
     act: (state) => steps(state).map(({ changes }) => changes),
     choices: (state) =>
       steps(state).map((step) => ({ ...step, member: undefined, words: step.words() })),

@@ -160,7 +160,10 @@ function self(this: object): object {
 
 /** A fake with pending timers is replayed, so only the handles of timers that are over are ever restored. */
 const SPENT_TIMER = {
-  ...{ ref: self, unref: self, close: self, hasRef: () => false },
+  ref: self,
+  unref: self,
+  close: self,
+  hasRef: () => false,
   refresh: () =>
     refuse(
       'a fake calls refresh() on a timer that is over, which Holds cannot restore. Call setTimeout again instead.',

@@ -58,7 +58,7 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
           </button>
         )}
         <Steps walk={walk} go={go} />
-        {replayed && <SaveTrace {...{ replayed, walk }} />}
+        {replayed && <SaveTrace replayed={replayed} walk={walk} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
       {outdated && <p class={outdated === WAITING ? 'message' : 'message violated'}>{outdated}</p>}

@@ -84,7 +84,9 @@ export const suiteOfCheck = (answer: Answer, places: Places | undefined): Suite 
     const [state, message = ''] = judged(property, answer);
     const { name } = property;
     return {
-      ...{ name: visible(name), state, message: visibleLines(message) },
+      name: visible(name),
+      state,
+      message: visibleLines(message),
       trace: state === 'failed' ? answer.traceOf(property) : undefined,
       place: places?.ofProperty(name),
     };
@@ -112,7 +114,9 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
 export const suiteOfFault = ({ file, message, ...subject }: Fault): Suite => ({
   name: visible(subjectOf(subject)),
   verdict: 'NOT CHECKED',
-  ...{ seconds: 0, states: 0, places: undefined },
+  seconds: 0,
+  states: 0,
+  places: undefined,
   cases: [
     {
       name: 'can be checked',
@@ -127,7 +131,9 @@ export const suiteOfFault = ({ file, message, ...subject }: Fault): Suite => ({
 export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   name: 'generated files',
   verdict: files.every(isCurrent) ? 'CURRENT' : 'OUTDATED',
-  ...{ seconds: 0, states: 0, places: undefined },
+  seconds: 0,
+  states: 0,
+  places: undefined,
   cases: files.map((file) => ({
     name: file.path,
     state: isCurrent(file) ? 'passed' : 'failed',

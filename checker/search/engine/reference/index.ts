@@ -67,7 +67,14 @@ export const referenceEngine: Engine = {
       return { kind: complete ? 'nothing' : 'undecided' };
     };
     return {
-      ...{ symmetry: false, workers: 1, complete, stopped, states, transitions, depth, cuts },
+      symmetry: false,
+      workers: 1,
+      complete,
+      stopped,
+      states,
+      transitions,
+      depth,
+      cuts,
       whyUnreduced: 'the reference engine does not use it',
       ...(failure && { failure }),
       samples: failure || search.current === undefined ? [] : [pathOf(search.current)],

@@ -37,7 +37,8 @@ export function comparison(difference: Difference): readonly string[] {
   const whose = {
     unsent: 'the closest sent message has',
     sends: 'the model sends',
-    ...{ before: 'the model has', after: 'the model has' },
+    before: 'the model has',
+    after: 'the model has',
   }[part];
   return places.map(({ place, trace, model }) => {
     const [logged, expected] = [trace, model].map((one) => (one === 'missing' ? 'no value' : one));

@@ -122,7 +122,10 @@ export class Database {
     });
     const begun = {
       ...session,
-      ...{ isAborted: false, waitsFor: null, tables: Object.fromEntries(tables), overlapping: [] },
+      isAborted: false,
+      waitsFor: null,
+      tables: Object.fromEntries(tables),
+      overlapping: [],
     };
     this.#open = [...this.#open, begun];
     return begun;

@@ -195,8 +195,14 @@ export class DiskSearch {
     const { depth, levels, found, samples, expander } = this.search;
     this.#calls.store(this.#folder.file('calls'));
     const checkpoint: Checkpoint = {
-      ...{ states: this.#stored, at, end, depth, levels, layout: this.#layout },
-      ...{ unreduced: expander.unreduced, transitions: expander.transitions },
+      states: this.#stored,
+      at,
+      end,
+      depth,
+      levels,
+      layout: this.#layout,
+      unreduced: expander.unreduced,
+      transitions: expander.transitions,
       taken: Array.from(expander.taken(), (times) => times ?? 0),
       cuts: [...expander.pruned],
       found: found.map(({ property, indexPath, step }) => ({
@@ -265,7 +271,8 @@ export class DiskSearch {
   get figures(): Pick<Exploration, 'bytesPerState' | 'restored' | 'lacking' | 'isOutdated'> {
     const { restored, stopped } = this.search;
     return {
-      ...{ restored, isOutdated: this.#folder.isOutdated },
+      restored,
+      isOutdated: this.#folder.isOutdated,
       bytesPerState: FINGERPRINT_BYTES + PARENT_BYTES,
       ...(stopped === 'memory' && {
         lacking: { states: this.savedStates, megabytes: megabytesToResume() },

@@ -166,7 +166,10 @@ export class Folder {
     this.requireLock();
     for (const name of names) this.file(name).sync();
     const manifest: Manifest = {
-      ...{ question: this.#inputs, holds: this.#holds, readings: readingsSoFar(), progress },
+      question: this.#inputs,
+      holds: this.#holds,
+      readings: readingsSoFar(),
+      progress,
       files: Object.fromEntries(names.map((name) => [name, this.file(name).written])),
     };
     const text = JSON.stringify(manifest);

@@ -72,7 +72,10 @@ export class Lock {
       }
       const name = `process-${1 + Math.max(0, ...names.map(numberIn))}`;
       const text = JSON.stringify({
-        ...{ host: hostname(), pid: process.pid, pids: pidNamespace(), since: Date.now() },
+        host: hostname(),
+        pid: process.pid,
+        pids: pidNamespace(),
+        since: Date.now(),
       } satisfies Owner);
       // If several processes take over at once, only one of them succeeds in creating the file.
       if (isCreated(join(folder, name), text)) return new Lock(folder, name, text);

@@ -23,8 +23,11 @@ export class Episodes implements OpenStates {
     if (first === undefined) throw new Error('a round has no episode');
     const { compiled } = search;
     this.#shared = {
-      ...{ search, records: new StateRecords(compiled), causes: new StepCauses(compiled.labels) },
-      ...{ extractors: featureExtractors(), random: randomNumbers(seed) },
+      search,
+      records: new StateRecords(compiled),
+      causes: new StepCauses(compiled.labels),
+      extractors: featureExtractors(),
+      random: randomNumbers(seed),
     };
     this.#later = later;
     this.#current = new RarestFirst(this.#shared, first.heuristic);

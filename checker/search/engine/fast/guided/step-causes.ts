@@ -8,12 +8,26 @@ import type { StepLabels } from '../steps/step-labels.ts';
 export type Cause = 'input' | 'consequence' | 'action' | 'crash' | 'fault';
 
 const CAUSES: Readonly<Record<Transition['kind'], Cause>> = {
-  ...{ act: 'input', timer: 'input', lie: 'input', action: 'action', crash: 'crash' },
-  ...{ loss: 'fault', duplication: 'fault', pause: 'fault', partition: 'fault' },
-  ...{ jump: 'fault', drift: 'fault', byzantine: 'fault', late: 'fault' },
-  ...{ deliver: 'consequence', discard: 'consequence', restart: 'consequence' },
-  ...{ resume: 'consequence', heal: 'consequence' },
-  ...{ tick: 'consequence', 'clock tick': 'consequence' },
+  act: 'input',
+  timer: 'input',
+  lie: 'input',
+  action: 'action',
+  crash: 'crash',
+  loss: 'fault',
+  duplication: 'fault',
+  pause: 'fault',
+  partition: 'fault',
+  jump: 'fault',
+  drift: 'fault',
+  byzantine: 'fault',
+  late: 'fault',
+  deliver: 'consequence',
+  discard: 'consequence',
+  restart: 'consequence',
+  resume: 'consequence',
+  heal: 'consequence',
+  tick: 'consequence',
+  'clock tick': 'consequence',
 };
 
 /** The cause of a step, the id of the process that takes it, and the id of the sender of its message. */

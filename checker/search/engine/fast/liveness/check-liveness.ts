@@ -72,8 +72,11 @@ async function checkAfterAbort(
   const lastWork = isInterrupted ? beginLastWork() : undefined;
   let isOver = false;
   const check: Stoppable = {
-    ...{ isJudging: true, states, transitions: search.transitions },
-    ...{ depth: search.depth, frontier: search.frontier },
+    isJudging: true,
+    states,
+    transitions: search.transitions,
+    depth: search.depth,
+    frontier: search.frontier,
     stop: () => {
       isOver = true;
     },

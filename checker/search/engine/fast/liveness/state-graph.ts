@@ -33,7 +33,9 @@ export function* stateGraph(
   for (let state = 0; state < size; state++)
     starts[state + 1] = Math.max(starts[state]!, starts[state + 1]!);
   return {
-    ...{ size, starts, ...edges.ints },
+    size,
+    starts,
+    ...edges.ints,
     roots: Int32Array.from(new Set(roots.filter((root) => root >= 0))),
   };
 }

@@ -298,7 +298,9 @@ export class LocalTransitions {
     for (const { envelopes } of batches) sent += this.#values.batches.tupleOf(envelopes).length;
     return {
       label: this.#labels.add(action, describe, {
-        ...{ decides, message, failure },
+        decides,
+        message,
+        failure,
         ...(this.#labels.covered && { taken: this.#taken(process, before, local, batches) }),
       }),
       local,

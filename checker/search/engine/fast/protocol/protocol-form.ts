@@ -28,7 +28,11 @@ export function protocolFormOf(parts: Decoders, state: Int32Array): StateForm {
       const { is: condition, timers, ahead, clock } = values.conditionOf(id(process));
       const inbox = values.inboxes.envelopesOf(id(components.inboxOf(process)));
       return {
-        ...{ local: values.local(id(process)), condition, timers, ahead, clock },
+        local: values.local(id(process)),
+        condition,
+        timers,
+        ahead,
+        clock,
         inbox: inbox.map((envelope) => ({
           from: values.process(values.senderOf(envelope)).id,
           to,

@@ -114,7 +114,9 @@ export const reductionsOf = <Shift extends Normalisation>(
     symmetry === undefined && normalisation === undefined
       ? undefined
       : new Representatives({
-          ...{ symmetry, normalisation, isShifting },
+          symmetry,
+          normalisation,
+          isShifting,
           windows: windowsOf(configuration),
           keepsSteps: configuration.properties.some(({ predicate }) => predicate.over === 'states'),
         }),

@@ -31,7 +31,10 @@ export function permutedStates(
   const { states } = symmetry;
   const { width } = states.layout;
   return {
-    ...{ transforms: symmetry, components, width, describe },
+    transforms: symmetry,
+    components,
+    width,
+    describe,
     imageOf: (state, transform, into) => states.imageOf(state, transform, into),
     sourceOf: (transform, component) =>
       component < width
@@ -46,7 +49,10 @@ export const shiftedStates = (
   components: Components,
   describe: TransformedStates['describe'],
 ): TransformedStates => ({
-  ...{ transforms: shift, components, width: shift.states.width, describe },
+  transforms: shift,
+  components,
+  width: shift.states.width,
+  describe,
   imageOf: (state, transform, into) => shift.states.imageOf(state, transform, into),
   sourceOf: (_, component) => component,
 });

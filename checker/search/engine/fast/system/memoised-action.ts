@@ -88,7 +88,8 @@ function memoisedParts(
   );
   const roots = each === undefined ? [action.act] : [each.members, each.act];
   const called: Called<Alternatives> = {
-    ...{ place, checksItself },
+    place,
+    checksItself,
     canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [member, ...replacements]),
     keyOf: (all) => [all.length, ...all.map(String).sort()].join(';'),
     textOf: (all) =>
