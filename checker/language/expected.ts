@@ -1,3 +1,5 @@
+/** Validators for the arguments of the API. */
+
 import { inWords, ModelError } from './errors.ts';
 import { unknownName } from './nearest.ts';
 import { isLiteral } from './values/flaws.ts';
@@ -9,9 +11,9 @@ import { isLiteral } from './values/flaws.ts';
 export type Expected = (value: unknown, place: string) => string | undefined;
 
 /**
- * Refuses arguments that are not as expected.
- * @param where the function of the API, with a name that its caller knows: `invariant "one leader"`
- * @param expected by the name of each argument
+ * Validates the arguments of a function of the API.
+ * @param where the function, with a name that its caller knows: `invariant "one leader"`
+ * @param expected a validator for each argument, by name
  * @throws ModelError with the place, the value and what it must be
  */
 export function refuseUnlike<Name extends string>(
@@ -25,7 +27,7 @@ export function refuseUnlike<Name extends string>(
   }
 }
 
-/** @param words what the value must be: `a function` */
+/** @param description what the value must be: `a function` */
 export const a =
   (words: string, accepts: (value: unknown) => boolean): Expected =>
   (value, place) =>
