@@ -1,5 +1,13 @@
 import { ModelError } from '../language/errors.ts';
-import { a, aText, fields, isObject, named, optional, refuseUnlike } from '../language/expected.ts';
+import {
+  a,
+  aString,
+  fields,
+  isObject,
+  named,
+  optional,
+  validateArguments,
+} from '../language/expected.ts';
 import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
 import type { System } from '../language/model/system.ts';
 import { UNSHOWN } from '../language/values/shape.ts';
@@ -68,7 +76,7 @@ export function inEveryOrder<
   definition: Definition<World, Results, D>,
 ): System<View<World, Results>, ParametersAndBounds<D>, NoRules>;
 export function inEveryOrder(definition: Erased): ErasedSystem {
-  refuseUnlike('inEveryOrder', { definition: DEFINITION }, { definition });
+  validateArguments('inEveryOrder', { definition: DEFINITION }, { definition });
   const { name, world } = definition;
   const hasServers = typeof world !== 'function' && consistsOfServers(name, world);
   const isLive = hasServers || typeof world === 'function';
@@ -205,7 +213,7 @@ const MEMBERS = named(
 );
 
 const DEFINITION = fields({
-  name: aText,
+  name: aString,
   parameters: optional(named(() => undefined)),
   world: (value, place) => (typeof value === 'function' ? undefined : MEMBERS(value, place)),
   runs: named(a('an async function', (value) => typeof value === 'function')),

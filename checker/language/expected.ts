@@ -8,7 +8,7 @@ import { isLiteral } from './values/flaws.ts';
  * What a value given to the API must be: returns what is wrong with it, with its place, or undefined. The compiler finds the same
  * mistakes, but models also run without it, and a wrong argument may make a property hold.
  */
-export type Expected = (value: unknown, place: string) => string | undefined;
+export type Validator = (value: unknown, place: string) => string | undefined;
 
 /**
  * Validates the arguments of a function of the API.
@@ -16,30 +16,30 @@ export type Expected = (value: unknown, place: string) => string | undefined;
  * @param expected a validator for each argument, by name
  * @throws ModelError with the place, the value and what it must be
  */
-export function refuseUnlike<Name extends string>(
+export function validateArguments<Name extends string>(
   where: string,
-  expected: Readonly<Record<Name, Expected>>,
-  given: Readonly<Record<Name, unknown>>,
+  expected: Readonly<Record<Name, Validator>>,
+  values: Readonly<Record<Name, unknown>>,
 ): void {
   for (const name of Object.keys(expected) as Name[]) {
-    const wrong = expected[name](given[name], name);
-    if (wrong !== undefined) throw new ModelError(`${where}: ${wrong}`);
+    const problem = expected[name](values[name], name);
+    if (problem !== undefined) throw new ModelError(`${where}: ${problem}`);
   }
 }
 
 /** @param description what the value must be: `a function` */
 export const a =
-  (words: string, accepts: (value: unknown) => boolean): Expected =>
+  (description: string, accepts: (value: unknown) => boolean): Validator =>
   (value, place) =>
-    accepts(value) ? undefined : `${place} is ${inWords(value)}; it must be ${words}.`;
+    accepts(value) ? undefined : `${place} is ${inWords(value)}; it must be ${description}.`;
 
 /** The arguments behind those that a function takes: a second predicate, say, would have no effect. */
-export const noMore: Expected = (others) =>
+export const noMore: Validator = (others) =>
   Array.isArray(others) && others.length > 0
     ? `there is an extra argument: ${inWords(others[0])}. It would be ignored, so remove it.`
     : undefined;
 
-export const aText = a('a string', (value) => typeof value === 'string');
+export const aString = a('a string', (value) => typeof value === 'string');
 export const aNumber = a('a number', (value) => typeof value === 'number');
 export const aBoolean = a('true or false', (value) => typeof value === 'boolean');
 export const aFunction = a('a function', (value) => typeof value === 'function');
@@ -50,7 +50,7 @@ export const aFunction = a('a function', (value) => typeof value === 'function')
  * @param remedy a sentence that says what to write, without its full stop
  */
 export const returning =
-  (remedy: string): Expected =>
+  (remedy: string): Validator =>
   (value, place) =>
     aFunction(value, place) ??
     (lacksReturn(String(value))
@@ -73,47 +73,47 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null;
 
 /** An object made by one of the functions of the API, which are named in `makers`. */
-export const madeBy = (makers: string, ...fields: readonly string[]): Expected =>
+export const madeBy = (makers: string, ...fields: readonly string[]): Validator =>
   a(
     `created with ${makers}`,
     (value) => isObject(value) && fields.every((field) => field in value),
   );
 
 export const optional =
-  (expected: Expected): Expected =>
+  (expected: Validator): Validator =>
   (value, place) =>
     value === undefined ? undefined : expected(value, place);
 
-/** @param words for a value that none accepts */
-export const either = (words: string, ...all: readonly Expected[]): Expected =>
-  a(words, (value) => all.some((expected) => expected(value, '') === undefined));
+/** @param description for a value that none accepts */
+export const either = (description: string, ...all: readonly Validator[]): Validator =>
+  a(description, (value) => all.some((expected) => expected(value, '') === undefined));
 
 export const listOf =
-  (item: Expected): Expected =>
+  (item: Validator): Validator =>
   (value, place) =>
     Array.isArray(value)
-      ? firstOf(value, (one, at) => item(one, `${place}[${at}]`))
+      ? firstProblem(value, (one, at) => item(one, `${place}[${at}]`))
       : a('an array', () => false)(value, place);
 
 /** An object with any names, whose values are all alike. */
 export const named =
-  (member: Expected): Expected =>
+  (member: Validator): Validator =>
   (value, place) =>
     aPlainObject(value, place) ??
-    firstOf(Object.entries(Object(value)), ([name, one]) => member(one, `${place}.${name}`));
+    firstProblem(Object.entries(Object(value)), ([name, one]) => member(one, `${place}.${name}`));
 
 /** An object with these fields, and any others. */
 export const having =
-  (known: Readonly<Record<string, Expected>>): Expected =>
+  (known: Readonly<Record<string, Validator>>): Validator =>
   (value, place) =>
     aPlainObject(value, place) ??
-    firstOf(Object.entries(known), ([name, field]) =>
+    firstProblem(Object.entries(known), ([name, field]) =>
       field(Reflect.get(Object(value), name), `${place}.${name}`),
     );
 
 /** An object with these fields and no others. */
 export const fields =
-  (known: Readonly<Record<string, Expected>>): Expected =>
+  (known: Readonly<Record<string, Validator>>): Validator =>
   (value, place) => {
     const stray = Object.keys(Object(value)).find((name) => !Object.hasOwn(known, name));
     return (
@@ -128,13 +128,13 @@ const aPlainObject = a(
   (value) => isObject(value) && isLiteral(value),
 );
 
-function firstOf<Item>(
+function firstProblem<Item>(
   items: readonly Item[],
-  wrongIn: (item: Item, at: number) => string | undefined,
+  problemIn: (item: Item, at: number) => string | undefined,
 ): string | undefined {
   for (const [at, item] of items.entries()) {
-    const wrong = wrongIn(item, at);
-    if (wrong !== undefined) return wrong;
+    const problem = problemIn(item, at);
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }

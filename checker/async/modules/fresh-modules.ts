@@ -1,6 +1,6 @@
 import type { SourceMap } from 'node:module';
 import { ModelError } from '../../language/errors.ts';
-import { a, isObject, named, refuseUnlike } from '../../language/expected.ts';
+import { a, isObject, named, validateArguments } from '../../language/expected.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { useSourceMapOf } from '../../language/findings/stack.ts';
 import { outsideOfCode, refusing } from '../runtime/runtime.ts';
@@ -29,7 +29,7 @@ type Start = (instead: Modules) => unknown;
  * @param instead the exports that replace some of the imported modules, by package name or by path relative to `url`
  */
 export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports {
-  refuseUnlike('freshModules', FRESH_MODULES, { url, instead });
+  validateArguments('freshModules', FRESH_MODULES, { url, instead });
   const names = Object.keys(instead);
   const key = [url.href, ...names].join('\n');
   const start =

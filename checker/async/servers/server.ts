@@ -1,4 +1,4 @@
-import { aFunction, fields, optional, refuseUnlike } from '../../language/expected.ts';
+import { aFunction, fields, optional, validateArguments } from '../../language/expected.ts';
 import type { Actor, Scheduler, Servers } from './contract.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
@@ -34,7 +34,7 @@ export function postgres<View = Tables>(
   url: string | undefined,
   options: PostgresOptions = {},
 ): Server<View> {
-  refuseUnlike('postgres', { options: fields({ reset: optional(aFunction) }) }, { options });
+  validateArguments('postgres', { options: fields({ reset: optional(aFunction) }) }, { options });
   watchSockets();
   return { [SERVER]: () => ({ kind: 'postgres', url, reset: options.reset }) };
 }

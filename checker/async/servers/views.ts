@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { aText, refuseUnlike } from '../../language/expected.ts';
+import { aString, validateArguments } from '../../language/expected.ts';
 
 /** The committed rows of each table. */
 export type Tables = Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>>;
@@ -45,7 +45,7 @@ export const detailsOf = (view: unknown): Details => Reflect.get(Object(view), D
 
 /** In a property, returns the details of a key of a real Redis database, or undefined if the key does not exist. */
 export function keyDetails(view: object, key: string): KeyDetails | undefined {
-  refuseUnlike('keyDetails', { key: aText }, { key });
+  validateArguments('keyDetails', { key: aString }, { key });
   const { keys } = detailsOf(view);
   if (keys !== undefined) return keys.get(key);
   throw new ModelError(

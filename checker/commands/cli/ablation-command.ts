@@ -12,7 +12,7 @@ import {
   largerHeading,
   largerLine,
 } from '../../output/report/ablation.ts';
-import type { Fault } from '../../output/report/fault.ts';
+import type { CheckError } from '../../output/report/fault.ts';
 import { duration } from '../../output/report/figures.ts';
 import { failureToShow, missingWitnesses } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';
@@ -55,8 +55,8 @@ export async function runAblation(
   const { specs: chosen, faults: notLoaded } = specsFor(all, request.spec);
   const seconds = secondsFromNow();
   const rows: Row[] = [];
-  const faults: Fault[] = [];
-  const fail = (fault: Fault) => {
+  const faults: CheckError[] = [];
+  const fail = (fault: CheckError) => {
     faults.push(fault);
     io.err.write(`${fault.message}\n`);
   };

@@ -4,7 +4,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { jsonText, visibleLines } from '../../language/values/visible.ts';
 import { reportPage } from '../../output/explorer/report-page.ts';
 import { suiteOfFault } from '../../output/render/formats/suite.ts';
-import { errorText, type Fault, faultReport, jsonFault } from '../../output/report/fault.ts';
+import { type CheckError, errorText, faultReport, jsonFault } from '../../output/report/fault.ts';
 import { duration } from '../../output/report/figures.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';
@@ -52,8 +52,8 @@ export async function runCheck(
   const { io } = tools;
   const seconds = secondsFromNow();
   const done: Finished[] = [];
-  const faults: Fault[] = [];
-  const fail = (fault: Fault) => {
+  const faults: CheckError[] = [];
+  const fail = (fault: CheckError) => {
     faults.push(fault);
     io.err.write(errorText(fault, io.err.isTerminal));
     if (request.format === 'json') io.out.write(textOfFault(fault, 'json'));
@@ -112,7 +112,7 @@ interface Saved {
 const savedTraceOf = ({ from: file }: CheckRequest, { files }: Io): Saved | undefined =>
   file === undefined ? undefined : { file, trace: namingSource(file, () => traceIn(file, files)) };
 
-const textOfFault = (fault: Fault, format: Format): string =>
+const textOfFault = (fault: CheckError, format: Format): string =>
   format === 'json' ? jsonText(jsonFault(fault)) : faultReport(fault, paintFor(false));
 
 /**

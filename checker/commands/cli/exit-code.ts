@@ -1,7 +1,7 @@
 import { LimitReached, ModelError, messageWithStack, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { Fault } from '../../output/report/fault.ts';
-import { type Answer, expectationOf, failsStrictly } from '../../output/report/outcome.ts';
+import type { CheckError } from '../../output/report/fault.ts';
+import { type CheckReport, expectationOf, failsStrictly } from '../../output/report/outcome.ts';
 
 /** The exit codes of all commands. */
 export const EXIT = {
@@ -23,7 +23,7 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
  * The exit code of a single check. The expected violation of a variant gives 1, too. A missing witness gives 1 only if all settings are as
  * declared: with others it may be out of reach.
  */
-export function exitCodeOf(answer: Answer): ExitCode {
+export function exitCodeOf(answer: CheckReport): ExitCode {
   if (answer.result.stopped === 'interrupted') return EXIT.interrupted;
   const expectation = expectationOf(answer);
   if (expectation === 'undecided') return EXIT.inconclusive;
@@ -33,7 +33,7 @@ export function exitCodeOf(answer: Answer): ExitCode {
 }
 
 /** What an error means for the check of a spec, or of a variant of it. */
-export function faultOf(error: unknown, spec?: Spec, variant?: string): Fault {
+export function faultOf(error: unknown, spec?: Spec, variant?: string): CheckError {
   const of = { spec: spec?.name ?? '', variant, file: spec?.file };
   if (error instanceof LimitReached) return { ...of, kind: 'limit', message: error.message };
   if (error instanceof UsageError || error instanceof ModelError)
@@ -47,7 +47,7 @@ export function faultOf(error: unknown, spec?: Spec, variant?: string): Fault {
  * The exit code of a command that could not check everything.
  * @param rest the exit code of what it could check
  */
-export function exitCodeWith(faults: readonly Fault[], rest: ExitCode): ExitCode {
+export function exitCodeWith(faults: readonly CheckError[], rest: ExitCode): ExitCode {
   const kinds = faults.map(({ kind }) => kind);
   if (rest === EXIT.interrupted) return rest;
   if (kinds.includes('bug')) return EXIT.bug;

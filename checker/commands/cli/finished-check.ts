@@ -16,7 +16,7 @@ import {
 } from '../../output/report/beyond.ts';
 import { jsonReport } from '../../output/report/json.ts';
 import { folded } from '../../output/report/layout.ts';
-import { type Answer, failureToShow } from '../../output/report/outcome.ts';
+import { type CheckReport, failureToShow } from '../../output/report/outcome.ts';
 import { type Paint, paintFor } from '../../output/report/paint.ts';
 import { type Shown, savedTrace, terminalReport } from '../../output/report/terminal.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
@@ -40,7 +40,7 @@ export interface Finished {
   readonly spec: Spec;
   /** One for each chosen scope. */
   readonly configurations: readonly Configuration[];
-  readonly answer: Answer;
+  readonly answer: CheckReport;
   /** The counterexamples or the witness that are shown. The first is that of `failureToShow`. */
   readonly traces: readonly Trace[];
   readonly code: ExitCode;
@@ -108,7 +108,7 @@ export function suitesOf(one: Finished, { files }: Io): readonly Suite[] {
 export async function finished(
   spec: Spec,
   configurations: readonly Configuration[],
-  timed: Answer,
+  timed: CheckReport,
   request: CheckRequest,
   tools: Tools,
 ): Promise<Finished> {
@@ -153,7 +153,7 @@ export async function finished(
 
 /** An execution that shows why a complete search has left a liveness property undecided, if it has. */
 async function prunedOf(
-  { result, limits }: Answer,
+  { result, limits }: CheckReport,
   configurations: readonly Configuration[],
   io: Io,
 ): Promise<Pruned | undefined> {
@@ -223,7 +223,7 @@ export async function saveTraces(
 }
 
 /** The witness that `--show` names. @throws UsageError if no reached witness has the name */
-function shown({ result }: Answer, name: string | undefined): PropertyResult | undefined {
+function shown({ result }: CheckReport, name: string | undefined): PropertyResult | undefined {
   if (name === undefined) return undefined;
   const witnesses = result.properties.filter(({ status }) => status === 'reached');
   const property = witnesses.find((one) => one.name === name);

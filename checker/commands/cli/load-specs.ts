@@ -4,7 +4,7 @@ import { userFrames } from '../../language/findings/stack.ts';
 import { unknownName } from '../../language/nearest.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { specsIn } from '../../language/spec/specs-in.ts';
-import type { Fault } from '../../output/report/fault.ts';
+import type { CheckError } from '../../output/report/fault.ts';
 import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 
 /** Modules with specs by the names of their files. Each function loads one, and returns its exports. */
@@ -17,7 +17,7 @@ export type Specs = readonly Spec[] | (() => Promise<readonly Spec[]>) | Modules
 export interface Loaded {
   readonly specs: readonly Spec[];
   readonly modules: readonly object[];
-  readonly faults: readonly Fault[];
+  readonly faults: readonly CheckError[];
 }
 
 /**
@@ -42,7 +42,7 @@ const isList = (specs: Specs): specs is readonly Spec[] => Array.isArray(specs);
 
 async function loadedEach(modules: Modules): Promise<Loaded> {
   const exported: Record<string, object> = {};
-  const faults: Fault[] = [];
+  const faults: CheckError[] = [];
   for (const [file, load] of Object.entries(modules)) {
     const outer = beginCall(`the loading of ${file}`);
     try {
@@ -97,7 +97,7 @@ export const lateFailure = (error: unknown): string | undefined =>
     : `${[...busy].join(' or ')} started a background operation, such as a connection, when it was loaded, and that operation has now failed: ${saidBy(error)}\nNo further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.`;
 
 /** Leaves out specs with the same name, because only the first would be found by it. */
-function withoutNamesakes(specs: readonly Spec[], faults: readonly Fault[]): Loaded {
+function withoutNamesakes(specs: readonly Spec[], faults: readonly CheckError[]): Loaded {
   const names = specs.map(({ name }) => name);
   const shared = new Set(names.filter((name, at) => names.indexOf(name) !== at));
   return {
@@ -115,7 +115,7 @@ function withoutNamesakes(specs: readonly Spec[], faults: readonly Fault[]): Loa
   };
 }
 
-function sharedName(name: string, namesakes: readonly Spec[]): Fault {
+function sharedName(name: string, namesakes: readonly Spec[]): CheckError {
   const files = [...new Set(namesakes.flatMap(({ file }) => file ?? []))];
   const number = namesakes.length === 2 ? 'two' : namesakes.length;
   const where = files.length === 0 ? '' : ` (in ${files.join(' and ')})`;

@@ -7,7 +7,7 @@ import {
   type Variant,
   type VariantSearch,
 } from '../../language/spec/variant.ts';
-import { type Answer, failed, failureToShow } from '../../output/report/outcome.ts';
+import { type CheckReport, failed, failureToShow } from '../../output/report/outcome.ts';
 import type { check } from '../../search/check.ts';
 import { checkScopes, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
@@ -65,7 +65,7 @@ export async function searchScopes(
   { io, check, lanes }: Tools,
   signal: AbortSignal,
   prefix = '',
-): Promise<Answer> {
+): Promise<CheckReport> {
   const { engine, symmetry, queue, disk, keepGoing } = request;
   const { strategy, seed, declaredLimit } = chosenSearch(request, configurations[0]?.search);
   const { workers = queue === undefined ? io.cores : 1 } = request;
@@ -201,7 +201,7 @@ const CONTROL_STATES = 20_000;
  */
 export async function failsAnyway(
   spec: Spec,
-  answer: Answer,
+  answer: CheckReport,
   request: SearchRequest,
   tools: Tools,
   signal: AbortSignal,

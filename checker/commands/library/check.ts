@@ -3,14 +3,14 @@ import { UsageError } from '../../language/errors.ts';
 import {
   a,
   aNumber,
-  aText,
+  aString,
   either,
   fields,
   isObject,
   listOf,
   named,
   optional,
-  refuseUnlike,
+  validateArguments,
 } from '../../language/expected.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -149,8 +149,8 @@ const LIMIT = optional(aNumber);
 const EXPECTED = {
   spec: a('created with spec', isSpec),
   options: fields({
-    variant: optional(aText),
-    scope: optional(aText),
+    variant: optional(aString),
+    scope: optional(aString),
     set: optional(named(() => undefined)),
     strategy: optional(
       a("'bfs', 'guided', 'dfs' or 'random'", (name) => Object.hasOwn(STRATEGIES, String(name))),
@@ -159,11 +159,11 @@ const EXPECTED = {
       a("'auto', 'fast' or 'reference'", (name) => ENGINES.some((one) => one === name)),
     ),
     seed: optional(a('a whole number', Number.isInteger)),
-    from: optional(either('the path of a trace file, or a trace', aText, a('a trace', isObject))),
+    from: optional(either('the path of a trace file, or a trace', aString, a('a trace', isObject))),
     symmetry: optional(
       a("'on', 'off' or 'prove'", (mode) => Object.hasOwn(SYMMETRY, String(mode))),
     ),
-    schedule: optional(listOf(aText)),
+    schedule: optional(listOf(aString)),
     limits: optional(fields({ states: LIMIT, depth: LIMIT, seconds: LIMIT, megabytes: LIMIT })),
   }),
 };
@@ -181,7 +181,7 @@ const EXPECTED = {
 export async function check(spec: Spec, options: CheckOptions = {}): Promise<Checked> {
   if (process.versions['bun'] !== undefined)
     throw new UsageError('Holds does not support Bun. Run this test with Node.js.');
-  refuseUnlike('check', EXPECTED, { spec, options });
+  validateArguments('check', EXPECTED, { spec, options });
   const {
     engine,
     strategy,

@@ -2,7 +2,7 @@ import { inspect } from 'node:util';
 import { LIVE_BOUNDS } from '../../async/reexecution/model.ts';
 import { LIVE_FAULTS } from '../../async/reexecution/program.ts';
 import { UsageError } from '../../language/errors.ts';
-import { a, aBoolean, isObject, refuseUnlike } from '../../language/expected.ts';
+import { a, aBoolean, isObject, validateArguments } from '../../language/expected.ts';
 import { NO_HANG, NO_OPEN_TRANSACTION, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import { unknownName } from '../../language/nearest.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -76,7 +76,7 @@ interface Context {
 /** The argument of `expect.extend`, which is the same in Vitest and Jest. */
 export const matchers = {
   toBeARunOf(log: string | Iterable<unknown>, mapping: LogMapping) {
-    refuseUnlike('toBeARunOf', EXPECTED, { log, mapping });
+    validateArguments('toBeARunOf', EXPECTED, { log, mapping });
     const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split(LINE_END) });
     const compared = lines ? compareLog(mapping, lines, lines) : compareLog(mapping, log);
     const trace = differenceTrace(compared);
@@ -100,7 +100,7 @@ export const matchers = {
     return holding(this.isNot, checkTransactions(history));
   },
   async toHold(this: Context, spec: Spec, { strict = false, ...options }: HoldOptions = {}) {
-    refuseUnlike('toHold', { strict: aBoolean }, { strict });
+    validateArguments('toHold', { strict: aBoolean }, { strict });
     const checked = await check(spec, options);
     const warnings = warningsOf(checked);
     const holds =

@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { check } from '../../search/check.ts';
 import type { Progress } from '../../search/engine/result.ts';
-import type { Answer, Question } from './job.ts';
+import type { SearchRequest, SearchResponse } from './job.ts';
 
 /** The part of a command's `Io` that searches need. */
 interface Tools {
@@ -14,7 +14,7 @@ interface Tools {
 
 /** Runs the searches that another process sends to this thread. */
 export function answerSearches(specs: readonly Spec[], tools: Tools): void {
-  parentPort?.on('message', async (question: Question | 'interrupt') => {
+  parentPort?.on('message', async (question: SearchRequest | 'interrupt') => {
     // `onInterrupt` handles it.
     if (question === 'interrupt') return;
     tools.endsWithin(question.options.limits.seconds);
@@ -26,7 +26,11 @@ export function answerSearches(specs: readonly Spec[], tools: Tools): void {
 }
 
 /** Runs a search with the specs of this program. Errors become failure answers. */
-async function answerTo(question: Question, specs: readonly Spec[], tools: Tools): Promise<Answer> {
+async function answerTo(
+  question: SearchRequest,
+  specs: readonly Spec[],
+  tools: Tools,
+): Promise<SearchResponse> {
   const controller = new AbortController();
   const done = tools.onInterrupt(() => controller.abort());
   let lastReport = 0;
@@ -49,7 +53,7 @@ async function answerTo(question: Question, specs: readonly Spec[], tools: Tools
   }
 }
 
-function failureFrom(error: unknown): Answer {
+function failureFrom(error: unknown): SearchResponse {
   const isKnown =
     error instanceof ModelError || error instanceof UsageError || error instanceof LimitReached;
   if (isKnown) return { failure: error.name, message: messageWithStack(error) };

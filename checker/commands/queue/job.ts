@@ -12,12 +12,12 @@ export const PREFIX = '{holds}';
 export const SEARCH = 'search';
 
 /** One search as plain data: what is searched, and how. */
-export interface Question extends Selection {
+export interface SearchRequest extends Selection {
   readonly options: Omit<SearchOptions, 'signal' | 'onProgress'>;
 }
 
 /** A search is given up after this number of workers has died in it. */
-export const MOST_WORKERS = 3;
+export const MAX_WORKERS = 3;
 
 /** The data of a search in the queue. */
 export interface SearchJob {
@@ -27,11 +27,11 @@ export interface SearchJob {
   readonly run: string;
   /** The digest of the program, whose script is in Redis. */
   readonly program: string;
-  readonly question: Question;
+  readonly question: SearchRequest;
 }
 
 /** The result of a search, or the error that it threw. */
-export type Answer =
+export type SearchResponse =
   | { readonly result: CheckResult }
   | {
       readonly failure: 'ModelError' | 'UsageError' | 'LimitReached' | 'Error';
@@ -39,9 +39,9 @@ export type Answer =
     };
 
 /** The result in an answer. @throws the error of the search, if it failed */
-export function resultOf(answer: Answer): CheckResult {
-  if ('result' in answer) return answer.result;
-  throw new { ModelError, UsageError, LimitReached, Error }[answer.failure](answer.message);
+export function resultOf(response: SearchResponse): CheckResult {
+  if ('result' in response) return response.result;
+  throw new { ModelError, UsageError, LimitReached, Error }[response.failure](response.message);
 }
 
 export const keyOfRun = (run: string): string => `${PREFIX}:run:${run}`;

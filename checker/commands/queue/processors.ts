@@ -4,7 +4,7 @@ import { selectionOf } from '../../language/spec/selection.ts';
 import type { check } from '../../search/check.ts';
 import { type CheckResult, NEEDLESS, type SearchOptions } from '../../search/engine/result.ts';
 import { executorOf } from '../../search/executor.ts';
-import { type Answer, resultOf } from './job.ts';
+import { resultOf, type SearchResponse } from './job.ts';
 import { Searchers } from './searcher.ts';
 
 type Check = typeof check;
@@ -128,7 +128,7 @@ export class Processors {
     const text = await this.#processes
       .answer(this.#machine.script, question, signal)
       .catch(() => undefined);
-    const answer: Answer | undefined = text && JSON.parse(text);
+    const answer: SearchResponse | undefined = text && JSON.parse(text);
     const result = answer && resultOf(answer);
     if (result !== undefined && result.stopped !== 'memory') return result;
     if (isNeedless(options)) throw new Error('the result is no longer needed');

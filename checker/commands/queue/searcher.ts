@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { NEEDLESS, type Progress } from '../../search/engine/result.ts';
-import type { Answer, Question } from './job.ts';
+import type { SearchRequest, SearchResponse } from './job.ts';
 
 /** The length of the error output that is kept, in characters. */
 const LONGEST_OUTPUT = 2000;
@@ -54,7 +54,7 @@ export class Searchers {
    */
   async answer(
     script: string,
-    question: Question,
+    question: SearchRequest,
     signal?: AbortSignal,
     onProgress: (progress: Progress) => void = () => {},
   ): Promise<string> {
@@ -118,12 +118,14 @@ class Searcher {
   }
 
   /** Runs a search. Its answer is a failure if the process ends by itself, also while it loads the program. */
-  answer(question: Question, onProgress: (progress: Progress) => void): Promise<string> {
+  answer(question: SearchRequest, onProgress: (progress: Progress) => void): Promise<string> {
     return new Promise((resolve, reject) => {
       const onEnd = (code: number | null) => {
         if (code === null || code === INTERRUPTED) return reject(new Error(KILLED));
         const failure = code === LIMIT ? 'LimitReached' : 'Error';
-        resolve(JSON.stringify({ failure, message: this.#errorOutput.trim() } satisfies Answer));
+        resolve(
+          JSON.stringify({ failure, message: this.#errorOutput.trim() } satisfies SearchResponse),
+        );
       };
       const onReply = ({ answer, progress }: Reply) => {
         if (progress !== undefined) onProgress(progress);
@@ -148,7 +150,7 @@ class Searcher {
   }
 
   /** Sends a message to `loading/child.mjs`. A process that has ended does not take it, and is noticed by its end. */
-  #send(message: Question | 'SIGINT' | Program): void {
+  #send(message: SearchRequest | 'SIGINT' | Program): void {
     this.#process.send(message, () => {});
   }
 }

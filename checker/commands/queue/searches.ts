@@ -1,6 +1,12 @@
 import type { Redis } from 'ioredis';
 import { NEEDLESS, type Progress } from '../../search/engine/result.ts';
-import { type Answer, keyOfProgram, keyOfRun, type Question, type SearchJob } from './job.ts';
+import {
+  keyOfProgram,
+  keyOfRun,
+  type SearchJob,
+  type SearchRequest,
+  type SearchResponse,
+} from './job.ts';
 import { ranOutOfMemory, type Searchers } from './searcher.ts';
 import { Shares } from './shares.ts';
 
@@ -59,7 +65,7 @@ export class Searches {
 
   async #search(
     { run, program }: SearchJob,
-    question: Question,
+    question: SearchRequest,
     onProgress: (progress: Progress) => void,
   ): Promise<string> {
     const script = (await this.#isWaiting(run)) ? await this.#scriptOf(program) : null;
@@ -92,7 +98,7 @@ export class Searches {
   }
 }
 
-const withMemory = (question: Question, megabytes: number): Question => {
+const withMemory = (question: SearchRequest, megabytes: number): SearchRequest => {
   const { options } = question;
   return { ...question, options: { ...options, limits: { ...options.limits, megabytes } } };
 };
@@ -101,4 +107,4 @@ const refusal = (asked: string, own: string): string =>
   JSON.stringify({
     failure: 'UsageError',
     message: `A worker runs Holds ${own}, but the search was submitted with ${asked}. Install the same version on both machines.`,
-  } satisfies Answer);
+  } satisfies SearchResponse);

@@ -8,14 +8,14 @@ import type { check } from '../../search/check.ts';
 import type { CheckResult, Progress, SearchOptions, Stop } from '../../search/engine/result.ts';
 import { type Connection, connect } from './connection.ts';
 import {
-  type Answer,
   keyOfProgram,
   keyOfRun,
-  MOST_WORKERS,
+  MAX_WORKERS,
   QUEUE,
   resultOf,
   SEARCH,
   type SearchJob,
+  type SearchResponse,
 } from './job.ts';
 import { ownVersion } from './version.ts';
 
@@ -41,7 +41,7 @@ export interface Counts {
 /** A search that no worker has answered yet. */
 interface Open {
   readonly job: SearchJob;
-  readonly settle: (answer: Answer | Stop) => void;
+  readonly settle: (answer: SearchResponse | Stop) => void;
   readonly onProgress: SearchOptions['onProgress'];
 }
 
@@ -64,7 +64,7 @@ export class Submission {
   /** The searches that workers have begun and not answered. */
   readonly #running = new Set<string>();
   /** The answer to all searches after the server has failed. */
-  #refusal: Answer | undefined;
+  #refusal: SearchResponse | undefined;
 
   /**
    * Connects to the queue on a Redis server.
@@ -129,7 +129,7 @@ export class Submission {
       program: this.#program,
       question: { ...selectionOf(configuration), options },
     };
-    const answer = await new Promise<Answer | Stop>((settle) => {
+    const answer = await new Promise<SearchResponse | Stop>((settle) => {
       this.#open.set(id, { job, settle, onProgress });
       // All searches of a command may have the same signal.
       if (signal) setMaxListeners(0, signal);
@@ -172,7 +172,7 @@ export class Submission {
   async #submit(id: string, job: SearchJob): Promise<void> {
     await this.#queue.add(SEARCH, job, {
       jobId: id,
-      attempts: MOST_WORKERS,
+      attempts: MAX_WORKERS,
       removeOnComplete: { age: EXPIRY.answer },
       removeOnFail: { age: EXPIRY.answer },
     });
@@ -195,7 +195,7 @@ export class Submission {
         .catch(() => {});
   }
 
-  #settle(id: string, answer: Answer | Stop): void {
+  #settle(id: string, answer: SearchResponse | Stop): void {
     const one = this.#open.get(id);
     this.#open.delete(id);
     this.#running.delete(id);

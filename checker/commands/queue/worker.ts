@@ -5,7 +5,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-places.mjs';
 import { connect } from './connection.ts';
-import { MOST_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
+import { MAX_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
 import { allowedCores, allowedMegabytes } from './machine.ts';
 import { Searchers } from './searcher.ts';
 import { Searches } from './searches.ts';
@@ -64,7 +64,7 @@ async function work(args: readonly string[]): Promise<void> {
       concurrency: atOnce,
       lockDuration: LOCK_TIME,
       stalledInterval: LOCK_TIME / 2,
-      maxStalledCount: MOST_WORKERS - 1,
+      maxStalledCount: MAX_WORKERS - 1,
     },
   );
   // An error that repeats is said again only after a search.

@@ -1,6 +1,6 @@
 import { isRecord, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { a, aFunction, fields, named, optional, refuseUnlike } from '../expected.ts';
+import { a, aFunction, fields, named, optional, validateArguments } from '../expected.ts';
 import { unknownName } from '../nearest.ts';
 import { isPlain } from '../values/canonical-key.ts';
 import type { ProcessId } from '../values/process-id.ts';
@@ -54,7 +54,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
   protocol: Protocol<Locals, Parameters, undefined, R>,
   definition: FactsDefinition<Locals, F>,
 ): Protocol<Locals, Parameters, Readonly<F>, R> {
-  refuseUnlike('remember', REMEMBERED, { protocol, definition });
+  validateArguments('remember', REMEMBERED, { protocol, definition });
   const { facts, by } = definition;
   type Establishes = (...step: Step) => object;
   const noteOf =

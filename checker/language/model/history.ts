@@ -1,6 +1,6 @@
 import { Map } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { aFunction, fields, named, optional, refuseUnlike, returning } from '../expected.ts';
+import { aFunction, fields, named, optional, returning, validateArguments } from '../expected.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { HistoryVariable, ProtocolInstance, StepKind } from './instance.ts';
 import { aModel } from './model.ts';
@@ -45,7 +45,7 @@ export function observe<Locals, Parameters, History, Event, R extends Rules>(
   protocol: Protocol<Locals, Parameters, undefined, R>,
   history: HistoryDefinition<Locals, History, Event>,
 ): Protocol<Locals, Parameters, History, R> {
-  refuseUnlike('observe', OBSERVED, { protocol, history });
+  validateArguments('observe', OBSERVED, { protocol, history });
   return observed(protocol, history);
 }
 

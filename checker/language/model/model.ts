@@ -1,4 +1,4 @@
-import { a, type Expected, isObject } from '../expected.ts';
+import { a, isObject, type Validator } from '../expected.ts';
 import type { ModelInstance } from './instance.ts';
 import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
 import type { Rules } from './rules.ts';
@@ -42,7 +42,7 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
 }
 
 /** What an argument that is a model must be. @param kind the only kind; default: any */
-export const aModel = (kind?: ModelInstance['kind']): Expected =>
+export const aModel = (kind?: ModelInstance['kind']): Validator =>
   a(
     `a model created with ${kind ?? 'protocol or system'}`,
     (value) =>

@@ -1,5 +1,5 @@
 import { inWords, UsageError } from '../errors.ts';
-import { aNumber, aText, fields, listOf, refuseUnlike } from '../expected.ts';
+import { aNumber, aString, fields, listOf, validateArguments } from '../expected.ts';
 import { nearest } from '../nearest.ts';
 
 export type ParameterValue = number | boolean | string;
@@ -54,7 +54,7 @@ export const integer = (
   range: { readonly from: number; readonly to: number },
 ): IntegerParameter => {
   const expected = { default: aNumber, range: fields({ from: aNumber, to: aNumber }) };
-  refuseUnlike('integer', expected, { default: byDefault, range });
+  validateArguments('integer', expected, { default: byDefault, range });
   return { type: 'integer', default: byDefault, ...range };
 };
 
@@ -62,7 +62,7 @@ export const integer = (
 export const choice = <const Words extends readonly [string, ...string[]]>(
   ...words: Words
 ): ChoiceParameter<Words[number]> => {
-  refuseUnlike('choice', { words: listOf(aText) }, { words });
+  validateArguments('choice', { words: listOf(aString) }, { words });
   return { type: 'choice', default: words[0], words };
 };
 

@@ -4,8 +4,7 @@ import {
   aBoolean,
   aFunction,
   aNumber,
-  aText,
-  type Expected,
+  aString,
   either,
   fields,
   isObject,
@@ -13,8 +12,9 @@ import {
   madeBy,
   named,
   optional,
-  refuseUnlike,
   returning,
+  type Validator,
+  validateArguments,
 } from '../expected.ts';
 import { unknownName } from '../nearest.ts';
 import { ofAuthor } from '../values/author.ts';
@@ -164,12 +164,12 @@ export function vocabulary<
     stop: (timer) => ({ timer, ticks: null }),
     role: (role) => role,
     mutableRole: (role: object) => {
-      refuseUnlike('mutableRole', { role: MUTABLE_ROLE }, { role });
+      validateArguments('mutableRole', { role: MUTABLE_ROLE }, { role });
       // The types can be erased, because a role is only ever called with local states that it returned itself.
       return pureRole(role as never, constants) as never;
     },
     protocol: (definition) => {
-      refuseUnlike('protocol', { definition: PROTOCOL }, { definition });
+      validateArguments('protocol', { definition: PROTOCOL }, { definition });
       return {
         name: definition.name,
         kind: 'protocol',
@@ -223,7 +223,7 @@ const NO_EFFECT =
 const STEPPING = optional(returning('Write return step(…)'));
 const HANDLERS = optional(named(STEPPING));
 
-const ROLE: Readonly<Record<keyof Role<unknown>, Expected>> = {
+const ROLE: Readonly<Record<keyof Role<unknown>, Validator>> = {
   initial: returning('Return the initial local state'),
   on: HANDLERS,
   actions: HANDLERS,
@@ -232,12 +232,12 @@ const ROLE: Readonly<Record<keyof Role<unknown>, Expected>> = {
     either(
       "'everything' or an array of field names",
       a('', (value) => value === 'everything'),
-      listOf(aText),
+      listOf(aString),
     ),
   ),
   recover: STEPPING,
   initialTimers: optional(named(optional(aNumber))),
-  durableTimers: optional(listOf(aText)),
+  durableTimers: optional(listOf(aString)),
   clock: optional(madeBy('rising', 'first', 'none')),
   alphabet: optional(aFunction),
 };
@@ -257,7 +257,7 @@ const MUTABLE_ROLE = fields({
   constants: optional(a('an array', Array.isArray)),
 });
 
-const POPULATION: Readonly<Record<keyof Population<unknown>, Expected>> = {
+const POPULATION: Readonly<Record<keyof Population<unknown>, Validator>> = {
   count: () => undefined,
   symmetric: optional(aBoolean),
   role: () => undefined,
@@ -278,11 +278,11 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
       );
     }
     const place = `role ${name}`;
-    refuseUnlike('roles', { [place]: fields(POPULATION) }, { [place]: entry });
+    validateArguments('roles', { [place]: fields(POPULATION) }, { [place]: entry });
     // Each entry is a Population by the type of `roles`. The type of its local states can be erased, because a role
     // is only ever called with local states that it returned itself.
     const population = entry as Population<unknown>;
-    refuseUnlike('roles', { [place]: fields(ROLE) }, { [place]: population.role });
+    validateArguments('roles', { [place]: fields(ROLE) }, { [place]: population.role });
     const { initial, on, actions, recover, timers = {}, durableTimers = [] } = population.role;
     for (const table of [{ initial, recover }, on, actions, timers])
       for (const [own, run] of Object.entries(table ?? {}))

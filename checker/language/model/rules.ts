@@ -1,5 +1,5 @@
 import { is, mergeDeep } from 'immutable';
-import { named, refuseUnlike, returning } from '../expected.ts';
+import { named, returning, validateArguments } from '../expected.ts';
 import { calling } from '../values/author.ts';
 import { firstOfEach } from '../values/by-text.ts';
 import { exactForm, formOfAnything, type Json, textOf } from '../values/canonical.ts';
@@ -38,7 +38,11 @@ let context: RuleContext | undefined;
  * ```
  */
 export const rulebook = <R extends Rules>(rules: R): R => {
-  refuseUnlike('rulebook', { rules: named(returning('Return the result of the rule')) }, { rules });
+  validateArguments(
+    'rulebook',
+    { rules: named(returning('Return the result of the rule')) },
+    { rules },
+  );
   // Each replaceable rule has the type of the original.
   return Object.fromEntries(
     Object.entries(rules).map(([name, rule]) => [name, replaceable(name, rule)]),

@@ -1,4 +1,4 @@
-import { aFunction, aText, noMore, refuseUnlike } from '../expected.ts';
+import { aFunction, aString, noMore, validateArguments } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import type { Subject } from '../model/subject.ts';
 import type { Property } from './property.ts';
@@ -13,8 +13,8 @@ export function atEnd<S extends Subject>(
   test: (view: S['view']) => unknown,
   ...others: readonly never[]
 ): Property<S> {
-  const expected = { name: aText, test: aFunction, others: noMore };
-  refuseUnlike(`atEnd ${JSON.stringify(name) ?? 'without a name'}`, expected, {
+  const expected = { name: aString, test: aFunction, others: noMore };
+  validateArguments(`atEnd ${JSON.stringify(name) ?? 'without a name'}`, expected, {
     name,
     test,
     others,

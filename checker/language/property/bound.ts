@@ -1,5 +1,5 @@
 import { inWords } from '../errors.ts';
-import { aFunction, aNumber, aText, refuseUnlike } from '../expected.ts';
+import { aFunction, aNumber, aString, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import { isRising, Rising } from '../values/rising.ts';
 
@@ -41,8 +41,8 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
   role: R,
   measure: (local: S['locals'][R]) => Size,
 ): Bound<S> => {
-  const expected = { limit: aNumber, role: aText, measure: aFunction };
-  refuseUnlike('atMost', expected, { limit, role, measure });
+  const expected = { limit: aNumber, role: aString, measure: aFunction };
+  validateArguments('atMost', expected, { limit, role, measure });
   return {
     limit,
     // A spec only accepts bounds of its own model, so the type of the local state can be erased.
@@ -63,7 +63,7 @@ export const atMostOverall = <S extends Subject>(
   limit: number,
   measure: (view: S['view'], world: S['world']) => Size,
 ): Bound<S> => {
-  refuseUnlike('atMostOverall', { limit: aNumber, measure: aFunction }, { limit, measure });
+  validateArguments('atMostOverall', { limit: aNumber, measure: aFunction }, { limit, measure });
   return {
     limit,
     measure: {
@@ -77,6 +77,6 @@ export const atMostOverall = <S extends Subject>(
 
 /** Bounds the number of messages that are sent and not yet received, in the whole network. */
 export const messagesInFlight = <S extends Subject>(limit: number): Bound<S> => {
-  refuseUnlike('messagesInFlight', { limit: aNumber }, { limit });
+  validateArguments('messagesInFlight', { limit: aNumber }, { limit });
   return { limit, measure: { over: 'in-flight' } };
 };

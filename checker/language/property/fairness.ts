@@ -1,5 +1,13 @@
 import { ModelError } from '../errors.ts';
-import { a, aText, type Expected, either, isObject, listOf, refuseUnlike } from '../expected.ts';
+import {
+  a,
+  aString,
+  either,
+  isObject,
+  listOf,
+  type Validator,
+  validateArguments,
+} from '../expected.ts';
 import { canonicalForm, type Json } from '../values/canonical.ts';
 import { readable } from '../values/readable.ts';
 
@@ -68,7 +76,7 @@ export const weak = (...terms: readonly FairTerm[]): Fairness => assumed('weak',
 export const strong = (...terms: readonly FairTerm[]): Fairness => assumed('strong', terms);
 
 function assumed(strength: Fairness['strength'], terms: readonly FairTerm[]): Fairness {
-  refuseUnlike(strength, TERMS, { terms });
+  validateArguments(strength, TERMS, { terms });
   return { strength, terms };
 }
 
@@ -78,16 +86,16 @@ const MADE = a(
     isObject(value) &&
     ['role', 'action', 'environment', 'oneOf', 'anyStep'].some((field) => field in value),
 );
-const TERM: Expected = either(
+const TERM: Validator = either(
   'the name of an action or another transition, or created with stepsOf, action, environment or oneOf',
-  aText,
+  aString,
   MADE,
 );
 const TERMS = { terms: listOf(TERM) };
 
 /** For `weak` and `strong`: all steps of each process of a role, by actions, timers and messages. */
 export const stepsOf = (role: string): RoleTerm => {
-  refuseUnlike('stepsOf', { role: aText }, { role });
+  validateArguments('stepsOf', { role: aString }, { role });
   return { role };
 };
 
@@ -96,7 +104,7 @@ export const stepsOf = (role: string): RoleTerm => {
  * @param of the only member of `forEach`, the only process, or the name of the only role that it is about. Default: each on its own
  */
 export const action = (name: string, ...of: [of?: unknown]): ActionTerm => {
-  refuseUnlike('action', { name: aText }, { name });
+  validateArguments('action', { name: aString }, { name });
   if (of.length === 0) return { action: name };
   // A member that was looked up and not found; fairness for all of them would assume more than was meant.
   if (of[0] === undefined)
@@ -111,7 +119,7 @@ export const action = (name: string, ...of: [of?: unknown]): ActionTerm => {
  * Only needed where an action has the same name.
  */
 export const environment = (name: string): EnvironmentTerm => {
-  refuseUnlike('environment', { name: aText }, { name });
+  validateArguments('environment', { name: aString }, { name });
   return { environment: name };
 };
 
@@ -120,7 +128,7 @@ export const environment = (name: string): EnvironmentTerm => {
  * `weak(oneOf('read', 'write'))` is `WF_vars(Read \/ Write)` of TLA+.
  */
 export const oneOf = (...terms: readonly FairTerm[]): OneOfTerm => {
-  refuseUnlike('oneOf', TERMS, { terms });
+  validateArguments('oneOf', TERMS, { terms });
   return { oneOf: terms };
 };
 

@@ -1,5 +1,5 @@
 import { List, Map } from 'immutable';
-import { a, aFunction, refuseUnlike, returning } from '../expected.ts';
+import { a, aFunction, returning, validateArguments } from '../expected.ts';
 import { canonicalForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
 import { readable } from '../values/readable.ts';
@@ -74,11 +74,11 @@ export function noTwo<Key, Value>(
   all: { entries(): Iterable<readonly [Key, Value]> },
   is: (value: Value, key: Key) => boolean,
 ): Verdict {
-  refuseUnlike('noTwo', NO_TWO, { all, is });
+  validateArguments('noTwo', NO_TWO, { all, is });
   const found = Array.from(all.entries()).filter(([key, value]) => {
     const answer: unknown = is(value, key);
     if (answer === undefined)
-      refuseUnlike('noTwo', { is: returning('Return true or false') }, { is });
+      validateArguments('noTwo', { is: returning('Return true or false') }, { is });
     return answer;
   });
   const names = found.map(([key]) => readable(canonicalForm(key)));

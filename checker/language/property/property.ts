@@ -3,15 +3,15 @@ import { ModelError } from '../errors.ts';
 import {
   a,
   aFunction,
-  aText,
-  type Expected,
+  aString,
   either,
   fields,
   listOf,
   madeBy,
   noMore,
   optional,
-  refuseUnlike,
+  type Validator,
+  validateArguments,
 } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import type { ModelInstance, StepKind, SystemInstance } from '../model/instance.ts';
@@ -215,7 +215,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
   holds: (local: S['locals'][R], about: About<S['world']>) => Verdict,
   ...others: readonly never[]
 ): EachProcess<S> => {
-  refuseUnlike('each', OF_ROLE, { role, holds, others });
+  validateArguments('each', OF_ROLE, { role, holds, others });
   return { over: 'each', role, holds: erase(refusingLostReasons(holds)) };
 };
 
@@ -231,7 +231,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
   holds: (local: S['locals'][R], about: About<S['world']>) => Verdict,
   ...others: readonly never[]
 ): SomeProcess<S> => {
-  refuseUnlike('some', OF_ROLE, { role, holds, others });
+  validateArguments('some', OF_ROLE, { role, holds, others });
   const ofEach = each<S, R>(role, holds);
   const ofState = (view: unknown, world: unknown): Verdict => {
     const locals: unknown = Reflect.get(Object(view), role);
@@ -255,7 +255,7 @@ export const eachPair = <S extends Subject, R extends RoleOf<S>>(
   holds: (first: S['locals'][R], second: S['locals'][R], about: AboutPair<S['world']>) => Verdict,
   ...others: readonly never[]
 ): EachPair<S> => {
-  refuseUnlike('eachPair', OF_ROLE, { role, holds, others });
+  validateArguments('eachPair', OF_ROLE, { role, holds, others });
   return { over: 'pair', role, holds: erase(refusingLostReasons(holds)) };
 };
 
@@ -268,11 +268,11 @@ export const eachStep = <S extends Subject, R extends RoleOf<S>>(
   holds: (before: S['locals'][R], after: S['locals'][R], about: AboutStep) => Verdict,
   ...others: readonly never[]
 ): EachStep<S> => {
-  refuseUnlike('eachStep', OF_ROLE, { role, holds, others });
+  validateArguments('eachStep', OF_ROLE, { role, holds, others });
   return { over: 'step', role, holds: erase(refusingLostReasons(holds)) };
 };
 
-const OF_ROLE = { role: aText, holds: aFunction, others: noMore };
+const OF_ROLE = { role: aString, holds: aFunction, others: noMore };
 
 /**
  * The predicate holds in every reachable state:
@@ -307,7 +307,7 @@ export const deadlockFree = <S extends Subject>(
   options: { readonly final?: Exclude<OverState<S>, EachPair<S>> } = {},
 ): Property<S> => {
   const expected = { options: fields({ final: optional(OVER_STATE) }) };
-  refuseUnlike(placeOf('deadlock-free', name), expected, { options });
+  validateArguments(placeOf('deadlock-free', name), expected, { options });
   const { final = () => because('no state is declared final') } = options;
   return propertyOf('deadlock-free', name, 'state', final);
 };
@@ -370,7 +370,7 @@ function ofRuns(kind: LivenessKind) {
 
 /** The fairness that a liveness property assumes. @param kind that of the property, or the function of the API that makes it */
 export const fairnessOf = (kind: string, name: string, assuming: Assuming): readonly Fairness[] => {
-  refuseUnlike(placeOf(kind, name), { options: ASSUMING }, { options: assuming });
+  validateArguments(placeOf(kind, name), { options: ASSUMING }, { options: assuming });
   const { fairness = [] } = assuming;
   return 'strength' in fairness ? [fairness] : fairness;
 };
@@ -382,13 +382,13 @@ const placeOf = (kind: string, name: unknown): string => {
 };
 
 const FAIRNESS = madeBy('weak or strong', 'strength', 'terms');
-export const SOME_FAIRNESS: Expected = optional(
+export const SOME_FAIRNESS: Validator = optional(
   either('created with weak or strong, or an array of those', FAIRNESS, listOf(FAIRNESS)),
 );
 const ASSUMING = fields({ fairness: SOME_FAIRNESS });
 
 /** A function, or what one of `makers` returns. */
-const predicateOver = (words: string, ...over: readonly unknown[]): Expected =>
+const predicateOver = (words: string, ...over: readonly unknown[]): Validator =>
   a(
     words,
     (value) => typeof value === 'function' || over.includes(Reflect.get(Object(value), 'over')),
@@ -409,8 +409,8 @@ function propertyOf(
   others: readonly never[] = [],
 ): Pick<Property<Subject>, 'kind' | 'name' | 'predicate' | 'declaration'> {
   const wanted = over === 'state' ? OVER_STATE : OVER_STEP;
-  const expected = { name: aText, predicate: wanted, others: noMore };
-  refuseUnlike(placeOf(kind, name), expected, { name, predicate, others });
+  const expected = { name: aString, predicate: wanted, others: noMore };
+  validateArguments(placeOf(kind, name), expected, { name, predicate, others });
   const given = (kind === 'reachable' && witnessForms.get(predicate)) || predicate;
   const made = typeof given === 'function' ? { over, holds: refusingLostReasons(given) } : given;
   return { kind, name, predicate: erase(made), declaration: new Declaration() };

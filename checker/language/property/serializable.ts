@@ -1,4 +1,4 @@
-import { aText, fields, listOf, noMore, optional, refuseUnlike } from '../expected.ts';
+import { aString, fields, listOf, noMore, optional, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import { atEnd } from './at-end.ts';
 import type { Property } from './property.ts';
@@ -12,8 +12,8 @@ export function serializable<S extends Subject>(
   options: { readonly ignore?: readonly string[] } = {},
   ...others: readonly never[]
 ): Property<S> {
-  const expected = { options: fields({ ignore: optional(listOf(aText)) }), others: noMore };
-  refuseUnlike('serializable', expected, { options, others });
+  const expected = { options: fields({ ignore: optional(listOf(aString)) }), others: noMore };
+  validateArguments('serializable', expected, { options, others });
   const property = atEnd<S>('the outcome is serializable', () => true);
   return { ...property, serial: { ignore: options.ignore ?? [] } };
 }

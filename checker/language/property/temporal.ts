@@ -1,5 +1,5 @@
 import { ModelError } from '../errors.ts';
-import { a, aFunction, aText, type Expected, isObject, refuseUnlike } from '../expected.ts';
+import { a, aFunction, aString, isObject, type Validator, validateArguments } from '../expected.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
 import { unknownName } from '../nearest.ts';
@@ -47,9 +47,9 @@ export const formula = <S extends Subject>(
   build: (words: Words<S>) => Part<S>,
   assuming: Assuming = {},
 ): PropertyAt<S, unknown> => {
-  refuseUnlike(
+  validateArguments(
     `formula ${JSON.stringify(name) ?? ''}`,
-    { name: aText, build: aFunction },
+    { name: aString, build: aFunction },
     { name, build },
   );
   const fairness = fairnessOf('formula', name, assuming);
@@ -58,13 +58,13 @@ export const formula = <S extends Subject>(
     name,
     at: (_, model) => {
       const built = build(wordsFor(model));
-      refuseUnlike('formula', { result: PART }, { result: built });
+      validateArguments('formula', { result: PART }, { result: built });
       return { kind: 'formula', name, predicate: { over: 'run', formula: made(built) }, fairness };
     },
   };
 };
 
-const PART: Expected = a(
+const PART: Validator = a(
   'a function of the state, or created with always, eventually or another temporal operator',
   (value) => typeof value === 'function' || (isObject(value) && 'is' in value),
 );
@@ -85,12 +85,12 @@ type Erased = (one: unknown, other: unknown) => Verdict;
 
 function wordsFor<S extends Subject>(model: ModelInstance): Words<S> {
   const partsOf = (word: string, parts: readonly Part<S>[]): readonly Formula[] => {
-    for (const part of parts) refuseUnlike(word, { part: PART }, { part });
+    for (const part of parts) validateArguments(word, { part: PART }, { part });
     return parts.map(made);
   };
   const partOf = (word: string, part: Part<S>): Formula => partsOf(word, [part])[0]!;
   const ofStep = (word: string, is: OfStep<S>) => {
-    refuseUnlike(word, { is: aFunction }, { is });
+    validateArguments(word, { is: aFunction }, { is });
     const holds = refusingLostReasons(is) as Erased;
     return { predicate: { over: 'states', name: is.name, holds }, wanted: true } as const;
   };

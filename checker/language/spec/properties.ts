@@ -1,5 +1,5 @@
 import { ModelError } from '../errors.ts';
-import { refuseUnlike } from '../expected.ts';
+import { validateArguments } from '../expected.ts';
 import type { Model } from '../model/model.ts';
 import { parameterOf } from '../model/parameters.ts';
 import type { Rules } from '../model/rules.ts';
@@ -33,7 +33,7 @@ export function propertiesOf<S extends Subject, Parameters>(
     const known = made.get(Object(values));
     if (known !== undefined) return known;
     const result = declared(values);
-    refuseUnlike(spec, { properties: PROPERTIES }, { properties: result });
+    validateArguments(spec, { properties: PROPERTIES }, { properties: result });
     made.set(Object(values), flat(result));
     return flat(result);
   };

@@ -1,5 +1,5 @@
 import { inWords, ModelError } from '../errors.ts';
-import { a, isObject, refuseUnlike } from '../expected.ts';
+import { a, isObject, validateArguments } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import { aModel, type Model } from '../model/model.ts';
 import {
@@ -185,7 +185,7 @@ export function spec<
   model: Model<S, Parameters, R>,
   definition: SpecDefinition<S, Parameters, BoundName, F, R>,
 ): Spec {
-  refuseUnlike('spec', { model: aModel(), definition: AN_OBJECT }, { model, definition });
+  validateArguments('spec', { model: aModel(), definition: AN_OBJECT }, { model, definition });
   const { name: specName = model.name, labels = {}, accept = {} } = definition;
   refuseStray(specName, model, definition);
   const bounds = boundsOf<S>(model, definition.bounds);

@@ -1,4 +1,4 @@
-import { a, refuseUnlike } from '../expected.ts';
+import { a, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import type { About, EachStep, OverState, Predicate } from '../property/property.ts';
 import { canonicalForm } from '../values/canonical.ts';
@@ -60,7 +60,7 @@ class Bar {
 
 /** Shows items in a row, such as the entries of a log. The first `framed` ones stand out: those that are committed. */
 export const cells = (items: Iterable<unknown>, framed = 0): Cells => {
-  refuseUnlike('cells', { items: ITERABLE }, { items });
+  validateArguments('cells', { items: ITERABLE }, { items });
   return new Cells(Array.from(items, textOf), framed);
 };
 

@@ -4,8 +4,7 @@ import {
   aBoolean,
   aFunction,
   aNumber,
-  aText,
-  type Expected,
+  aString,
   either,
   fields,
   isObject,
@@ -13,7 +12,8 @@ import {
   madeBy,
   named,
   optional,
-  refuseUnlike,
+  type Validator,
+  validateArguments,
 } from '../expected.ts';
 import type { Model } from '../model/model.ts';
 import { unknownName } from '../nearest.ts';
@@ -22,7 +22,7 @@ import { FAULTS } from './faults.ts';
 import { STRATEGY_NAMES } from './variant.ts';
 
 /** What is at any depth of arrays in `properties`. */
-const aProperty: Expected = (value, place) =>
+const aProperty: Validator = (value, place) =>
   Array.isArray(value)
     ? listOf(aProperty)(value, place)
     : madeBy(
@@ -33,7 +33,7 @@ const aProperty: Expected = (value, place) =>
 
 export const PROPERTIES = listOf(aProperty);
 
-const anything: Expected = () => undefined;
+const anything: Validator = () => undefined;
 const SETTINGS = named(
   a(
     'a number, a string, true or false',
@@ -41,7 +41,7 @@ const SETTINGS = named(
   ),
 );
 
-const oneOf = (...words: readonly string[]): Expected =>
+const oneOf = (...words: readonly string[]): Validator =>
   optional((value, place) =>
     words.some((word) => word === value)
       ? undefined
@@ -52,7 +52,7 @@ const oneOf = (...words: readonly string[]): Expected =>
         ),
   );
 
-const aWholeNumber = (words: string, least: number, most: number): Expected =>
+const aWholeNumber = (words: string, least: number, most: number): Validator =>
   a(
     `a whole number ${words}`,
     (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
@@ -64,25 +64,25 @@ const SEARCH = fields({
   maxStates: optional(aWholeNumber('of at least 1', 1, Number.MAX_SAFE_INTEGER)),
 });
 
-const aSearch: Expected = (value, place) =>
+const aSearch: Validator = (value, place) =>
   SEARCH(value, place) ??
   (isObject(value) && value['strategy'] === 'random' && value['maxStates'] === undefined
     ? `${place} needs maxStates, because random walks never end by themselves.`
     : undefined);
 
 /** The fields of specs of all models. */
-const COMMON: Readonly<Record<string, Expected>> = {
-  name: optional(aText),
-  about: aText,
-  section: optional(aText),
+const COMMON: Readonly<Record<string, Validator>> = {
+  name: optional(aString),
+  about: aString,
+  section: optional(aString),
   // What a function returns is checked when it is called.
   properties: (value, place) =>
     typeof value === 'function' ? undefined : PROPERTIES(value, place),
-  labels: optional(named(aText)),
+  labels: optional(named(aString)),
   assume: optional(aFunction),
   bounds: optional(named(madeBy('atMost, atMostOverall or messagesInFlight', 'limit', 'measure'))),
   rising: optional(named(aNumber)),
-  normalRun: optional(aText),
+  normalRun: optional(aString),
   storyboard: optional(
     fields({
       milestones: named(
@@ -96,26 +96,26 @@ const COMMON: Readonly<Record<string, Expected>> = {
     }),
   ),
   rules: optional(named(anything)),
-  without: optional(listOf(aText)),
+  without: optional(listOf(aString)),
   scopes: optional(named(SETTINGS)),
-  spare: optional(named(aText)),
-  accept: optional(named(aText)),
+  spare: optional(named(aString)),
+  accept: optional(named(aString)),
   variants: optional(
     named(
       fields({
         set: optional(named(anything)),
-        forgets: optional(named(optional(listOf(aText)))),
-        violates: aText,
+        forgets: optional(named(optional(listOf(aString)))),
+        violates: aString,
         search: optional(aSearch),
       }),
     ),
   ),
 };
 
-const ROLES = optional(listOf(aText));
+const ROLES = optional(listOf(aString));
 
 /** What the fields that describe the environment of a protocol must be. */
-const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Expected>> = {
+const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Validator>> = {
   network: oneOf('unordered', 'fifo', 'any'),
   ignored: oneOf('received', 'kept'),
   equalMessages: oneOf('kept', 'merged'),
@@ -135,7 +135,7 @@ const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Expected
   connections: optional(
     either(
       "'all' or an array of message kinds",
-      listOf(aText),
+      listOf(aString),
       a('', (value) => value === 'all'),
     ),
   ),
@@ -149,7 +149,7 @@ const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Expected
   drift: optional(aNumber),
 };
 
-const ALL: Readonly<Record<string, Expected>> = { ...ENVIRONMENT, ...COMMON };
+const ALL: Readonly<Record<string, Validator>> = { ...ENVIRONMENT, ...COMMON };
 
 /**
  * Refuses mistakes that the compiler finds, too. Models also run without the compiler, and a misspelt field would have no effect.
@@ -184,5 +184,5 @@ export function refuseStray(
     );
   for (const fault of Object.keys(faults))
     refuse('fault', fault, isReexecuted ? [...FAULTS, 'delay'] : FAULTS);
-  refuseUnlike(spec, ALL, { ...definition });
+  validateArguments(spec, ALL, { ...definition });
 }

@@ -1,6 +1,6 @@
 import { List, Map, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { a, type Expected, refuseUnlike } from '../expected.ts';
+import { a, type Validator, validateArguments } from '../expected.ts';
 import { sortedBy } from './by-text.ts';
 import { canonicalKey } from './canonical-key.ts';
 
@@ -9,14 +9,14 @@ const MOST = 10_000;
 
 type Items<Item> = readonly Item[] | Set<Item> | List<Item>;
 
-const ITEMS: Expected = a(
+const ITEMS: Validator = a(
   'an array, or an Immutable.js Set or List',
   (value) => Array.isArray(value) || Set.isSet(value) || List.isList(value),
 );
 
 /** All subsets of some items, the smallest first: `allSubsets(servers).filter((some) => some.size > 1)`. */
 export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
-  refuseUnlike('allSubsets', { items: ITEMS }, { items });
+  validateArguments('allSubsets', { items: ITEMS }, { items });
   const all = distinct(items);
   refuseMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
   const chosen = (number: number) => all.filter((_, at) => (number >> at) & 1);
@@ -30,7 +30,7 @@ export const allMaps = <Key, Value>(
   keys: Items<Key>,
   values: Items<Value>,
 ): readonly Map<Key, Value>[] => {
-  refuseUnlike('allMaps', { keys: ITEMS, values: ITEMS }, { keys, values });
+  validateArguments('allMaps', { keys: ITEMS, values: ITEMS }, { keys, values });
   const [from, to] = [distinct(keys), distinct(values)];
   const what = `functions from ${from.length} keys to ${to.length} values`;
   refuseMany('allMaps', what, to.length ** from.length);
@@ -50,7 +50,7 @@ export const combinationsOf = <Item>(
 
 /** All orders of some items. */
 export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
-  refuseUnlike('allOrders', { items: ITEMS }, { items });
+  validateArguments('allOrders', { items: ITEMS }, { items });
   const all = distinct(items);
   const count = all.reduce((product, _, before) => product * (before + 1), 1);
   refuseMany('allOrders', `permutations of ${all.length} items`, count);

@@ -1,4 +1,4 @@
-import { aNumber, aText, fields, optional, refuseUnlike } from '../expected.ts';
+import { aNumber, aString, fields, optional, validateArguments } from '../expected.ts';
 
 /** A key that models cannot access. Not a private name, so that tests that compare objects by their keys see it. */
 const NUMBER = Symbol('number');
@@ -155,7 +155,7 @@ export function rising<const Family extends string>(
   family: Family,
   options: { readonly from?: 0 | 1 } = {},
 ): RisingFamily<Family> {
-  refuseUnlike('rising', EXPECTED, { family, options });
+  validateArguments('rising', EXPECTED, { family, options });
   const { from = 0 } = options;
   Rising.begin(family, from);
   return Object.freeze({
@@ -169,7 +169,7 @@ export function rising<const Family extends string>(
   });
 }
 
-const EXPECTED = { family: aText, options: fields({ from: optional(aNumber) }) };
+const EXPECTED = { family: aString, options: fields({ from: optional(aNumber) }) };
 
 /** The last numbers that models and specs asked for by `at`. */
 const certain: number[] = [];

@@ -2,8 +2,8 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import type { Read } from '../render/formats/places.ts';
-import type { Fault } from '../report/fault.ts';
-import { type Answer, failureToShow } from '../report/outcome.ts';
+import type { CheckError } from '../report/fault.ts';
+import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { remarks, verdictOf, WORDS, withWarnings } from '../report/verdict.ts';
 import { type Bundle, pageOf, textPage } from './html.ts';
 import { sourcesOf } from './sources.ts';
@@ -13,7 +13,7 @@ import { walkOfTrace } from './walk-of-trace.ts';
 /** A finished check. */
 interface Checked {
   readonly spec: Spec;
-  readonly answer: Answer;
+  readonly answer: CheckReport;
 }
 
 /**
@@ -24,7 +24,7 @@ interface Checked {
  */
 export async function reportPage(
   checks: readonly Checked[],
-  faults: readonly Fault[],
+  faults: readonly CheckError[],
   text: string,
   bundle: (modules: readonly string[]) => Promise<Bundle>,
   read: Read,

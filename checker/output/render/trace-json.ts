@@ -3,13 +3,13 @@ import {
   a,
   aBoolean,
   aNumber,
-  aText,
-  type Expected,
+  aString,
   either,
   having,
   listOf,
   named,
   optional,
+  type Validator,
 } from '../../language/expected.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
@@ -74,20 +74,20 @@ const malformed = (what: string): UsageError =>
 const aWholeNumber = a('a whole number', Number.isInteger);
 const isPresent = a('a value', (value) => value !== undefined);
 const anObject = named(() => undefined);
-const texts = listOf(aText);
-const settings = named(either('a number, a string or a boolean', aNumber, aText, aBoolean));
-const oneOf = (...words: readonly unknown[]): Expected =>
+const texts = listOf(aString);
+const settings = named(either('a number, a string or a boolean', aNumber, aString, aBoolean));
+const oneOf = (...words: readonly unknown[]): Validator =>
   a(words.join(' or '), (value) => words.includes(value));
 
-const aMessage = having({ kind: aText });
-const ofProcess = { process: aText };
-const ofMessage = { ...ofProcess, from: aText, message: aMessage };
+const aMessage = having({ kind: aString });
+const ofProcess = { process: aString };
+const ofMessage = { ...ofProcess, from: aString, message: aMessage };
 const ofClock = { ...ofProcess, by: aWholeNumber };
 
 /** The members that each kind of transition must have. */
-const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, Expected>>>> = {
-  act: { ...ofProcess, action: aText },
-  action: { action: aText },
+const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, Validator>>>> = {
+  act: { ...ofProcess, action: aString },
+  action: { action: aString },
   deliver: ofMessage,
   discard: ofMessage,
   loss: ofMessage,
@@ -98,18 +98,18 @@ const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, E
   resume: ofProcess,
   byzantine: ofProcess,
   'clock tick': ofProcess,
-  timer: { ...ofProcess, timer: aText },
+  timer: { ...ofProcess, timer: aString },
   jump: ofClock,
   drift: ofClock,
-  lie: { ...ofProcess, to: aText, content: aMessage },
+  lie: { ...ofProcess, to: aString, content: aMessage },
   partition: { away: texts, links: oneOf('both', 'out', 'in') },
   heal: {},
   tick: {},
   late: {},
 };
 
-const aTransition: Expected = (value, place) => {
-  const kinds: ReadonlyMap<unknown, Readonly<Record<string, Expected>>> = new Map(
+const aTransition: Validator = (value, place) => {
+  const kinds: ReadonlyMap<unknown, Readonly<Record<string, Validator>>> = new Map(
     Object.entries(TRANSITIONS),
   );
   const kind: unknown = Reflect.get(Object(value), 'kind');
@@ -119,64 +119,64 @@ const aTransition: Expected = (value, place) => {
 };
 
 /** The members of a step, in the order in which files have them. */
-const STEP: Readonly<Record<keyof TraceStep, Expected>> = {
+const STEP: Readonly<Record<keyof TraceStep, Validator>> = {
   transition: aTransition,
   choice: () => undefined,
-  overruled: optional(listOf(having({ rule: aText, answer: isPresent, instead: isPresent }))),
+  overruled: optional(listOf(having({ rule: aString, answer: isPresent, instead: isPresent }))),
   sentAt: optional(aWholeNumber),
   lost: optional(
-    listOf(having({ from: aText, to: aText, message: aMessage, sentAt: aWholeNumber })),
+    listOf(having({ from: aString, to: aString, message: aMessage, sentAt: aWholeNumber })),
   ),
   changed: anObject,
-  sent: listOf(having({ to: aText, message: aMessage })),
+  sent: listOf(having({ to: aString, message: aMessage })),
   rewritten: optional(texts),
-  reads: optional(aText),
+  reads: optional(aString),
   abstract: optional(
     either(
       '"stutters" or a change of an abstract system',
       oneOf('stutters'),
-      having({ changed: anObject, transition: optional(having({ action: aText })) }),
+      having({ changed: anObject, transition: optional(having({ action: aString })) }),
     ),
   ),
   meanwhile: optional(anObject),
-  mark: optional(aText),
-  source: optional(having({ file: aText, line: aWholeNumber })),
+  mark: optional(aString),
+  source: optional(having({ file: aString, line: aWholeNumber })),
 };
 
 /** A part of a process in a frame. */
 const aPart = either(
   'a badge, a value, cells or ticks',
-  having({ badge: aText }),
-  having({ name: aText, value: aText }),
-  having({ name: aText, cells: texts, framed: aWholeNumber }),
-  having({ name: aText, left: aWholeNumber }),
+  having({ badge: aString }),
+  having({ name: aString, value: aString }),
+  having({ name: aString, cells: texts, framed: aWholeNumber }),
+  having({ name: aString, left: aWholeNumber }),
 );
 
 const aCall = having({
-  client: aText,
-  text: aText,
+  client: aString,
+  text: aString,
   from: aWholeNumber,
   to: optional(aWholeNumber),
   end: oneOf('answered', 'cut off', 'pending'),
   place: optional(aWholeNumber),
-  instead: optional(aText),
+  instead: optional(aString),
 });
 
 /** The members of a trace, in the order in which files have them. */
-const TRACE: Readonly<Record<keyof Trace, Expected>> = {
+const TRACE: Readonly<Record<keyof Trace, Validator>> = {
   format: oneOf('holds-trace/1', 'holds-trace/2'),
-  spec: aText,
-  module: optional(aText),
-  variant: either('a string or null', aText, oneOf(null)),
+  spec: aString,
+  module: optional(aString),
+  variant: either('a string or null', aString, oneOf(null)),
   parameters: settings,
   instead: optional(settings),
   rules: optional(texts),
   property: having({
-    name: aText,
-    label: optional(aText),
-    kind: aText,
+    name: aString,
+    label: optional(aString),
+    kind: aString,
     shows: oneOf('violation', 'witness', 'pruned'),
-    reason: aText,
+    reason: aString,
     reads: optional(texts),
   }),
   outline: optional(oneOf(true)),
@@ -187,9 +187,9 @@ const TRACE: Readonly<Record<keyof Trace, Expected>> = {
   processes: texts,
   initial: anObject,
   starts: optional(texts),
-  abstract: optional(having({ system: aText, initial: anObject })),
+  abstract: optional(having({ system: aString, initial: anObject })),
   frames: optional(
-    listOf(having({ step: aWholeNumber, text: optional(aText), shows: named(listOf(aPart)) })),
+    listOf(having({ step: aWholeNumber, text: optional(aString), shows: named(listOf(aPart)) })),
   ),
   schedule: optional(texts),
   primaryKeys: optional(named(texts)),

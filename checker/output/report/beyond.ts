@@ -10,7 +10,7 @@ import type { Widened } from '../../search/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
 import { count, counted, duration, rounded } from './figures.ts';
 import { clip, hanging, table, WIDTH } from './layout.ts';
-import type { Answer } from './outcome.ts';
+import type { CheckReport } from './outcome.ts';
 import type { Paint } from './paint.ts';
 
 /** The maximum width of a scope's name in a table. */
@@ -165,7 +165,7 @@ function fromNearestScope(
 }
 
 /** The command that finds a violation again. */
-export function commandOf(spec: Spec, { result, seed }: Answer): string {
+export function commandOf(spec: Spec, { result, seed }: CheckReport): string {
   const { variant, strategy, parameters } = result;
   const declared = spec.variants[variant ?? '']?.search;
   const search = [
@@ -182,7 +182,7 @@ export function commandOf(spec: Spec, { result, seed }: Answer): string {
 }
 
 /** How to find a violation again: with a new scope if a plain check would then catch it, and otherwise with a command. */
-export function afterViolation(spec: Spec, answer: Answer): string {
+export function afterViolation(spec: Spec, answer: CheckReport): string {
   const { strategy, variant, parameters } = answer.result;
   const [advice, line] =
     strategy === 'guided' || variant !== undefined

@@ -8,11 +8,11 @@ import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
 import { count, counted, duration } from './figures.ts';
 import { WIDTH, wrapped } from './layout.ts';
-import { type Answer, continuationOf, faultsOf, sizeOf } from './outcome.ts';
+import { type CheckReport, continuationOf, faultsOf, sizeOf } from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 
 /** What was explored: parameters, bounds, faults and network, summarised over all scopes; then the kind of search and its size. */
-export function circumstances(answer: Answer, areScopesListed: boolean): readonly string[] {
+export function circumstances(answer: CheckReport, areScopesListed: boolean): readonly string[] {
   const { result, kind, choices, hasFaults = kind === 'protocol' } = answer;
   const all = searchesOf(result);
   const searches = ordinaryAmong(all);
@@ -86,7 +86,7 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
   return listed('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
 }
 
-function searchText({ result, seed }: Answer): readonly string[] {
+function searchText({ result, seed }: CheckReport): readonly string[] {
   if (result.reexecution) return ['re-execution', 'fewest preemptions and faults first'];
   if (result.isCovering) return ['covering search', symmetryText(result)];
   return [

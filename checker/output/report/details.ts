@@ -3,11 +3,11 @@ import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { count, counted, perSecond } from './figures.ts';
 import { clip, hanging, table, WIDTH, widest, wrap, wrapped } from './layout.ts';
-import { type Answer, titleOf, unitOf } from './outcome.ts';
+import { type CheckReport, titleOf, unitOf } from './outcome.ts';
 import type { Paint } from './paint.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
-export function checklist(answer: Answer, paint: Paint): readonly string[] {
+export function checklist(answer: CheckReport, paint: Paint): readonly string[] {
   const { properties: all, complete } = answer.result;
   if (!complete && !all.some(({ status }) => status === 'holds')) return [];
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
@@ -37,7 +37,7 @@ export function checklist(answer: Answer, paint: Paint): readonly string[] {
 }
 
 /** The properties, each with its status before it. Names are never cut, since `--show` and `--scope` take them. */
-export function properties(answer: Answer, paint: Paint): readonly string[] {
+export function properties(answer: CheckReport, paint: Paint): readonly string[] {
   const { result } = answer;
   const wide = widest(result.properties.map(statusOf));
   return result.properties.flatMap((property) => {

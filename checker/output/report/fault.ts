@@ -3,7 +3,7 @@ import { folded } from './layout.ts';
 import type { Paint } from './paint.ts';
 
 /** A spec, a variant or a module that could not be checked. */
-export interface Fault {
+export interface CheckError {
   /** The name of the spec; of a module that cannot be loaded, its file. */
   readonly spec: string;
   readonly variant?: string | undefined;
@@ -16,25 +16,25 @@ export interface Fault {
 }
 
 /** Whether a result is missing. */
-export const isFault = (result: object): result is Fault => 'message' in result;
+export const isFault = (result: object): result is CheckError => 'message' in result;
 
 /** The message for standard error. It is wrapped only in a terminal, so that a log has it on one line. */
-export const errorText = ({ message }: Fault, isTerminal: boolean): string =>
+export const errorText = ({ message }: CheckError, isTerminal: boolean): string =>
   `${isTerminal ? folded(visibleLines(message)).join('\n') : visibleLines(message)}\n`;
 
 /** The lines of the message, indented. */
-export const faultLines = ({ message }: Fault): readonly string[] =>
+export const faultLines = ({ message }: CheckError): readonly string[] =>
   folded(visibleLines(message)).map((line) => `    ${line}`);
 
 /** What the report of a check says in place of a result. */
-export const faultReport = (fault: Fault, paint: Paint): string => {
+export const faultReport = (fault: CheckError, paint: Paint): string => {
   const name = fault.variant === undefined ? fault.spec : `${fault.spec}, variant ${fault.variant}`;
   const heading = `  ${paint.bold(paint.red('NOT CHECKED'))}  ${paint.bold(visible(name))}`;
   return ['', heading, '', ...faultLines(fault), '', ''].join('\n');
 };
 
 /** The object that `--format json` prints in place of a result. What readers expect of every result is there: nothing is decided. */
-export const jsonFault = ({ spec, variant, message }: Fault): object => ({
+export const jsonFault = ({ spec, variant, message }: CheckError): object => ({
   spec,
   variant: variant ?? null,
   outcome: 'inconclusive',

@@ -4,10 +4,10 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { notesOf } from './diagnostics.ts';
 import { rounded } from './figures.ts';
-import { type Answer, continuationOf, shorteningOf } from './outcome.ts';
+import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
 
 /** The result as the object that `--format json` prints. */
-export function jsonReport(answer: Answer): object {
+export function jsonReport(answer: CheckReport): object {
   const { result, violates, failsAnyway, seed } = answer;
   return {
     spec: result.spec,

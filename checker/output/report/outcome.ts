@@ -14,7 +14,7 @@ import type { Trace } from '../../search/trace/trace.ts';
 import { counted } from './figures.ts';
 
 /** The result of a check, with those of its inputs that reports need. */
-export interface Answer {
+export interface CheckReport {
   readonly result: CheckResult;
   readonly kind: 'protocol' | 'system';
   /** What the spec checks, in one line. */
@@ -52,7 +52,7 @@ export interface Answer {
 }
 
 /** The name of a property, after its standard name if it has one. */
-export const titleOf = ({ name }: PropertyResult, { labels = {} }: Answer): string =>
+export const titleOf = ({ name }: PropertyResult, { labels = {} }: CheckReport): string =>
   Object.hasOwn(labels, name) ? `${labels[name]}: ${name}` : name;
 
 /** Whether a property is violated, or a witness is unreachable. */
@@ -64,18 +64,18 @@ export const isUntested = (result: Pick<CheckResult, 'diagnostics'>): boolean =>
   warningsOf(result).some(({ code }) => CODES[code].severity === 'untested');
 
 /** Whether a check fails because it is strict and has warnings. */
-export const failsStrictly = ({ result, isStrict }: Answer): boolean =>
+export const failsStrictly = ({ result, isStrict }: CheckReport): boolean =>
   isStrict === true && warningsOf(result).length > 0;
 
 /** The unreachable witnesses. */
-export const missingWitnesses = ({ result }: Answer): readonly PropertyResult[] =>
+export const missingWitnesses = ({ result }: CheckReport): readonly PropertyResult[] =>
   result.properties.filter(({ status }) => status === 'unreachable');
 
 /**
  * The failed property to show: the one that the variant must violate, or else the first with a counterexample, or else the first
  * unreachable witness. Undefined if no property failed.
  */
-export function failureToShow({ result, violates }: Answer): PropertyResult | undefined {
+export function failureToShow({ result, violates }: CheckReport): PropertyResult | undefined {
   const failures = result.properties.filter(failed);
   return (
     failures.find(({ name }) => name === violates) ??
@@ -105,21 +105,21 @@ type Expectation =
   | 'undecided';
 
 /** Whether all properties hold, or the variant violates the property that it must violate. */
-export const isAsDeclared = (answer: Answer): boolean =>
-  ['as it should', 'as expected'].includes(expectationOf(answer));
+export const isAsDeclared = (report: CheckReport): boolean =>
+  ['as it should', 'as expected'].includes(expectationOf(report));
 
 /** Compares a result with what its spec declares. */
-export function expectationOf(answer: Answer): Expectation {
-  const { result, violates } = answer;
+export function expectationOf(report: CheckReport): Expectation {
+  const { result, violates } = report;
   if (result.outcome === 'inconclusive') return 'undecided';
   const failures = result.properties.filter(failed);
   if (violates === undefined) {
     if (result.outcome === 'violated') return 'violated';
     if (isUntested(result)) return 'untested';
-    return missingWitnesses(answer).length === 0 ? 'as it should' : 'not reached';
+    return missingWitnesses(report).length === 0 ? 'as it should' : 'not reached';
   }
   if (failures.some(({ name }) => name === violates))
-    return answer.failsAnyway ? 'fails anyway' : 'as expected';
+    return report.failsAnyway ? 'fails anyway' : 'as expected';
   return result.outcome === 'violated' ? 'another violated' : 'not violated';
 }
 
@@ -128,7 +128,7 @@ export const missesDeclaredLimit = ({
   result: { stopped, properties },
   violates,
   declaredLimit,
-}: Pick<Answer, 'result' | 'violates' | 'declaredLimit'>): boolean =>
+}: Pick<CheckReport, 'result' | 'violates' | 'declaredLimit'>): boolean =>
   declaredLimit !== undefined &&
   (stopped === 'states' || stopped === 'random walks never end') &&
   !properties.some((one) => one.name === violates && failed(one));

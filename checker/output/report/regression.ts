@@ -2,11 +2,11 @@ import type { Selection } from '../../language/spec/selection.ts';
 import { visible } from '../../language/values/visible.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { diagnosticText } from './diagnostics.ts';
-import { type Fault, faultLines, isFault, jsonFault } from './fault.ts';
+import { type CheckError, faultLines, isFault, jsonFault } from './fault.ts';
 import { counted, duration, rounded } from './figures.ts';
 import { hanging } from './layout.ts';
 import {
-  type Answer,
+  type CheckReport,
   expectationOf,
   failsStrictly,
   failureToShow,
@@ -30,14 +30,14 @@ export interface ComparedFile {
 
 /** One check of a regression run, with the files of its counterexample. */
 export interface Regression {
-  readonly answer: Answer;
+  readonly answer: CheckReport;
   /** The command that makes this check alone. */
   readonly command: string;
   readonly files: readonly ComparedFile[];
 }
 
 /** A line of a regression run: a check, or why there is none. */
-export type Row = Regression | Fault;
+export type Row = Regression | CheckError;
 
 /** Whether a check has the result and the counterexample files that its spec declares. */
 export function stateOf(row: Row): 'passed' | 'failed' | 'undecided' {

@@ -1,7 +1,7 @@
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
-import type { Answer } from './outcome.ts';
+import type { CheckReport } from './outcome.ts';
 
 /** The results of a spec and its variants for `results.json`: only those that are equal in every run. */
 export interface SpecResults {
@@ -38,8 +38,8 @@ export interface SpecResults {
 export function resultsOf(
   { about, section, model }: Pick<Spec, 'about' | 'section' | 'model'>,
   picture: string | null,
-  { result }: Answer,
-  variants: readonly Answer[],
+  { result }: CheckReport,
+  variants: readonly CheckReport[],
 ): SpecResults {
   const { spec, properties } = result;
   return {

@@ -1,10 +1,10 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Settings } from '../../language/spec/variant.ts';
 import { visible } from '../../language/values/visible.ts';
-import { type Fault, isFault } from './fault.ts';
+import { type CheckError, isFault } from './fault.ts';
 import { count } from './figures.ts';
 import { hanging, table } from './layout.ts';
-import { type Answer, failureToShow, unitOf } from './outcome.ts';
+import { type CheckReport, failureToShow, unitOf } from './outcome.ts';
 import type { Paint } from './paint.ts';
 import { colourOf, verdictOf } from './verdict.ts';
 
@@ -12,7 +12,7 @@ import { colourOf, verdictOf } from './verdict.ts';
 export interface SweepRow {
   /** The values of the settings that the sweep varies. */
   readonly combination: Settings;
-  readonly answer: Answer | Fault;
+  readonly answer: CheckReport | CheckError;
 }
 
 /** A line for each combination: its values, the outcome, the number of states, and the steps of the counterexample. */
@@ -40,7 +40,7 @@ export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Pa
   return ['', title, '', `  ${top}`, ...lines, '', ''].join('\n');
 }
 
-const resultCells = (answer: Answer | Fault): readonly [string, string, string] =>
+const resultCells = (answer: CheckReport | CheckError): readonly [string, string, string] =>
   isFault(answer)
     ? ['not checked', '', '']
     : [
@@ -50,11 +50,11 @@ const resultCells = (answer: Answer | Fault): readonly [string, string, string] 
       ];
 
 /** The property that failed, or why there is no result; empty if everything holds. */
-const noteOn = (answer: Answer | Fault): string =>
+const noteOn = (answer: CheckReport | CheckError): string =>
   isFault(answer) ? answer.message.replaceAll(/\s+/g, ' ') : failureOf(answer);
 
 /** The property that failed; empty if none did. */
-function failureOf(answer: Answer): string {
+function failureOf(answer: CheckReport): string {
   const property = failureToShow(answer);
   if (property === undefined) return '';
   return `"${property.name}"${property.status === 'unreachable' ? ' is unreachable' : ''}`;

@@ -3,7 +3,7 @@ import { circumstances } from './circumstances.ts';
 import { checklist, coverage, cuts, figures, properties, rules } from './details.ts';
 import { diagnosticLines } from './diagnostics.ts';
 import { folded, hanging, section, WIDTH, wrap } from './layout.ts';
-import { type Answer, expectationOf } from './outcome.ts';
+import { type CheckReport, expectationOf } from './outcome.ts';
 import type { Paint } from './paint.ts';
 import { scopes } from './scopes-section.ts';
 import { asymmetry, searchNotes } from './search-notes.ts';
@@ -31,7 +31,7 @@ export interface Shown {
  * counterexample. What qualifies the verdict is always there; lists that few need come only with `isDetailed`.
  */
 export function terminalReport(
-  answer: Answer,
+  answer: CheckReport,
   paint: Paint,
   { traces = [], cause, isDetailed = false }: Shown = {},
 ): string {
@@ -61,10 +61,10 @@ export function terminalReport(
 }
 
 /** The name of the spec, and what it checks. */
-const title = ({ result: { spec }, about }: Answer, paint: Paint): readonly string[] =>
+const title = ({ result: { spec }, about }: CheckReport, paint: Paint): readonly string[] =>
   wrap(about ? `${spec}: ${about}` : spec, WIDTH).map((line) => paint.bold(line));
 
-const details = (answer: Answer, paint: Paint): readonly string[] => [
+const details = (answer: CheckReport, paint: Paint): readonly string[] => [
   ...section('Properties', properties(answer, paint), paint),
   ...section('Rules', rules(answer.result), paint),
   ...section('Transitions taken', coverage(answer.result), paint),
@@ -76,7 +76,7 @@ const details = (answer: Answer, paint: Paint): readonly string[] => [
 const above = (lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : ['', ...lines];
 
-function headline(answer: Answer, paint: Paint): string {
+function headline(answer: CheckReport, paint: Paint): string {
   const { spec, variant } = answer.result;
   const verdict = verdictOf(answer);
   const name = variant === undefined ? spec : `${spec}, variant ${variant}`;

@@ -8,7 +8,7 @@ import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import { inShort, lengthText } from '../../search/trace/wording.ts';
 import { count, counted } from './figures.ts';
 import {
-  type Answer,
+  type CheckReport,
   completedText,
   declaredLimitText,
   expectationOf,
@@ -36,14 +36,14 @@ export const WORDS = {
 } as const;
 
 /** The verdict for people: a model that never does what must be possible was not tested, though no property is violated. */
-export const verdictOf = (answer: Answer): keyof typeof WORDS =>
+export const verdictOf = (answer: CheckReport): keyof typeof WORDS =>
   answer.result.outcome === 'holds' &&
   (isUntested(answer.result) || (missingWitnesses(answer).length > 0 && !isOneScope(answer)))
     ? 'untested'
     : answer.result.outcome;
 
 /** Whether only one scope was searched, as the user wanted. The witnesses of the others may be out of its reach. */
-const isOneScope = ({ result, hasDeclaredSettings }: Answer): boolean =>
+const isOneScope = ({ result, hasDeclaredSettings }: CheckReport): boolean =>
   result.scope !== undefined && !hasDeclaredSettings;
 
 export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['green'] =>
@@ -58,7 +58,7 @@ export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['gree
  * The meaning of the verdict, one paragraph each. Only after a complete search it says that properties hold.
  * @param isTold whether the counterexamples are shown with their reasons
  */
-export function meaningOf(answer: Answer, isTold = false): readonly string[] {
+export function meaningOf(answer: CheckReport, isTold = false): readonly string[] {
   switch (answer.result.outcome) {
     case 'holds':
       return [...wholeSpace(answer), ...failures(answer, isTold), ...unexpectedResult(answer)];
@@ -96,17 +96,17 @@ export function meaningOf(answer: Answer, isTold = false): readonly string[] {
 }
 
 /** The parts of the state that were still growing when the search stopped. */
-const endOf = ({ result, choices }: Answer): readonly string[] =>
+const endOf = ({ result, choices }: CheckReport): readonly string[] =>
   result.parts === undefined ? [] : [growingParts(result, choices?.equalMessages === 'merged')];
 
 /** The end of the headline if there are warnings: `with 2 warnings`. */
-export function withWarnings({ result }: Answer): readonly string[] {
+export function withWarnings({ result }: CheckReport): readonly string[] {
   const { length } = warningsOf(result);
   return length === 0 ? [] : [`with ${counted(length, 'warning')}`];
 }
 
 /** Remarks for the headline: how many witnesses are missing, and whether a variant violates what it must. */
-export function remarks(answer: Answer): readonly string[] {
+export function remarks(answer: CheckReport): readonly string[] {
   const missing = missingWitnesses(answer).length;
   const expectation = expectationOf(answer);
   const isSurprise =
@@ -128,7 +128,7 @@ export function remarks(answer: Answer): readonly string[] {
   ];
 }
 
-function wholeSpace(answer: Answer): readonly string[] {
+function wholeSpace(answer: CheckReport): readonly string[] {
   const { reexecution } = answer.result;
   if (answer.result.properties.length === 0 && reexecution === undefined)
     return [
@@ -146,7 +146,7 @@ function wholeSpace(answer: Answer): readonly string[] {
   ];
 }
 
-function aboutWarnings({ result, isStrict }: Answer): readonly string[] {
+function aboutWarnings({ result, isStrict }: CheckReport): readonly string[] {
   if (warningsOf(result).length === 0) return [];
   const effect = isStrict
     ? 'With --strict, a warning fails the check.'
@@ -174,7 +174,7 @@ function ownBounds(result: CheckResult): string {
 }
 
 /** The failed properties. The one with the counterexample comes first. */
-function failures(answer: Answer, isTold: boolean): readonly string[] {
+function failures(answer: CheckReport, isTold: boolean): readonly string[] {
   const shown = failureToShow(answer);
   const elsewhere = isOneScope(answer) ? missingWitnesses(answer) : [];
   const all = answer.result.properties.filter((one) => failed(one) && !elsewhere.includes(one));
@@ -193,7 +193,7 @@ function failures(answer: Answer, isTold: boolean): readonly string[] {
 }
 
 /** One sentence on all witnesses that the chosen scope does not reach. */
-function notInScope(witnesses: readonly PropertyResult[], { result }: Answer): string {
+function notInScope(witnesses: readonly PropertyResult[], { result }: CheckReport): string {
   const [are, them] = witnesses.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const names = allOf(witnesses.map(({ name }) => `"${name}"`));
   return `${names} ${are} not reached in scope '${result.scope}'. Other scopes or settings may reach ${them}.`;
@@ -203,7 +203,7 @@ const NOT_TYPE_CHECKED =
   'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
 /** The announcement of a counterexample whose reason is shown, and what the reason leaves out. */
-function toldFailure(property: PropertyResult, answer: Answer): readonly string[] {
+function toldFailure(property: PropertyResult, answer: CheckReport): readonly string[] {
   const { name, state, path } = property;
   const label = titleOf(property, answer) === name ? '' : ` (${answer.labels?.[name]})`;
   return [
@@ -217,7 +217,7 @@ const stops = ({ path }: PropertyResult): boolean =>
   path !== undefined && path.loop === path.steps.length;
 
 /** The length of a counterexample: `after 5 steps (a shortest counterexample)`, or `an infinite fair execution (…)`. */
-function extentOf(property: PropertyResult, { result }: Answer): string {
+function extentOf(property: PropertyResult, { result }: CheckReport): string {
   const { steps = [], loop } = property.path ?? {};
   return loop === undefined
     ? `after ${counted(steps.length, 'step')}${lengthRemark(property, result)}`
@@ -225,7 +225,7 @@ function extentOf(property: PropertyResult, { result }: Answer): string {
 }
 
 /** Why a property has failed, in a sentence. */
-export function failureText(property: PropertyResult, answer: Answer): string {
+export function failureText(property: PropertyResult, answer: CheckReport): string {
   if (property.status === 'unreachable' && isOneScope(answer))
     return notInScope([property], answer);
   if (property.status === 'unreachable')
@@ -274,7 +274,7 @@ function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
 }
 
 /** If a step is enabled where an execution stops, the property cannot already assume `weak(anyStep)`. */
-function whyItStops({ isStuck }: PropertyResult, { result }: Answer): string {
+function whyItStops({ isStuck }: PropertyResult, { result }: CheckReport): string {
   // That finding already explains why a task cannot continue.
   if (result.diagnostics?.some(({ code }) => code === 'task-waits-forever')) return '';
   return isStuck
@@ -283,7 +283,7 @@ function whyItStops({ isStuck }: PropertyResult, { result }: Answer): string {
 }
 
 /** The liveness properties that the bounds leave undecided: one sentence for all with the same reason. */
-function notDecided({ result }: Answer): readonly string[] {
+function notDecided({ result }: CheckReport): readonly string[] {
   const names = new Map<string, readonly string[]>();
   for (const { name, status, reason, scope, isSkipped } of result.properties) {
     if (status !== 'undecided' || isSkipped || reason === undefined) continue;
@@ -297,7 +297,7 @@ function notDecided({ result }: Answer): readonly string[] {
 }
 
 /** What to try after reading an execution that a bound prunes. */
-function prunedAdvice({ pruned }: Answer): readonly string[] {
+function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   if (pruned === undefined) return [];
   const { trace, bound, isShortest } = pruned;
   const kinds = new Set<string>(trace.steps.map(({ transition }) => transition.kind));
@@ -314,14 +314,14 @@ function prunedAdvice({ pruned }: Answer): readonly string[] {
 }
 
 /** A remark on the counterexample of a variant whose change plays no part in it. */
-const unchanged = ({ isUnchanged }: Answer): readonly string[] =>
+const unchanged = ({ isUnchanged }: CheckReport): readonly string[] =>
   isUnchanged
     ? [
         'In every step of this trace, the replaced rules returned the same values as the original ones.',
       ]
     : [];
 
-function unexpectedResult(answer: Answer): readonly string[] {
+function unexpectedResult(answer: CheckReport): readonly string[] {
   const expected = `The variant ${answer.result.variant} must violate "${answer.violates}"`;
   switch (expectationOf(answer)) {
     case 'another violated':
@@ -338,7 +338,7 @@ function unexpectedResult(answer: Answer): readonly string[] {
 }
 
 /** A sentence on the other properties, if a violation or a limit ended the search early. */
-function unfinished(answer: Answer): readonly string[] {
+function unfinished(answer: CheckReport): readonly string[] {
   const { complete, stopped, properties } = answer.result;
   if (complete) return [];
   if (properties.some(({ foundByAudit }) => foundByAudit)) return [MISSED_BY_ENGINE];
@@ -365,7 +365,7 @@ function lackOfMemory(
 }
 
 /** Why a search ended early, and which option extends it. */
-function shortfall(answer: Answer): string {
+function shortfall(answer: CheckReport): string {
   const { result, limits, seed, isBudgeted, declaredLimit } = answer;
   if (declaredLimit !== undefined && missesDeclaredLimit(answer))
     return declaredLimitText(declaredLimit, unitOf(result));

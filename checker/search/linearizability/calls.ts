@@ -2,11 +2,11 @@ import {
   a,
   aBoolean,
   aFunction,
-  aText,
+  aString,
   fields,
   named,
   optional,
-  refuseUnlike,
+  validateArguments,
 } from '../../language/expected.ts';
 import { withHistoryVariable } from '../../language/model/history.ts';
 import type { HistoryVariable, ProtocolInstance } from '../../language/model/instance.ts';
@@ -81,7 +81,7 @@ export function calls<
   protocol: Protocol<Locals, Parameters, undefined, R>,
   definition: CallsDefinition<Locals, C, Answer, State>,
 ): ProtocolWithCalls<Locals, Parameters, R> {
-  refuseUnlike('calls', OBSERVED, { protocol, definition });
+  validateArguments('calls', OBSERVED, { protocol, definition });
   // Its functions get only local states of the role they are declared for, and calls, answers and states that they returned.
   const observation = { keep: 'history', ...definition } as unknown as Observation;
   const variableOf = (instance: ProtocolInstance) => historyOf(instance, observation);
@@ -92,7 +92,7 @@ const OBSERVED = {
   protocol: aModel('protocol'),
   definition: fields({
     object: fields({
-      name: aText,
+      name: aString,
       initial: () => undefined,
       apply: aFunction,
       key: optional(aFunction),

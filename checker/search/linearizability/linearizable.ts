@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { aText, madeBy, refuseUnlike } from '../../language/expected.ts';
+import { aString, madeBy, validateArguments } from '../../language/expected.ts';
 import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { CallHistory } from './call-history.ts';
@@ -19,11 +19,11 @@ export const linearizable = <Locals, Parameters>(
   name: string,
   protocol: ProtocolWithCalls<Locals, Parameters>,
 ): Property<About<Locals>> => {
-  refuseUnlike('linearizable', ARGUMENTS, { name, protocol });
+  validateArguments('linearizable', ARGUMENTS, { name, protocol });
   return ordered(name, protocol.observation, 'real-time');
 };
 
-const ARGUMENTS = { name: aText, protocol: madeBy('calls', 'observation') };
+const ARGUMENTS = { name: aString, protocol: madeBy('calls', 'observation') };
 
 /**
  * All calls appear to take effect in one order that keeps the order within each client (Lamport, "How to Make a
@@ -33,7 +33,7 @@ export const sequentiallyConsistent = <Locals, Parameters>(
   name: string,
   protocol: ProtocolWithCalls<Locals, Parameters>,
 ): Property<About<Locals>> => {
-  refuseUnlike('sequentiallyConsistent', ARGUMENTS, { name, protocol });
+  validateArguments('sequentiallyConsistent', ARGUMENTS, { name, protocol });
   const { observation } = protocol;
   if (observation.keep === 'monitor')
     throw new ModelError(

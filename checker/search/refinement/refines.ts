@@ -1,5 +1,11 @@
 import { ModelError } from '../../language/errors.ts';
-import { aFunction, aText, fields, optional, refuseUnlike } from '../../language/expected.ts';
+import {
+  aFunction,
+  aString,
+  fields,
+  optional,
+  validateArguments,
+} from '../../language/expected.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
 import { type ParameterValue, parameterOf, readValue } from '../../language/model/parameters.ts';
@@ -42,7 +48,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   abstract: System<State, AbstractParameters>,
   definition: RefinementDefinition<S, Parameters, State, AbstractParameters>,
 ): PropertyAt<S, Parameters> => {
-  refuseUnlike(`refines ${JSON.stringify(name)}`, REFINEMENT, { name, abstract, definition });
+  validateArguments(`refines ${JSON.stringify(name)}`, REFINEMENT, { name, abstract, definition });
   const { parameters, map, keeps, fairness } = definition;
   const refinementAt = (values: Parameters): Refinement => ({
     over: 'refinement',
@@ -85,7 +91,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
 };
 
 const REFINEMENT = {
-  name: aText,
+  name: aString,
   abstract: aModel('system'),
   definition: fields({
     map: aFunction,

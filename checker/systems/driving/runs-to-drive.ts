@@ -4,11 +4,11 @@ import {
   aBoolean,
   aFunction,
   aNumber,
-  aText,
+  aString,
   fields,
   named,
   optional,
-  refuseUnlike,
+  validateArguments,
 } from '../../language/expected.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { aModel, type Model } from '../../language/model/model.ts';
@@ -50,12 +50,12 @@ const EXPECTED = {
   model: aModel(),
   spec: a('created with spec', isSpec),
   options: fields({
-    scope: optional(aText),
+    scope: optional(aString),
     set: optional(named(() => undefined)),
     cover: optional(named(optional(aFunction))),
     pairs: optional(aBoolean),
     states: optional(aNumber),
-    file: optional(aText),
+    file: optional(aString),
   }),
 };
 
@@ -80,7 +80,7 @@ export async function runsToDrive<
   spec: Spec,
   options: DriveOptions<S> = {},
 ): Promise<readonly DrivableRun<S, M>[]> {
-  refuseUnlike('runsToDrive', EXPECTED, { model, spec, options });
+  validateArguments('runsToDrive', EXPECTED, { model, spec, options });
   if (model.name !== spec.model.name)
     throw new UsageError(
       `runsToDrive: ${spec.name} is a spec of ${spec.model.name}, not of ${model.name}.`,

@@ -6,7 +6,7 @@ import {
   isObject,
   listOf,
   optional,
-  refuseUnlike,
+  validateArguments,
 } from '../../language/expected.ts';
 import { readableValue } from '../../language/values/readable.ts';
 import { guardBuiltIns } from '../../language/values/refused-calls.ts';
@@ -64,7 +64,7 @@ export function checkHistory<C extends Call, Answer, State>(
   object: SequentialObject<C, Answer, State>,
   options: HistoryOptions = {},
 ): CheckedHistory {
-  refuseUnlike('checkHistory', EXPECTED, { history, object, options });
+  validateArguments('checkHistory', EXPECTED, { history, object, options });
   const most = Math.min(options.limits?.states ?? 1_000_000, MOST_POSSIBLE);
   // The object is only called with calls of this history, and with states that it returned.
   const some = withRealAnswers(object as unknown as SomeObject);

@@ -1,5 +1,5 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
-import { aFunction, optional, refuseUnlike } from '../../language/expected.ts';
+import { aFunction, optional, validateArguments } from '../../language/expected.ts';
 import { isSame } from '../../search/linearizability/same.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import { anObject, idOf, type RecordedCall, type SomeObject } from './called-object.ts';
@@ -34,7 +34,7 @@ export function historyModule(path: string, exported: object = {}): HistoryModul
     throw new ModelError(
       `${path} must export a sequential specification named object, as in: export const object = register(0);`,
     );
-  refuseUnlike(path, EXPORTED, { object, line, call, answer });
+  validateArguments(path, EXPORTED, { object, line, call, answer });
   return exported as HistoryModule;
 }
 

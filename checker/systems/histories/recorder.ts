@@ -1,5 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
-import { refuseUnlike } from '../../language/expected.ts';
+import { validateArguments } from '../../language/expected.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { anObject, type RecordedCall, type SomeObject } from './called-object.ts';
 import { asData, meaningOf } from './real-answers.ts';
@@ -36,7 +36,7 @@ export function recorder<C extends Call, Answer, State>(
   object: SequentialObject<C, Answer, State>,
   { isRefusal = () => false }: { readonly isRefusal?: (error: unknown) => boolean } = {},
 ): Recorder<C, Answer> {
-  refuseUnlike('recorder', { object: anObject }, { object });
+  validateArguments('recorder', { object: anObject }, { object });
   // It is only called with calls of its own.
   const some = object as unknown as SomeObject;
   const calls = new Map<number, RecordedCall<C>>();

@@ -3,14 +3,14 @@ import {
   a,
   aFunction,
   aNumber,
-  aText,
+  aString,
   either,
   fields,
   isObject,
   listOf,
   named,
   optional,
-  refuseUnlike,
+  validateArguments,
 } from '../../language/expected.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { aModel } from '../../language/model/model.ts';
@@ -102,7 +102,7 @@ export interface LogMapping
 
 const DEFINITION = fields({
   set: optional(named(() => undefined)),
-  names: optional(named(optional(listOf(either('a string or a number', aText, aNumber))))),
+  names: optional(named(optional(listOf(either('a string or a number', aString, aNumber))))),
   state: named(optional(aFunction)),
   message: aFunction,
   line: optional(aFunction),
@@ -110,7 +110,7 @@ const DEFINITION = fields({
   write: optional(aFunction),
   order: optional(aFunction),
   resume: optional(aFunction),
-  unlogged: optional(listOf(aText)),
+  unlogged: optional(listOf(aString)),
 });
 
 /**
@@ -139,7 +139,7 @@ export function logOf<
   spec: Spec,
   definition: LogDefinition<Locals, M, Line>,
 ): LogMapping {
-  refuseUnlike(
+  validateArguments(
     'logOf',
     { model: aModel('protocol'), spec: a('created with spec', isSpec), definition: DEFINITION },
     { model, spec, definition },

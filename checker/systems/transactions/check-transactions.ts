@@ -1,4 +1,4 @@
-import { a, isObject, listOf, refuseUnlike } from '../../language/expected.ts';
+import { a, isObject, listOf, validateArguments } from '../../language/expected.ts';
 import { visible } from '../../language/values/visible.ts';
 import { counted } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
@@ -46,7 +46,7 @@ export function checkTransactions(
   history: readonly RecordedTransaction[],
   level: Level = 'serializable',
 ): CheckedTransactions {
-  refuseUnlike('checkTransactions', EXPECTED, { history, level });
+  validateArguments('checkTransactions', EXPECTED, { history, level });
   const proof = { anomaly: undefined, contradiction: [] };
   if (!history.some(({ answers }) => answers?.some((answer) => answer !== undefined)))
     return {

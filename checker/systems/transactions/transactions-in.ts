@@ -1,5 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
-import { refuseUnlike } from '../../language/expected.ts';
+import { validateArguments } from '../../language/expected.ts';
 import { type Entry, entriesIn, readingOf } from '../histories/entries-in.ts';
 import { pairedEntries, timed } from '../histories/paired-entries.ts';
 import { aLevel } from './check-transactions.ts';
@@ -10,7 +10,7 @@ import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 export function isolationIn(path: string, exported: object = {}): Level | undefined {
   const { isolation }: { readonly isolation?: unknown } = exported;
   if (isolation === undefined) return undefined;
-  refuseUnlike(path, { isolation: aLevel }, { isolation });
+  validateArguments(path, { isolation: aLevel }, { isolation });
   return LEVELS.find((level) => level === isolation);
 }
 

@@ -1,5 +1,12 @@
 import { inWords, ModelError } from '../../language/errors.ts';
-import { a, aFunction, aNumber, fields, optional, refuseUnlike } from '../../language/expected.ts';
+import {
+  a,
+  aFunction,
+  aNumber,
+  fields,
+  optional,
+  validateArguments,
+} from '../../language/expected.ts';
 import { counted } from '../../output/report/figures.ts';
 import { randomTransactions } from './random-transactions.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
@@ -55,7 +62,7 @@ export async function transactions(
   run: Run,
   options: TransactionOptions = {},
 ): Promise<readonly RecordedTransaction[]> {
-  refuseUnlike('transactions', EXPECTED, { run, options });
+  validateArguments('transactions', EXPECTED, { run, options });
   const { clients = 10, transactions: most = 1000, lists = 3, seed = 1, isRefusal } = options;
   // The lists of an earlier run may still be there.
   const next = randomTransactions(lists, Math.random().toString(36).slice(2, 7), seed);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { properties } from '../../../checker/output/report/details.ts';
 import { jsonReport } from '../../../checker/output/report/json.ts';
-import { type Answer, expectationOf } from '../../../checker/output/report/outcome.ts';
+import { type CheckReport, expectationOf } from '../../../checker/output/report/outcome.ts';
 import { paintFor } from '../../../checker/output/report/paint.ts';
 import { meaningOf } from '../../../checker/output/report/verdict.ts';
 import type { PropertyResult } from '../../../checker/search/engine/result.ts';
@@ -41,9 +41,9 @@ const violations: readonly PropertyResult[] = [
 ];
 
 const answer = (
-  outcome: Answer['result']['outcome'],
+  outcome: CheckReport['result']['outcome'],
   found: readonly PropertyResult[],
-): Answer => ({ ...holding, result: { ...holding.result, outcome, properties: found } });
+): CheckReport => ({ ...holding, result: { ...holding.result, outcome, properties: found } });
 
 test('a violation is a stem and a cycle, or stops', () => {
   const violated = answer('violated', [...violations, open]);

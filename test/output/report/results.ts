@@ -1,4 +1,4 @@
-import type { Answer } from '../../../checker/output/report/outcome.ts';
+import type { CheckReport } from '../../../checker/output/report/outcome.ts';
 import type { CheckResult } from '../../../checker/search/engine/result.ts';
 
 const path = (length: number) => ({
@@ -62,7 +62,7 @@ const sound: CheckResult = {
   modelRuns: 4_321,
 };
 
-const answer = (result: CheckResult, violates?: string): Answer => ({
+const answer = (result: CheckResult, violates?: string): CheckReport => ({
   result,
   kind: 'protocol',
   violates,
@@ -73,7 +73,7 @@ const answer = (result: CheckResult, violates?: string): Answer => ({
   traceOf: () => undefined,
 });
 
-export const holding: Answer = answer(sound);
+export const holding: CheckReport = answer(sound);
 
 const broken: CheckResult = {
   ...sound,
@@ -98,16 +98,19 @@ const broken: CheckResult = {
   ],
 };
 
-export const violated: Answer = answer(broken, 'reads see the last write');
+export const violated: CheckReport = answer(broken, 'reads see the last write');
 
 /** A variant that violates another property than expected. */
-export const surprising: Answer = answer(broken, 'ballots never fall');
+export const surprising: CheckReport = answer(broken, 'ballots never fall');
 
 /** A complete search of a variant that violates nothing. */
-export const harmless: Answer = answer({ ...sound, variant: 'stale-reads' }, 'ballots never fall');
+export const harmless: CheckReport = answer(
+  { ...sound, variant: 'stale-reads' },
+  'ballots never fall',
+);
 
 /** A search that was stopped by a limit. */
-export const stopped = (stop: NonNullable<CheckResult['stopped']>): Answer => ({
+export const stopped = (stop: NonNullable<CheckResult['stopped']>): CheckReport => ({
   ...answer({
     ...sound,
     outcome: 'inconclusive',

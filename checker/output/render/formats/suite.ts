@@ -2,8 +2,8 @@ import { visible, visibleLines } from '../../../language/values/visible.ts';
 import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import type { Fault } from '../../report/fault.ts';
-import { type Answer, failed, failureToShow, unitOf } from '../../report/outcome.ts';
+import type { CheckError } from '../../report/fault.ts';
+import { type CheckReport, failed, failureToShow, unitOf } from '../../report/outcome.ts';
 import {
   type ComparedFile,
   isCurrent,
@@ -78,7 +78,7 @@ export const placeOf = ({ file, line }: Diagnostic): Place | undefined =>
   file === undefined ? undefined : { file, ...(line !== undefined && { line }) };
 
 /** The result of a check, with a case for each property. */
-export const suiteOfCheck = (answer: Answer, places: Places | undefined): Suite => ({
+export const suiteOfCheck = (answer: CheckReport, places: Places | undefined): Suite => ({
   ...suiteOf(answer, places),
   cases: answer.result.properties.map((property) => {
     const [state, message = ''] = judged(property, answer);
@@ -111,7 +111,7 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
 }
 
 /** What could not be checked, with one case: the error. */
-export const suiteOfFault = ({ file, message, ...subject }: Fault): Suite => ({
+export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite => ({
   name: visible(subjectOf(subject)),
   verdict: 'NOT CHECKED',
   seconds: 0,
@@ -142,7 +142,7 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   })),
 });
 
-function suiteOf(answer: Answer, places: Places | undefined): Omit<Suite, 'cases'> {
+function suiteOf(answer: CheckReport, places: Places | undefined): Omit<Suite, 'cases'> {
   const { seconds, states } = answer.result;
   const name = visible(subjectOf(answer.result));
   return {
@@ -160,7 +160,7 @@ function suiteOf(answer: Answer, places: Places | undefined): Omit<Suite, 'cases
 /** The state of a property's case, and its message. Agrees with the exit code. */
 function judged(
   property: PropertyResult,
-  answer: Answer,
+  answer: CheckReport,
 ): readonly [state: Case['state'], message?: string | undefined] {
   const { name, status, reason } = property;
   const { result, violates } = answer;

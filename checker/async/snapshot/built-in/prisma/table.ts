@@ -1,5 +1,11 @@
 import { ModelError } from '../../../../language/errors.ts';
-import { fields, listOf, named, optional, refuseUnlike } from '../../../../language/expected.ts';
+import {
+  fields,
+  listOf,
+  named,
+  optional,
+  validateArguments,
+} from '../../../../language/expected.ts';
 import { setDriver } from '../../../tasks/driver.ts';
 import { type Change, changeOf, projectionOf, type Select } from './columns.ts';
 import { imitatePrismaErrors, invalid, notFound, unsupported } from './errors.ts';
@@ -23,7 +29,7 @@ export class FakeTable<Row extends object> {
   lastId = 0;
 
   constructor(given: Partial<Pick<FakeTable<Row>, 'rows' | 'unique' | 'defaults'>> = {}) {
-    refuseUnlike('FakeTable', { given: OPTIONS }, { given });
+    validateArguments('FakeTable', { given: OPTIONS }, { given });
     imitatePrismaErrors();
     Object.assign(this, given);
     this.lastId = this.rows.reduce(
