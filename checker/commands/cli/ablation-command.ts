@@ -12,7 +12,7 @@ import {
   largerHeading,
   largerLine,
 } from '../../output/report/ablation.ts';
-import type { CheckError } from '../../output/report/fault.ts';
+import type { CheckError } from '../../output/report/check-error.ts';
 import { duration } from '../../output/report/figures.ts';
 import { failureToShow, missingWitnesses } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';

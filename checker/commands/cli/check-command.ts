@@ -4,7 +4,12 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { jsonText, visibleLines } from '../../language/values/visible.ts';
 import { reportPage } from '../../output/explorer/report-page.ts';
 import { suiteOfFault } from '../../output/render/formats/suite.ts';
-import { type CheckError, errorText, faultReport, jsonFault } from '../../output/report/fault.ts';
+import {
+  type CheckError,
+  errorText,
+  faultReport,
+  jsonFault,
+} from '../../output/report/check-error.ts';
 import { duration } from '../../output/report/figures.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';

@@ -1,6 +1,6 @@
 import { LimitReached, ModelError, messageWithStack, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { CheckError } from '../../output/report/fault.ts';
+import type { CheckError } from '../../output/report/check-error.ts';
 import { type CheckReport, expectationOf, failsStrictly } from '../../output/report/outcome.ts';
 
 /** The exit codes of all commands. */

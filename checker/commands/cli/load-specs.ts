@@ -4,7 +4,7 @@ import { userFrames } from '../../language/findings/stack.ts';
 import { unknownName } from '../../language/nearest.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { specsIn } from '../../language/spec/specs-in.ts';
-import type { CheckError } from '../../output/report/fault.ts';
+import type { CheckError } from '../../output/report/check-error.ts';
 import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 
 /** Modules with specs by the names of their files. Each function loads one, and returns its exports. */

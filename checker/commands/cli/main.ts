@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/nearest.ts';
 import { jsonText, visibleLines } from '../../language/values/visible.ts';
-import { errorText } from '../../output/report/fault.ts';
+import { errorText } from '../../output/report/check-error.ts';
 import { jsonListing, listing } from '../../output/report/listing.ts';
 import { check } from '../../search/check.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';

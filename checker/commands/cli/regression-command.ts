@@ -11,7 +11,7 @@ import {
   suiteOfRegression,
 } from '../../output/render/formats/suite.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
-import { isFault } from '../../output/report/fault.ts';
+import { isFault } from '../../output/report/check-error.ts';
 import { widest } from '../../output/report/layout.ts';
 import { expectationOf, failed, failureToShow, isAsDeclared } from '../../output/report/outcome.ts';
 import { type Paint, paintFor } from '../../output/report/paint.ts';

@@ -2,7 +2,7 @@ import { ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
 import { jsonText } from '../../language/values/visible.ts';
-import { isFault } from '../../output/report/fault.ts';
+import { isFault } from '../../output/report/check-error.ts';
 import { paintFor } from '../../output/report/paint.ts';
 import { subjectOf } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';

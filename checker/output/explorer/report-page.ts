@@ -2,7 +2,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import type { Read } from '../render/formats/places.ts';
-import type { CheckError } from '../report/fault.ts';
+import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { remarks, verdictOf, WORDS, withWarnings } from '../report/verdict.ts';
 import { type Bundle, pageOf, textPage } from './html.ts';

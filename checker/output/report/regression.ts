@@ -1,8 +1,8 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import { visible } from '../../language/values/visible.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { type CheckError, faultLines, isFault, jsonFault } from './check-error.ts';
 import { diagnosticText } from './diagnostics.ts';
-import { type CheckError, faultLines, isFault, jsonFault } from './fault.ts';
 import { counted, duration, rounded } from './figures.ts';
 import { hanging } from './layout.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Settings } from '../../language/spec/variant.ts';
 import { visible } from '../../language/values/visible.ts';
-import { type CheckError, isFault } from './fault.ts';
+import { type CheckError, isFault } from './check-error.ts';
 import { count } from './figures.ts';
 import { hanging, table } from './layout.ts';
 import { type CheckReport, failureToShow, unitOf } from './outcome.ts';

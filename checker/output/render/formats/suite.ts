@@ -2,7 +2,7 @@ import { visible, visibleLines } from '../../../language/values/visible.ts';
 import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import type { CheckError } from '../../report/fault.ts';
+import type { CheckError } from '../../report/check-error.ts';
 import { type CheckReport, failed, failureToShow, unitOf } from '../../report/outcome.ts';
 import {
   type ComparedFile,
