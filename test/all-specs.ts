@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Spec } from '../checker/index.ts';
-import { specsIn } from '../checker/language/spec/specs-in.ts';
+import { exportedSpecs } from '../checker/language/spec/specs-in.ts';
 
 /** Every spec in specs/ and its sub-folders, as the command line finds them. */
-export const allSpecs: readonly Spec[] = specsIn(
+export const allSpecs: readonly Spec[] = exportedSpecs(
   Object.fromEntries(
     await Promise.all(
       readdirSync('specs', { recursive: true, encoding: 'utf8' })

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { pictureOf } from '../checker/commands/cli/counterexample-files.ts';
 import { commandOf } from '../checker/commands/cli/options.ts';
 import { resultsOnFile } from '../checker/commands/cli/results-files.ts';
-import { specsIn } from '../checker/language/spec/specs-in.ts';
+import { exportedSpecs } from '../checker/language/spec/specs-in.ts';
 import { withSpecTable } from '../checker/output/report/spec-table.ts';
 import { allSpecs } from './all-specs.ts';
 import { run } from './commands/cli/fake-io.ts';
@@ -68,7 +68,7 @@ async function modulesOf(
 }
 
 const specsOf = async (files: Files) =>
-  specsIn(await modulesOf(files, (path) => path.startsWith('specs/')));
+  exportedSpecs(await modulesOf(files, (path) => path.startsWith('specs/')));
 
 /** Their tests need a server: see `test/long/service.test.ts` and `test/long/reexecution/`. */
 const PAGES_WITH_SERVERS = ['docs/service.md', 'docs/real-databases.md'];
@@ -123,7 +123,7 @@ describe.each(followed)('$page', ({ files, commands }) => {
   });
 
   test('has examples that hold', async () => {
-    const specs = specsIn(await modulesOf(files, (path) => path === EXAMPLES));
+    const specs = exportedSpecs(await modulesOf(files, (path) => path === EXAMPLES));
     for (const { name } of specs) {
       const { out } = await run(['check', name], specs);
       expect(out).toContain(`  HOLDS  ${name}\n`);

@@ -4,13 +4,13 @@ import {
   aString,
   fields,
   isObject,
-  named,
   optional,
+  recordOf,
   validateArguments,
 } from '../language/expected.ts';
 import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
 import type { System } from '../language/model/system.ts';
-import { UNSHOWN } from '../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../language/values/shape.ts';
 import type {
   Client,
   Definition,
@@ -188,7 +188,7 @@ const PARAMETERS: FaultParameters = {
 };
 
 const beyond = (bound: BuiltInBound) => (view: unknown) =>
-  (view as State)[UNSHOWN].beyond === bound ? Infinity : 0;
+  (view as State)[HIDDEN_FIELD].beyond === bound ? Infinity : 0;
 
 const BOUNDS = {
   interruptions: {
@@ -208,16 +208,16 @@ const FAULTS_AND_BOUNDS = { ...PARAMETERS, ...BOUNDS };
 
 const DEFAULTS = { interruptions: BOUNDS.interruptions.limit, answers: BOUNDS.answers.limit };
 
-const MEMBERS = named(
+const MEMBERS = recordOf(
   a('an object with methods', (value) => typeof value === 'object' && value !== null),
 );
 
 const DEFINITION = fields({
   name: aString,
-  parameters: optional(named(() => undefined)),
+  parameters: optional(recordOf(() => undefined)),
   world: (value, place) => (typeof value === 'function' ? undefined : MEMBERS(value, place)),
-  runs: named(a('an async function', (value) => typeof value === 'function')),
-  replaces: optional(named(a('an object', (value) => typeof value === 'object'))),
+  runs: recordOf(a('an async function', (value) => typeof value === 'function')),
+  replaces: optional(recordOf(a('an object', (value) => typeof value === 'object'))),
 });
 
 /**

@@ -1,4 +1,4 @@
-import { frameText, type StackFrame } from './findings/source-location.ts';
+import { formatFrame, type StackFrame } from './findings/source-location.ts';
 import { userFrames } from './findings/stack.ts';
 
 /** The user asked for something that does not exist or is out of range. Exit code 2. */
@@ -36,8 +36,8 @@ export class FunctionFailed extends ModelError {
  * @param place the name of the function
  * @param input text to add about the input
  */
-export function failureOf(place: string, error: unknown, input = ''): ModelError {
-  const message = saidBy(error);
+export function wrapFailure(place: string, error: unknown, input = ''): ModelError {
+  const message = thrownMessage(error);
   if (error instanceof DOMException && error.name === 'DataCloneError')
     return new ModelError(
       `${place} uses structuredClone, which cannot copy process ids or functions. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
@@ -62,7 +62,7 @@ export const stackOf = ({ cause }: Error): readonly StackFrame[] =>
 
 /** The message of an error, followed by one line for each frame of `stackOf`. */
 export const messageWithStack = (error: Error): string =>
-  [error.message, ...stackOf(error).map(frameText)].join('\n  ');
+  [error.message, ...stackOf(error).map(formatFrame)].join('\n  ');
 
 /** The functions of a context. In a bundle, a name may end with a number of its own. */
 const OF_CONTEXT = /^(all|remaining|isRunning)\d* is not a function$/;
@@ -80,12 +80,12 @@ const withParameter = (message: string): string =>
  * @param place returns the name of the function
  * @throws ModelError for whatever the function throws
  */
-export function named<Result>(place: () => string, run: () => Result): Result {
+export function callNamed<Result>(place: () => string, run: () => Result): Result {
   try {
     return run();
   } catch (error) {
     if (error instanceof ModelError || error instanceof DeadlinePassed) throw error;
-    throw failureOf(place(), error);
+    throw wrapFailure(place(), error);
   }
 }
 
@@ -102,7 +102,7 @@ const REMEDIES: Readonly<Record<Impurity, string>> = {
 };
 
 /** A model function is not pure. The code that catches the error puts the name of the function before the message. */
-export class DifferentAnswers extends ModelError {
+export class ImpurityError extends ModelError {
   constructor(input: string, one: string, another: string, impurity: Impurity) {
     super(
       'returned different results for the same input.\n' +
@@ -113,7 +113,7 @@ export class DifferentAnswers extends ModelError {
 }
 
 /** The remedy for a function whose results depend on earlier calls. */
-export const LOOK_FOR_MEMORY =
+export const HIDDEN_STATE_REMEDY =
   'A model must be pure: look for hidden mutable state outside the function, such as a variable, a cache or a clock. A cache key must include everything that the result depends on.';
 
 /** The possible causes if the fast engine and the reference semantics disagree. */
@@ -132,7 +132,7 @@ export class DeadlinePassed extends LimitReached {}
 export class DiskFull extends LimitReached {}
 
 /** Describes an unexpected value in an error message. */
-export function inWords(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (value === undefined) return 'missing';
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'function')
@@ -147,11 +147,11 @@ export function inWords(value: unknown): string {
 }
 
 /** The message of a thrown value, which need not be an Error. */
-export function saidBy(thrown: unknown): string {
+export function thrownMessage(thrown: unknown): string {
   if (thrown instanceof Error) return thrown.message;
-  return typeof thrown === 'string' ? thrown : `it threw ${thrownWords(thrown)}`;
+  return typeof thrown === 'string' ? thrown : `it threw ${describeThrown(thrown)}`;
 }
 
 /** Describes a thrown value that is not an Error. */
-export const thrownWords = (thrown: unknown): string =>
-  typeof thrown === 'object' && thrown !== null ? inWords(thrown) : String(thrown);
+export const describeThrown = (thrown: unknown): string =>
+  typeof thrown === 'object' && thrown !== null ? describeValue(thrown) : String(thrown);

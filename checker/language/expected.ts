@@ -1,6 +1,6 @@
 /** Validators for the arguments of the API. */
 
-import { inWords, ModelError } from './errors.ts';
+import { describeValue, ModelError } from './errors.ts';
 import { unknownName } from './nearest.ts';
 import { isLiteral } from './values/flaws.ts';
 
@@ -31,12 +31,12 @@ export function validateArguments<Name extends string>(
 export const a =
   (description: string, accepts: (value: unknown) => boolean): Validator =>
   (value, place) =>
-    accepts(value) ? undefined : `${place} is ${inWords(value)}; it must be ${description}.`;
+    accepts(value) ? undefined : `${place} is ${describeValue(value)}; it must be ${description}.`;
 
 /** The arguments behind those that a function takes: a second predicate, say, would have no effect. */
-export const noMore: Validator = (others) =>
+export const noExtraArguments: Validator = (others) =>
   Array.isArray(others) && others.length > 0
-    ? `there is an extra argument: ${inWords(others[0])}. It would be ignored, so remove it.`
+    ? `there is an extra argument: ${describeValue(others[0])}. It would be ignored, so remove it.`
     : undefined;
 
 export const aString = a('a string', (value) => typeof value === 'string');
@@ -49,7 +49,7 @@ export const aFunction = a('a function', (value) => typeof value === 'function')
  * that nothing happens: `({ hour }) => { hour: hour + 1 }`.
  * @param remedy a sentence that says what to write, without its full stop
  */
-export const returning =
+export const aFunctionThatReturns =
   (remedy: string): Validator =>
   (value, place) =>
     aFunction(value, place) ??
@@ -73,7 +73,7 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null;
 
 /** An object made by one of the functions of the API, which are named in `makers`. */
-export const madeBy = (makers: string, ...fields: readonly string[]): Validator =>
+export const createdWith = (makers: string, ...fields: readonly string[]): Validator =>
   a(
     `created with ${makers}`,
     (value) => isObject(value) && fields.every((field) => field in value),
@@ -96,14 +96,14 @@ export const listOf =
       : a('an array', () => false)(value, place);
 
 /** An object with any names, whose values are all alike. */
-export const named =
+export const recordOf =
   (member: Validator): Validator =>
   (value, place) =>
     aPlainObject(value, place) ??
     firstProblem(Object.entries(Object(value)), ([name, one]) => member(one, `${place}.${name}`));
 
 /** An object with these fields, and any others. */
-export const having =
+export const havingFields =
   (known: Readonly<Record<string, Validator>>): Validator =>
   (value, place) =>
     aPlainObject(value, place) ??
@@ -119,7 +119,7 @@ export const fields =
     return (
       aPlainObject(value, place) ??
       (stray && unknownName(`field of ${place}`, stray, Object.keys(known))) ??
-      having(known)(value, place)
+      havingFields(known)(value, place)
     );
   };
 

@@ -1,7 +1,7 @@
 import { closest, distance } from 'fastest-levenshtein';
 
 /** The candidate most similar to a mistyped word, in whatever case; undefined if more than half of the letters differ. */
-export function nearest(word: string, candidates: readonly string[]): string | undefined {
+export function nearestName(word: string, candidates: readonly string[]): string | undefined {
   if (candidates.length === 0) return undefined;
   const typed = word.toLowerCase();
   const known = candidates.map((one) => one.toLowerCase());
@@ -12,7 +12,7 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 
 /** ` Did you mean raft?` for the end of an error message; empty if no candidate is similar. */
 export function suggestion(word: string, candidates: readonly string[]): string {
-  const guess = nearest(word, candidates);
+  const guess = nearestName(word, candidates);
   return guess === undefined ? '' : ` Did you mean ${guess}?`;
 }
 
@@ -30,7 +30,7 @@ export function unknownName(what: string, name: string, known: readonly string[]
  * The name that a mistyped one differs from by a letter, by the order of two letters or by case; undefined if there is none. Names of one or
  * two letters, and those that end with another number, are different names.
  */
-export const misspelt = (name: string, known: readonly string[]): string | undefined => {
+export const intendedName = (name: string, known: readonly string[]): string | undefined => {
   const typed = name.toLowerCase();
   const mayDiffer = name.length > 2 && !/\d$/.test(name);
   return known.find((one) => {

@@ -1,5 +1,5 @@
 import type { Spec } from '../../checker/index.ts';
-import type { Settings } from '../../checker/language/spec/variant.ts';
+import type { SpecSettings } from '../../checker/language/spec/variant.ts';
 import { newLeaderAckSpec } from '../../specs/field-bugs/new-leader-ack.ts';
 import { multiPaxosSpec } from '../../specs/multi-paxos.ts';
 import { paxosSpec } from '../../specs/paxos.ts';
@@ -13,7 +13,7 @@ export interface DeepBug {
   readonly spec: Spec;
   readonly variant: string;
   readonly scope?: string;
-  readonly set?: Settings;
+  readonly set?: SpecSettings;
   /** The length of the shortest counterexample in the variant's own small scope. Cases 6 and 8 have it with three servers. */
   readonly known: number;
 }

@@ -8,7 +8,7 @@ import {
   parameterOf,
 } from '../../checker/language/model/parameters.ts';
 import { NO_TIMERS, withClock } from '../../checker/language/model/role.ts';
-import { stateValue } from '../../checker/language/values/state-value.ts';
+import { toStateValue } from '../../checker/language/values/state-value.ts';
 
 /** One possible step of a process. */
 export interface Result {
@@ -52,7 +52,7 @@ export function processesOf(protocol: Instantiable, settings: ParameterValues = 
   const instance = instanceOf(protocol, settings);
   const all = (role: string) => idsOf(instance, role);
   const contextOf = (self: ProcessId) =>
-    stateValue({ ...NO_TIMERS, self, peers: all(self.role).filter((id) => id !== self), all });
+    toStateValue({ ...NO_TIMERS, self, peers: all(self.role).filter((id) => id !== self), all });
   const roleOf = (self: ProcessId) => instance.processes.find(({ id }) => id === self)!.role;
   return {
     all,
@@ -60,12 +60,12 @@ export function processesOf(protocol: Instantiable, settings: ParameterValues = 
     durable: (self: ProcessId) => roleOf(self).durable,
     /** The alternatives of an action. */
     act: (self: ProcessId, action: string, local: unknown): readonly Result[] =>
-      results(roleOf(self).actions?.[action]?.(stateValue(local), contextOf(self))),
+      results(roleOf(self).actions?.[action]?.(toStateValue(local), contextOf(self))),
     /** The step of a process that receives a message; undefined if it ignores the message. */
     receive(self: ProcessId, local: unknown, from: ProcessId, message: Sent): Result | undefined {
       const handler = roleOf(self).on?.[message.kind];
       const found = results(
-        handler?.(stateValue(local), stateValue({ ...message, from }), contextOf(self)),
+        handler?.(toStateValue(local), toStateValue({ ...message, from }), contextOf(self)),
       );
       if (found.length > 1) throw new Error(`${message.kind} has ${found.length} outcomes`);
       return found[0];
@@ -99,24 +99,24 @@ export function processOf(
     remaining: () => undefined,
     isRunning: (timer: string) => running.includes(timer),
   };
-  const context = stateValue(withClock(readable, undefined));
+  const context = toStateValue(withClock(readable, undefined));
   return {
     durable: role.durable,
     initial: role.initial(context),
     id: (wanted: string) => processNamed(wanted).id,
     act: (action: string, local: unknown) =>
-      stepsOf(role.actions?.[action]?.(stateValue(local), context)),
+      stepsOf(role.actions?.[action]?.(toStateValue(local), context)),
     receive: (local: unknown, message: Sent, from: string) =>
       stepsOf(
         role.on?.[message.kind]?.(
-          stateValue(local),
-          stateValue({ ...message, from: processNamed(from).id }),
+          toStateValue(local),
+          toStateValue({ ...message, from: processNamed(from).id }),
           context,
         ),
       ),
     expire: (timer: string, local: unknown) =>
-      stepsOf(role.timers?.[timer]?.(stateValue(local), context)),
-    recover: (local: unknown) => stepsOf(role.recover?.(stateValue(local), context)),
+      stepsOf(role.timers?.[timer]?.(toStateValue(local), context)),
+    recover: (local: unknown) => stepsOf(role.recover?.(toStateValue(local), context)),
   };
 }
 

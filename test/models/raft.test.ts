@@ -4,7 +4,7 @@ import type { ProcessId } from '../../checker/index.ts';
 import { type Outcome, type Send, Step } from '../../checker/language/model/effects.ts';
 import { type ParameterValues, parameterOf } from '../../checker/language/model/parameters.ts';
 import { NO_TIMERS } from '../../checker/language/model/role.ts';
-import { stateValue } from '../../checker/language/values/state-value.ts';
+import { toStateValue } from '../../checker/language/values/state-value.ts';
 import { Entry, type Log, raft, Server, Term } from '../../models/raft.ts';
 
 /** A cluster for tests of single steps. Freezes every input, and returns every outcome as a list. */
@@ -17,18 +17,18 @@ function cluster(settings: ParameterValues = {}) {
   const ids = processes.map(({ id }) => id);
   const { role } = processes[0]!;
   const contextOf = (self: ProcessId) =>
-    stateValue({ self, peers: ids.filter((id) => id !== self), all: () => ids, ...NO_TIMERS });
+    toStateValue({ self, peers: ids.filter((id) => id !== self), all: () => ids, ...NO_TIMERS });
   return {
     ids,
     durable: role.durable,
     initial: role.initial(contextOf(ids[0]!)),
     act: (action: string, server: Server, self = ids[0]!) =>
-      steps(role.actions?.[action]?.(stateValue(server), contextOf(self))),
+      steps(role.actions?.[action]?.(toStateValue(server), contextOf(self))),
     /** The steps of the first server on a message from the second, or from `from`. */
     receive: (server: Server, message: { readonly kind: string }, from = ids[1]!) => {
       const handler = role.on?.[message.kind];
       const [outcome, ...others] = steps(
-        handler?.(stateValue(server), stateValue({ ...message, from }), contextOf(ids[0]!)),
+        handler?.(toStateValue(server), toStateValue({ ...message, from }), contextOf(ids[0]!)),
       );
       expect(others).toEqual([]);
       return outcome!;

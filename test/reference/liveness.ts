@@ -8,7 +8,7 @@ import {
 } from '../../checker/language/property/property.ts';
 import type { Configuration } from '../../checker/language/spec/configuration.ts';
 import { FAULTS } from '../../checker/language/spec/faults.ts';
-import { type Json, textOf } from '../../checker/language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../checker/language/values/canonical.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { casesOf } from '../../checker/search/semantics/judge.ts';
 import type { StateView } from '../../checker/search/semantics/state-view.ts';
@@ -164,15 +164,16 @@ function speaksOf(term: FairTerm, transition: Transition, configuration: Configu
 
 /** Whether an action is taken for a member, or by a process, given by itself or by its role. */
 function isAbout(transition: Transition, of: Json, { model }: Configuration): boolean {
-  const asked = textOf(of);
-  if (transition.kind === 'action') return textOf(transition.member ?? null) === asked;
+  const asked = stringifyForm(of);
+  if (transition.kind === 'action') return stringifyForm(transition.member ?? null) === asked;
   const process =
     model.kind === 'protocol' && 'process' in transition
       ? model.processes.find(({ id }) => String(id) === transition.process)
       : undefined;
-  return [textOf(process?.roleName ?? null), textOf({ '#id': String(process?.id) })].includes(
-    asked,
-  );
+  return [
+    stringifyForm(process?.roleName ?? null),
+    stringifyForm({ '#id': String(process?.id) }),
+  ].includes(asked);
 }
 
 /** Whether a transition of the environment has a name. */
@@ -198,5 +199,5 @@ function classOf(term: FairTerm, transition: Transition): string {
   if (typeof term !== 'string' && ('oneOf' in term || 'anyStep' in term)) return name;
   return typeof term !== 'string' && 'role' in term && 'process' in transition
     ? `${name} ${transition.process}`
-    : `${name} ${textOf(transition as unknown as Json)}`;
+    : `${name} ${stringifyForm(transition as unknown as Json)}`;
 }

@@ -13,7 +13,7 @@ import {
   stepInvariant,
   type Verdict,
 } from '../../checker/language/property/property.ts';
-import { FAULTS, type Fault } from '../../checker/language/spec/faults.ts';
+import { FAULTS, type ProtocolFault } from '../../checker/language/spec/faults.ts';
 import { canonicalKey } from '../../checker/language/values/canonical-key.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { decide, type Tree, trees, verdicts } from './decision-tree.ts';
@@ -31,7 +31,7 @@ export type Question =
   | { readonly about: 'up' | 'paused' | 'byzantine' | 'inbox'; readonly process: number }
   | { readonly about: 'alarm' | 'cut'; readonly process: number }
   | { readonly about: 'quiet' | 'crowded' | 'pongs' | 'all low' | 'history' }
-  | { readonly about: 'fault'; readonly fault: Fault };
+  | { readonly about: 'fault'; readonly fault: ProtocolFault };
 
 const ofProcess = fc.record({
   about: fc.constantFrom('low', 'high', 'count', 'all of it', 'equal', 'up'),

@@ -13,7 +13,11 @@ import type { Outcome, Send } from '../../checker/language/model/effects.ts';
 import type { Protocol } from '../../checker/language/model/protocol.ts';
 import type { Context, Durable, Role } from '../../checker/language/model/role.ts';
 import type { EnvironmentDefinition } from '../../checker/language/spec/environment.ts';
-import { type Fault, type FaultBudget, NO_FAULTS } from '../../checker/language/spec/faults.ts';
+import {
+  type FaultBudget,
+  NO_FAULTS,
+  type ProtocolFault,
+} from '../../checker/language/spec/faults.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { hasFields, type Local, read, SHAPES, type Shape, write } from './random-locals.ts';
 import {
@@ -166,13 +170,18 @@ const DURABLE_HIGH_AND_COUNT = ['high', 'count'] as readonly string[] as Durable
 /** Budgets for a few faults: more faults only add states of the same kind. */
 const budgets: fc.Arbitrary<FaultBudget> = fc
   .array(
-    fc.constantFrom<readonly Fault[]>(['loss'], ['duplication'], ['crash'], ['crash', 'restart']),
+    fc.constantFrom<readonly ProtocolFault[]>(
+      ['loss'],
+      ['duplication'],
+      ['crash'],
+      ['crash', 'restart'],
+    ),
     {
       maxLength: 2,
     },
   )
   .map((chosen) => {
-    const times = (fault: Fault) => chosen.flat().filter((one) => one === fault).length;
+    const times = (fault: ProtocolFault) => chosen.flat().filter((one) => one === fault).length;
     return {
       ...NO_FAULTS,
       loss: times('loss'),

@@ -1,6 +1,6 @@
 import type { SourceMap } from 'node:module';
 import { ModelError } from '../../language/errors.ts';
-import { a, isObject, named, validateArguments } from '../../language/expected.ts';
+import { a, isObject, recordOf, validateArguments } from '../../language/expected.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { useSourceMapOf } from '../../language/findings/stack.ts';
 import { outsideOfCode, refusing } from '../runtime/runtime.ts';
@@ -47,7 +47,7 @@ const FRESH_MODULES = {
     "a URL, such as new URL('../src/booking.ts', import.meta.url)",
     (value) => isObject(value) && 'href' in value,
   ),
-  instead: named(a("an object with the module's exports", isObject)),
+  instead: recordOf(a("an object with the module's exports", isObject)),
 };
 
 const starts = shared('holds.modules', () => new RecentCache<Start>());

@@ -1,6 +1,6 @@
 import { ModelError } from '../../language/errors.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
-import type { OwnBound } from '../../language/model/model.ts';
+import type { BuiltInBound } from '../../language/model/model.ts';
 import type { Executor } from '../../search/executor.ts';
 import { isServer } from '../servers/server.ts';
 import type { Program, World } from './program.ts';
@@ -14,7 +14,7 @@ export const LIVE_BOUNDS = {
       `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'}`,
   },
   answers: { limit: 200, of: () => 0, words: (limit) => `the first ${limit} steps of each task` },
-} satisfies Record<string, OwnBound>;
+} satisfies Record<string, BuiltInBound>;
 
 /**
  * Whether a world that is no function has real servers.

@@ -1,6 +1,6 @@
-import { inWords, ModelError, saidBy } from '../../language/errors.ts';
+import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
-import { textOf } from '../../language/values/canonical.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
 import { replaceObject } from '../modules/replaced-object.ts';
 import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
@@ -20,7 +20,7 @@ export function createWorld({ world, tasks }: Program): Members {
   const created = called(world);
   if (!isObject(created) || Array.isArray(created) || created instanceof Promise)
     throw new ModelError(
-      `world returned ${inWords(created)}. Return the servers and fakes by name, as in world: () => ({ store: new FakeStore() }), and do async setup before the check.`,
+      `world returned ${describeValue(created)}. Return the servers and fakes by name, as in world: () => ({ store: new FakeStore() }), and do async setup before the check.`,
     );
   const servers: Record<string, Server> = {};
   const fakes: Record<string, object> = {};
@@ -39,14 +39,14 @@ function called(world: Program['world']): unknown {
   try {
     return world();
   } catch (error) {
-    throw new ModelError(`world failed: ${saidBy(error)}`, { cause: error });
+    throw new ModelError(`world failed: ${thrownMessage(error)}`, { cause: error });
   }
 }
 
 function asFake(name: string, member: unknown): object {
   if (!isObject(member) && typeof member !== 'function')
     throw new ModelError(
-      `world.${name} is ${inWords(member)}. It must be a server, an object with methods, or a function.`,
+      `world.${name} is ${describeValue(member)}. It must be a server, an object with methods, or a function.`,
     );
   if (driverOf(member) !== undefined)
     throw new ModelError(
@@ -57,7 +57,7 @@ function asFake(name: string, member: unknown): object {
 
 /** Returns a function that rejects a later world if it has the same fake as this one, with other data. */
 export function guardAgainstReuse(first: World): (later: World) => void {
-  const dataOf = (fake: object) => textOf(formOfLive(fake));
+  const dataOf = (fake: object) => stringifyForm(formOfLive(fake));
   const initial = new Map(Object.values(first).map((fake) => [fake, dataOf(fake)]));
   return (later) => {
     for (const [name, fake] of Object.entries(later))

@@ -4,7 +4,7 @@ import {
   replaceClockObjects,
 } from '../../language/sources/clock-functions.ts';
 import { replaceRandomFunctions } from '../../language/sources/random-functions.ts';
-import { answeringCalls } from '../../language/values/refused-calls.ts';
+import { withCallsAllowed } from '../../language/values/refused-calls.ts';
 import { releaseStorages } from './async-context.ts';
 import { blockIo, replaceFetch } from './blocked-io.ts';
 import { isReplaced, replaceIn, replaceProperty } from './patch.ts';
@@ -77,7 +77,7 @@ export function requireGlobals(): void {
       "setTimeout has been replaced by a test's fake timers. Holds provides its own clock, so call vi.useRealTimers() or jest.useRealTimers() before the check.",
     );
   // Reading the original functions is not an impurity of the model.
-  answeringCalls(replaceGlobals);
+  withCallsAllowed(replaceGlobals);
 }
 
 // A test may import its spec before holds/vitest. Elsewhere, as in a service that imports a model, loading Holds must change nothing.

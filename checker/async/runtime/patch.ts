@@ -1,4 +1,7 @@
-import { patcherFor, type Replacement as ReplacementIn } from '../../language/sources/patch.ts';
+import {
+  patcherFor,
+  type GlobalReplacement as ReplacementIn,
+} from '../../language/sources/patch.ts';
 import { currentRuntime, type Runtime } from './runtime.ts';
 
 export { isReplaced, REPLACED } from '../../language/sources/patch.ts';

@@ -1,4 +1,4 @@
-import { locationText, type SourceLocation } from '../../language/findings/source-location.ts';
+import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 
 const USE_A_FAKE =
@@ -6,7 +6,7 @@ const USE_A_FAKE =
 
 /** ` at src/booking.ts:12`, or nothing if the place is unknown. */
 export const atText = (location: SourceLocation | undefined): string =>
-  location === undefined ? '' : ` at ${locationText(location)}`;
+  location === undefined ? '' : ` at ${formatLocation(location)}`;
 
 /** The message for something that the running code may not use, with the place of the call. */
 export const refusalOf = (what: string, remedy = USE_A_FAKE): string =>

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { providers } from '../../language/sources/sources.ts';
-import { answeringCalls } from '../../language/values/refused-calls.ts';
+import { withCallsAllowed } from '../../language/values/refused-calls.ts';
 import {
   abandonedRuntime,
   abandonRecentCode,
@@ -64,7 +64,7 @@ export function within<Result>(runtime: Runtime, run: () => Result): Result {
   const { runtime: outer, refused } = present;
   present.runtime = runtime;
   try {
-    const result = answeringCalls(() =>
+    const result = withCallsAllowed(() =>
       watchingResources(runtime, () => settling(run), noteRealOperation),
     );
     if (present.refused !== undefined) throw present.refused;

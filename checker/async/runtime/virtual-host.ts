@@ -1,4 +1,4 @@
-import { type SourceOptions, Sources } from '../../language/sources/sources.ts';
+import { type SourceOptions, VirtualSources } from '../../language/sources/sources.ts';
 import { type TimerOwner, VirtualTimers } from './virtual-timers.ts';
 
 export { START } from '../../language/sources/sources.ts';
@@ -9,7 +9,7 @@ export interface HostOptions extends SourceOptions {
 }
 
 /** The timers, the clock and the random numbers of one virtual process. It knows nothing of the executor that drives it. */
-export class VirtualHost extends Sources {
+export class VirtualHost extends VirtualSources {
   readonly timers: VirtualTimers;
   readonly #cleanups: (() => void)[] = [];
 

@@ -1,5 +1,5 @@
 import type { Finding } from '../../language/findings/finding.ts';
-import { locationText, type SourceLocation } from '../../language/findings/source-location.ts';
+import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
 import { BUG_CLASSES, isDeliberate } from './deliberate-errors.ts';
 import { clipped } from './step-text.ts';
@@ -85,7 +85,7 @@ export const abbreviated = (message: string): string => clipped(message.replace(
 
 /** The last line of the counterexample for a failure that is a violation. */
 export const violationText = ({ task, text, location }: Ending): string =>
-  `${task} ${text}${location === undefined ? '' : ` (${locationText(location)})`}`;
+  `${task} ${text}${location === undefined ? '' : ` (${formatLocation(location)})`}`;
 
 /** The warning about an error that escapes a task. */
 export const taskThrows = ({ task, text, location }: Ending, isAlways: boolean): Finding => ({

@@ -1,5 +1,5 @@
 import { LimitReached, ModelError } from '../../language/errors.ts';
-import { type Ablation, ablationsOf } from '../../language/spec/ablations.ts';
+import { type Mutant, mutantsOf } from '../../language/spec/ablations.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import {
   type AblationRow,
@@ -154,7 +154,7 @@ async function planOf(spec: Spec, request: AblationRequest, tools: Tools, signal
     );
   const crashes = configurations.some(({ environment }) => environment.budget.crash > 0);
   const all = configurations[0]
-    ? ablationsOf(configurations[0].model, result.rules ?? {}, crashes)
+    ? mutantsOf(configurations[0].model, result.rules ?? {}, crashes)
     : [];
   return {
     ablations: inShard(all, request.shard),
@@ -166,7 +166,7 @@ async function planOf(spec: Spec, request: AblationRequest, tools: Tools, signal
 /** Searches a model without one of its rules, in all scopes of its spec. */
 async function effectOf(
   spec: Spec,
-  { subject, removal, changes }: Ablation,
+  { subject, removal, changes }: Mutant,
   request: AblationRequest,
   tools: Tools,
   signal: AbortSignal,
@@ -189,5 +189,5 @@ async function effectOf(
 }
 
 /** The reason in the spec why nothing breaks without a rule. */
-const reasonFor = ({ spare }: Spec, { subject, within }: Ablation): string | undefined =>
+const reasonFor = ({ spare }: Spec, { subject, within }: Mutant): string | undefined =>
   spare[`${subject} in ${within}`] ?? spare[subject] ?? spare['everything'];

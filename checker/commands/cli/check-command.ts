@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { jsonText, visibleLines } from '../../language/values/visible.ts';
+import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/visible.ts';
 import { reportPage } from '../../output/explorer/report-page.ts';
 import { suiteOfFault } from '../../output/render/formats/suite.ts';
 import {
@@ -118,7 +118,7 @@ const savedTraceOf = ({ from: file }: CheckRequest, { files }: Io): Saved | unde
   file === undefined ? undefined : { file, trace: namingSource(file, () => traceIn(file, files)) };
 
 const textOfFault = (fault: CheckError, format: Format): string =>
-  format === 'json' ? jsonText(jsonFault(fault)) : faultReport(fault, paintFor(false));
+  format === 'json' ? formatJsonFile(jsonFault(fault)) : faultReport(fault, paintFor(false));
 
 /**
  * Checks a spec or variant in its scopes and, with `--for`, spends the rest of the time budget.
@@ -225,7 +225,7 @@ async function spendRest(
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();
-  if (kept?.failure !== undefined) io.err.write(`${visibleLines(kept.failure)}\n`);
+  if (kept?.failure !== undefined) io.err.write(`${escapeInvisibleInLines(kept.failure)}\n`);
   const { violated, faults } = widened;
   const violation =
     violated && (await violationOf(checked, violated, { ...request, seed: widened.seed }, tools));

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { saidBy, UsageError } from '../../language/errors.ts';
+import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
 import { nowIn } from '../../search/engine/limits/running-call.ts';
@@ -159,7 +159,7 @@ export async function save(all: readonly TextFile[], files: Files): Promise<read
 }
 
 /** The first line of an error's message. */
-export const firstLineOf = (error: unknown): string => saidBy(error).split('\n', 1)[0] ?? '';
+export const firstLineOf = (error: unknown): string => thrownMessage(error).split('\n', 1)[0] ?? '';
 
 /** The folder of the counterexamples of a spec. A slash in its name makes a sub-folder. */
 export const folderOf = (spec: string): string =>

@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { visibleLines } from '../../language/values/visible.ts';
+import { escapeInvisibleInLines } from '../../language/values/visible.ts';
 import { pageOf } from '../../output/explorer/html.ts';
 import type { Found } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
@@ -37,7 +37,7 @@ export async function runExplore(
     // A spec is missing if its module is faulty, and that fault has already been printed.
     const faults = thrown instanceof UsageError ? all.faults : [];
     const error = faults.map(({ message }) => message).join('\n') || faultOf(thrown).message;
-    if (faults.length === 0) io.err.write(`${visibleLines(error)}\n`);
+    if (faults.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
     const data = { start: beginningOf(request), found: [], sources: { handlers: {}, files: {} } };
     return { specs: [], bundle: await io.bundle([]), data, error };
   });

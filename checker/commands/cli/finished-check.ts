@@ -3,7 +3,7 @@ import { unknownName } from '../../language/nearest.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { jsonText } from '../../language/values/visible.ts';
+import { formatJsonFile } from '../../language/values/visible.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { type Suite, suiteOfCheck } from '../../output/render/formats/suite.ts';
 import { causeToText, executionToText, traceToText } from '../../output/render/trace-text.ts';
@@ -66,7 +66,7 @@ export function reportOf(one: Finished, format: Format, paint: Paint, isDetailed
   }
   const found = beyond?.violation?.answer;
   const violation = found ? { ...jsonReport(found), command: commandOf(spec, found) } : null;
-  return jsonText({
+  return formatJsonFile({
     ...jsonReport((supersedingOf(one) ?? one).answer),
     ...(beyond && { beyond: { ...jsonBeyond(beyond), violation } }),
   });

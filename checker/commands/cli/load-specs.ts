@@ -1,9 +1,9 @@
-import { ModelError, saidBy, thrownWords, UsageError } from '../../language/errors.ts';
-import { locationText } from '../../language/findings/source-location.ts';
+import { describeThrown, ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
+import { formatLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
 import { unknownName } from '../../language/nearest.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { specsIn } from '../../language/spec/specs-in.ts';
+import { exportedSpecs } from '../../language/spec/specs-in.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
 import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 
@@ -53,7 +53,7 @@ async function loadedEach(modules: Modules): Promise<Loaded> {
       endCall(outer);
     }
   }
-  return { ...withoutNamesakes(specsIn(exported), faults), modules: Object.values(exported) };
+  return { ...withoutNamesakes(exportedSpecs(exported), faults), modules: Object.values(exported) };
 }
 
 /** The files that have begun something that goes on after they were loaded, such as a connection. */
@@ -94,7 +94,7 @@ const NEVER_SETTLES = 'a top-level await waits for a promise that never settles.
 export const lateFailure = (error: unknown): string | undefined =>
   busy.size === 0
     ? undefined
-    : `${[...busy].join(' or ')} started a background operation, such as a connection, when it was loaded, and that operation has now failed: ${saidBy(error)}\nNo further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.`;
+    : `${[...busy].join(' or ')} started a background operation, such as a connection, when it was loaded, and that operation has now failed: ${thrownMessage(error)}\nNo further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.`;
 
 /** Leaves out specs with the same name, because only the first would be found by it. */
 function withoutNamesakes(specs: readonly Spec[], faults: readonly CheckError[]): Loaded {
@@ -135,7 +135,7 @@ function failedLoading(error: unknown, file?: string): string {
   const failed = `${file ?? 'A model or a spec'} could not be loaded`;
   if (error instanceof ModelError || error instanceof UsageError)
     return file === undefined ? error.message : `${failed}: ${error.message}`;
-  if (!(error instanceof Error)) return `${failed}: it threw ${thrownWords(error)}.`;
+  if (!(error instanceof Error)) return `${failed}: it threw ${describeThrown(error)}.`;
   const { name, message, stack = '' } = error;
   const [, module = file ?? 'a model or a spec'] =
     /^\s+at (?:faulty:)?(\S+\.(?:[cm]?[jt]sx?|json))\b/m.exec(stack) ?? [];
@@ -144,7 +144,7 @@ function failedLoading(error: unknown, file?: string): string {
       ? `${module} could not be loaded`
       : `${failed}, because it imports ${module}`;
   const [frame] = userFrames(error);
-  const place = frame === undefined ? '' : `\n  at ${locationText(frame)}`;
+  const place = frame === undefined ? '' : `\n  at ${formatLocation(frame)}`;
   return name === 'Error'
     ? `${why}: ${message}${place}`
     : `${why}: ${name}: ${message}${place}\nThe type checker may find the cause: npx --yes -p typescript tsc --noEmit`;

@@ -1,6 +1,6 @@
 import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/nearest.ts';
-import { jsonText, visibleLines } from '../../language/values/visible.ts';
+import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/visible.ts';
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonListing, listing } from '../../output/report/listing.ts';
 import { check } from '../../search/check.ts';
@@ -124,7 +124,7 @@ async function run(request: Request, all: Loaded, tools: Tools): Promise<ExitCod
   if (!['log', 'history'].includes(request.command) && (!('spec' in request) || !isForAll(request)))
     for (const { spec, message } of faults)
       if (!('spec' in request) || request.spec !== spec)
-        io.err.write(`Skipped: ${visibleLines(message)}\n`);
+        io.err.write(`Skipped: ${escapeInvisibleInLines(message)}\n`);
   switch (request.command) {
     case 'check':
       return runCheck(request, all, tools);
@@ -146,7 +146,7 @@ async function run(request: Request, all: Loaded, tools: Tools): Promise<ExitCod
     case 'history':
       return runHistory(request, all, io);
     case 'list':
-      io.out.write(request.format === 'json' ? jsonText(jsonListing(specs)) : listing(specs));
+      io.out.write(request.format === 'json' ? formatJsonFile(jsonListing(specs)) : listing(specs));
       return exitCodeWith(faults, EXIT.ok);
     case 'help':
       io.out.write(request.text);

@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
-import { wholeNumber as numberIn } from '../../language/model/parameters.ts';
+import { parseInteger as numberIn } from '../../language/model/parameters.ts';
 import { suggestion, unknownName } from '../../language/nearest.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/readable.ts';
 
 export const FORMATS = ['text', 'json'] as const;
 
@@ -53,7 +53,7 @@ export const oneOf =
     const word = words.find((one) => one === text);
     if (word !== undefined) return word;
     throw new UsageError(
-      `${option} ${text} is invalid: expected ${allOf(words, 'disjunction', Infinity)}.${suggestion(text, words)}`,
+      `${option} ${text} is invalid: expected ${joinNames(words, 'disjunction', Infinity)}.${suggestion(text, words)}`,
     );
   };
 

@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { count, counted, duration, perSecond } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
 import type { DiskProgress, Progress } from '../../search/engine/result.ts';
@@ -27,10 +27,10 @@ export class ProgressLine {
   show(line: () => string, seconds: number): void {
     if (this.#output.isTerminal) {
       this.#isShown = true;
-      this.#output.write(`${ERASE}${clip(visible(line()), this.#output.columns - 1)}`);
+      this.#output.write(`${ERASE}${clip(escapeInvisible(line()), this.#output.columns - 1)}`);
     } else if (seconds - this.#written >= INTERVAL) {
       this.#written = seconds;
-      this.#output.write(`${visible(line())}\n`);
+      this.#output.write(`${escapeInvisible(line())}\n`);
     }
   }
 

@@ -3,7 +3,7 @@ import { isDeep } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
-import { jsonText } from '../../language/values/visible.ts';
+import { formatJsonFile } from '../../language/values/visible.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import {
   suiteOfFault,
@@ -93,7 +93,7 @@ export async function runRegression(
   if (isRemoved) for (const path of obsolete) io.files.remove(path);
   const report = (format: Format, to: Paint) =>
     format === 'json'
-      ? jsonText(jsonRegression(done, planned, shared, obsolete))
+      ? formatJsonFile(jsonRegression(done, planned, shared, obsolete))
       : regressionSummary(done, planned, shared, to) + obsoleteText(obsolete, isRemoved);
   io.out.write(report(request.format, paint));
   const lines = () => done.map((one) => regressionLines(one, width, paintFor(false))).join('');

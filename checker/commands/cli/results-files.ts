@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
-import { jsonText } from '../../language/values/visible.ts';
+import { formatJsonFile } from '../../language/values/visible.ts';
 import { count } from '../../output/report/figures.ts';
 import type { SpecResults } from '../../output/report/spec-results.ts';
 import { withSpecTable } from '../../output/report/spec-table.ts';
@@ -40,7 +40,7 @@ export function resultsFiles(
   const table = withSpecTable(files.read(TABLE) ?? '', results, pictureOf);
   return {
     files: [
-      { path: RESULTS, text: () => jsonText(results) },
+      { path: RESULTS, text: () => formatJsonFile(results) },
       ...(table === undefined ? [] : [{ path: TABLE, text: () => table }]),
     ],
     hasMeaning: (path, text) => {

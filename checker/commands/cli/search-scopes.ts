@@ -3,7 +3,7 @@ import { type Configuration, configureScopes } from '../../language/spec/configu
 import type { Spec } from '../../language/spec/spec.ts';
 import {
   changesModel,
-  type Settings,
+  type SpecSettings,
   type Variant,
   type VariantSearch,
 } from '../../language/spec/variant.ts';
@@ -262,7 +262,7 @@ export const playsNoPart = (
 function correctForms(
   spec: Spec,
   variant: Variant,
-  settings: Settings,
+  settings: SpecSettings,
   scope: string | undefined,
   name: string,
 ): readonly Configuration[] {

@@ -1,7 +1,7 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
-import { jsonText } from '../../language/values/visible.ts';
+import { formatJsonFile } from '../../language/values/visible.ts';
 import { isFault } from '../../output/report/check-error.ts';
 import { paintFor } from '../../output/report/paint.ts';
 import { subjectOf } from '../../output/report/regression.ts';
@@ -61,7 +61,7 @@ export async function runSweep(
   });
   io.out.write(
     request.format === 'json'
-      ? jsonText(jsonSweep(subject, rows))
+      ? formatJsonFile(jsonSweep(subject, rows))
       : sweepTable(subjectOf(subject), rows, paintFor(io.out.isTerminal)),
   );
   if (isInterrupted) return EXIT.interrupted;

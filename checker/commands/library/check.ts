@@ -8,14 +8,14 @@ import {
   fields,
   isObject,
   listOf,
-  named,
   optional,
+  recordOf,
   validateArguments,
 } from '../../language/expected.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { isSpec } from '../../language/spec/specs-in.ts';
-import type { Settings } from '../../language/spec/variant.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { notesOf } from '../../output/report/diagnostics.ts';
@@ -82,7 +82,7 @@ export interface CheckOptions {
   /** The only scope to check. Default: all but `deep`. */
   readonly scope?: string;
   /** Values of parameters, bounds and faults that differ from the spec's. */
-  readonly set?: Settings;
+  readonly set?: SpecSettings;
   /**
    * Continues from the end of a trace, with its variant and settings: the path of a trace file, or the `trace` of a counterexample. Then the
    * outcome is not `holds`.
@@ -151,7 +151,7 @@ const EXPECTED = {
   options: fields({
     variant: optional(aString),
     scope: optional(aString),
-    set: optional(named(() => undefined)),
+    set: optional(recordOf(() => undefined)),
     strategy: optional(
       a("'bfs', 'guided', 'dfs' or 'random'", (name) => Object.hasOwn(STRATEGIES, String(name))),
     ),

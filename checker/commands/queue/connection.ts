@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type { QueueOptions } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { saidBy, UsageError } from '../../language/errors.ts';
+import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { PREFIX } from './job.ts';
 import { isRefusal, placeOf, refusalOf, usableServer } from './usable-server.ts';
@@ -49,7 +49,7 @@ export async function connect(url: string, warn: (line: string) => void): Promis
     place: placeOf(server),
     // BullMQ would warn of the server once for each of its connections.
     options: { connection: redis, prefix: PREFIX, skipVersionCheck: true },
-    refusal: (error) => refusalOf(server, saidBy(error)),
+    refusal: (error) => refusalOf(server, thrownMessage(error)),
   };
 }
 

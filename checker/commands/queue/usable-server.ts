@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
-import { saidBy, UsageError } from '../../language/errors.ts';
+import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { PREFIX } from './job.ts';
 
 /** The longest time that a server may take to answer, in milliseconds. */
@@ -103,7 +103,7 @@ async function answerOf(url: URL, client: typeof Redis) {
     const info: Record<string, string> = Object.fromEntries(lines.map((line) => line.split(':')));
     return { info, refusal: '' };
   } catch (error) {
-    return { info: {}, refusal: cause || saidBy(error) };
+    return { info: {}, refusal: cause || thrownMessage(error) };
   } finally {
     redis.disconnect();
   }

@@ -11,10 +11,10 @@ export interface StackFrame extends SourceLocation {
 }
 
 /** Formats a frame as a stack trace does: `at loadOf (models/lift.ts:4)`. */
-export const frameText = (frame: StackFrame): string =>
+export const formatFrame = (frame: StackFrame): string =>
   frame.name === undefined
-    ? `at ${locationText(frame)}`
-    : `at ${frame.name} (${locationText(frame)})`;
+    ? `at ${formatLocation(frame)}`
+    : `at ${frame.name} (${formatLocation(frame)})`;
 
 /** Formats a location as editors and terminals link it: `models/raft.ts:136`. */
-export const locationText = ({ file, line }: SourceLocation): string => `${file}:${line}`;
+export const formatLocation = ({ file, line }: SourceLocation): string => `${file}:${line}`;

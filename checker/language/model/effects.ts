@@ -44,22 +44,22 @@ export class Step<Local, M extends Message = Message> {
    */
   withChoice(choice: unknown): Step<Local, M> {
     const chosen = new Step(this.next, this.sends, this.timers, choice);
-    made.note?.(chosen, this.withChoice);
+    createdEffects.note?.(chosen, this.withChoice);
     return chosen;
   }
 }
 
 /** The steps and messages that the functions of models make. */
-export const made: {
+export const createdEffects: {
   count: number;
   /** Called with each step and message that a function makes. @param by the function of the vocabulary that made it, such as `step` */
   note: ((one: Step<unknown> | Send, by: object) => void) | undefined;
 } = { count: 0, note: undefined };
 
 /** Notes a step or message that a function of a model makes. */
-export function noted<Made extends Step<unknown> | Send>(one: Made, by: object): Made {
-  made.count++;
-  made.note?.(one, by);
+export function recordEffect<Made extends Step<unknown> | Send>(one: Made, by: object): Made {
+  createdEffects.count++;
+  createdEffects.note?.(one, by);
   return one;
 }
 
@@ -79,7 +79,7 @@ export type Outcome<Local, M extends Message = Message> =
   | undefined;
 
 /** The alternatives that a function of a model returned: none, one, or those of an array. What is no alternative alone is none there, either. */
-export const alternativesAmong = (returned: unknown): readonly unknown[] => {
+export const toAlternatives = (returned: unknown): readonly unknown[] => {
   const all: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
   return all.filter((one) => one !== undefined && one !== null && one !== false);
 };

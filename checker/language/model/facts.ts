@@ -1,11 +1,11 @@
 import { isRecord, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { a, aFunction, fields, named, optional, validateArguments } from '../expected.ts';
+import { a, aFunction, fields, optional, recordOf, validateArguments } from '../expected.ts';
 import { unknownName } from '../nearest.ts';
 import { isPlain } from '../values/canonical-key.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { value } from '../values/value.ts';
-import { observed } from './history.ts';
+import { addHistory } from './history.ts';
 import type { StepKind } from './instance.ts';
 import { aModel } from './model.ts';
 import type { Protocol } from './protocol.ts';
@@ -75,26 +75,29 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
     // It is only called with local states of its own role.
     noteOf(establishes as Establishes),
   ]);
-  return observed<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(protocol, {
-    initial: facts,
-    note: Object.fromEntries(notes),
-    record: (history, established) =>
-      // The kinds are those of `facts`.
-      Object.fromEntries(
-        Object.entries(history).map(([kind, known]) => [
-          kind,
-          known.union(established.flatMap((one) => (one.kind === kind ? [one.fact] : []))),
-        ]),
-      ) as F,
-    isMonotonic: true,
-  });
+  return addHistory<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(
+    protocol,
+    {
+      initial: facts,
+      note: Object.fromEntries(notes),
+      record: (history, established) =>
+        // The kinds are those of `facts`.
+        Object.fromEntries(
+          Object.entries(history).map(([kind, known]) => [
+            kind,
+            known.union(established.flatMap((one) => (one.kind === kind ? [one.fact] : []))),
+          ]),
+        ) as F,
+      isMonotonic: true,
+    },
+  );
 }
 
 const REMEMBERED = {
   protocol: aModel('protocol'),
   definition: fields({
-    facts: named(a('an Immutable.js Set', Set.isSet)),
-    by: named(optional(aFunction)),
+    facts: recordOf(a('an Immutable.js Set', Set.isSet)),
+    by: recordOf(optional(aFunction)),
   }),
 };
 

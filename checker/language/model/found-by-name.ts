@@ -1,5 +1,5 @@
 import { ModelError } from '../errors.ts';
-import { misspelt } from '../nearest.ts';
+import { intendedName } from '../nearest.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { ProtocolInstance } from './instance.ts';
 
@@ -11,7 +11,7 @@ export function idsOfRole(
   { roles, processes }: Pick<ProtocolInstance, 'roles' | 'processes'>,
   role: string,
 ): readonly ProcessId[] {
-  const meant = Object.hasOwn(roles, role) ? undefined : misspelt(role, Object.keys(roles));
+  const meant = Object.hasOwn(roles, role) ? undefined : intendedName(role, Object.keys(roles));
   if (meant !== undefined)
     throw new ModelError(`There is no role named "${role}". Did you mean ${meant}?`);
   return processes.filter(({ roleName }) => roleName === role).map(({ id }) => id);
@@ -30,7 +30,7 @@ export function ticksOf(
   if (Object.hasOwn(running, timer)) return running[timer];
   const all = Object.values(roles).map(({ timers = {} }) => timers);
   if (all.some((declared) => Object.hasOwn(declared, timer))) return undefined;
-  const meant = misspelt(String(timer), all.flatMap(Object.keys));
+  const meant = intendedName(String(timer), all.flatMap(Object.keys));
   if (meant === undefined) return undefined;
   throw new ModelError(`There is no timer named "${timer}". Did you mean ${meant}?`);
 }

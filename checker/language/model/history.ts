@@ -1,6 +1,13 @@
 import { Map } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { aFunction, fields, named, optional, returning, validateArguments } from '../expected.ts';
+import {
+  aFunction,
+  aFunctionThatReturns,
+  fields,
+  optional,
+  recordOf,
+  validateArguments,
+} from '../expected.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { HistoryVariable, ProtocolInstance, StepKind } from './instance.ts';
 import { aModel } from './model.ts';
@@ -46,11 +53,11 @@ export function observe<Locals, Parameters, History, Event, R extends Rules>(
   history: HistoryDefinition<Locals, History, Event>,
 ): Protocol<Locals, Parameters, History, R> {
   validateArguments('observe', OBSERVED, { protocol, history });
-  return observed(protocol, history);
+  return addHistory(protocol, history);
 }
 
 /** Like `observe`, for a definition that the checker has made. */
-export function observed<Locals, Parameters, History, Event, R extends Rules>(
+export function addHistory<Locals, Parameters, History, Event, R extends Rules>(
   protocol: Protocol<Locals, Parameters, undefined, R>,
   history: HistoryDefinition<Locals, History, Event> & Pick<HistoryVariable, 'isMonotonic'>,
 ): Protocol<Locals, Parameters, History, R> {
@@ -92,8 +99,8 @@ const OBSERVED = {
   protocol: aModel('protocol'),
   history: fields({
     initial: () => undefined,
-    note: named(optional(aFunction)),
-    record: returning('Return the next value of the history'),
+    note: recordOf(optional(aFunction)),
+    record: aFunctionThatReturns('Return the next value of the history'),
   }),
 };
 

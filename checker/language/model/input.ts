@@ -1,7 +1,7 @@
 /** Gives the value that comes from outside; undefined in a search. */
-export type Given = (() => unknown) | undefined;
+export type InputProvider = (() => unknown) | undefined;
 
-let given: Given;
+let given: InputProvider;
 
 /**
  * What an action gets from outside, such as the command of a client. A search tries each of these values; a service gives any value of its
@@ -16,7 +16,7 @@ export const input = <Value>(values: readonly Value[]): readonly Value[] =>
   given === undefined ? values : [given() as Value];
 
 /** Runs a function of a model, in which `input` returns only the given value. */
-export function withInput<Result>(one: Given, run: () => Result): Result {
+export function withInput<Result>(one: InputProvider, run: () => Result): Result {
   const before = given;
   given = one;
   try {

@@ -13,7 +13,7 @@ export type SubjectOf<M extends { readonly types?: { readonly subject: Subject }
 >['subject'];
 
 /** A bound that a model brings. Reports name it only if it cut something. */
-export interface OwnBound {
+export interface BuiltInBound {
   readonly limit: number;
   /** The measure of a state. */
   readonly of: (view: unknown) => number;
@@ -29,7 +29,7 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   /** The decisions that a spec can replace; made by `rulebook`. */
   readonly rules: R;
   /** Bounds that every spec of the model has. */
-  readonly bounds?: Readonly<Record<string, OwnBound>>;
+  readonly bounds?: Readonly<Record<string, BuiltInBound>>;
   /** Of a plain system: whether its parameters with the names of faults are fault budgets, as those of a protocol are. */
   readonly hasFaults?: true;
   /** Whether the model runs async code. Its saved results have their own format. */

@@ -1,6 +1,6 @@
-import { inWords, UsageError } from '../errors.ts';
+import { describeValue, UsageError } from '../errors.ts';
 import { aNumber, aString, fields, listOf, validateArguments } from '../expected.ts';
-import { nearest } from '../nearest.ts';
+import { nearestName } from '../nearest.ts';
 
 export type ParameterValue = number | boolean | string;
 
@@ -71,11 +71,11 @@ export const parameterOf = (declaration: ParameterDeclaration): Parameter =>
   typeof declaration === 'boolean' ? { type: 'flag', default: declaration } : declaration;
 
 /** The fixed choices of a parameter; none for a number. */
-export const wordsOf = (parameter: Parameter): readonly string[] =>
+export const choicesOf = (parameter: Parameter): readonly string[] =>
   parameter.type === 'flag' ? ['false', 'true'] : 'words' in parameter ? parameter.words : [];
 
 /** The values that a parameter accepts, in words. */
-export function rangeOf(parameter: Parameter): string {
+export function describeRange(parameter: Parameter): string {
   switch (parameter.type) {
     case 'integer':
       return `an integer from ${parameter.from} to ${parameter.to}${parameter.orUnlimited ? `, or ${UNLIMITED}` : ''}`;
@@ -90,22 +90,22 @@ export function rangeOf(parameter: Parameter): string {
  * Reads a parameter's value from the text after `--set name=`, or from the setting of a variant.
  * @throws UsageError with the range and the nearest valid value, if the value is not valid.
  */
-export function readValue(
+export function parseParameter(
   name: string,
   parameter: Parameter,
   given: ParameterValue,
 ): ParameterValue {
   const text = String(given);
-  const value = valueIn(parameter, text);
+  const value = tryParseParameter(parameter, text);
   if (value !== undefined) return value;
   const closest = nearestIn(parameter, text);
   throw new UsageError(
-    `${name}=${typeof given === 'string' ? text : inWords(given)} is invalid: ${name} must be ${rangeOf(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}`,
+    `${name}=${typeof given === 'string' ? text : describeValue(given)} is invalid: ${name} must be ${describeRange(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}`,
   );
 }
 
 /** The value that a text stands for; undefined if the parameter does not accept it. */
-export function valueIn(parameter: Parameter, text: string): ParameterValue | undefined {
+export function tryParseParameter(parameter: Parameter, text: string): ParameterValue | undefined {
   switch (parameter.type) {
     case 'flag':
       return text === 'true' || (text === 'false' ? false : undefined);
@@ -123,20 +123,22 @@ function nearestIn(parameter: Parameter, text: string): string | undefined {
   switch (parameter.type) {
     case 'flag':
       if (/^(yes|on|1)$/i.test(text)) return 'true';
-      return /^(no|off|0)$/i.test(text) ? 'false' : nearest(text, ['true', 'false']);
+      return /^(no|off|0)$/i.test(text) ? 'false' : nearestName(text, ['true', 'false']);
     case 'choice':
-      return nearest(text, parameter.words);
+      return nearestName(text, parameter.words);
     case 'integer': {
-      const value = wholeNumber(text);
+      const value = parseInteger(text);
       if (Number.isNaN(value))
-        return (parameter.orUnlimited && nearest(text, [UNLIMITED])) || String(parameter.default);
+        return (
+          (parameter.orUnlimited && nearestName(text, [UNLIMITED])) || String(parameter.default)
+        );
       return String(Math.min(Math.max(value, parameter.from), parameter.to));
     }
   }
 }
 
 /** The whole number that a text stands for, as people write it: `1000`, `1_000`, `1e3`, or with wide digits; else NaN. */
-export function wholeNumber(text: string): number {
+export function parseInteger(text: string): number {
   const digits = text.normalize('NFKC').replaceAll(/(?<=\d)_(?=\d)/g, '');
   return /^[+-]?\d+(e\+?\d+)?$/i.test(digits) ? Number(digits) : Number.NaN;
 }

@@ -1,29 +1,29 @@
-import { inWords, ModelError } from '../errors.ts';
+import { describeValue, ModelError } from '../errors.ts';
 import {
   a,
   aBoolean,
   aFunction,
+  aFunctionThatReturns,
   aNumber,
   aString,
+  createdWith,
   either,
   fields,
   isObject,
   listOf,
-  madeBy,
-  named,
   optional,
-  returning,
+  recordOf,
   type Validator,
   validateArguments,
 } from '../expected.ts';
 import { unknownName } from '../nearest.ts';
-import { ofAuthor } from '../values/author.ts';
+import { unwrapFunction } from '../values/author.ts';
 import { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
-import { type Message, noted, type Send, Step, type TimerChange } from './effects.ts';
-import { type Process, type ProtocolInstance, refuseShared } from './instance.ts';
+import { type Message, recordEffect, type Send, Step, type TimerChange } from './effects.ts';
+import { type ProtocolInstance, type ProtocolProcess, rejectSharedIds } from './instance.ts';
 import type { Model } from './model.ts';
-import { Constants } from './mutable/constants.ts';
+import { ConstantRegistry } from './mutable/constants.ts';
 import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
 import { pureRole } from './mutable/pure-role.ts';
 import type { ParameterDeclarations, ParameterValues, ValuesOf } from './parameters.ts';
@@ -148,7 +148,7 @@ export function vocabulary<
         (effect): effect is TimerChange => isObject(effect) && 'timer' in effect,
       );
       if (sends.length + timers.length < all.length) throw new ModelError(NO_EFFECT);
-      return noted(new Step(next, sends, timers), making.step);
+      return recordEffect(new Step(next, sends, timers), making.step);
     },
     sendAll: (to, message) => {
       // Array.from takes what cannot be iterated, such as a single id, as empty.
@@ -156,7 +156,7 @@ export function vocabulary<
       return Array.from(to, (one) => sendTo(one, message, making.sendAll));
     },
   };
-  const constants = new Constants();
+  const constants = new ConstantRegistry();
   return {
     ...making,
     send: sendTo,
@@ -181,7 +181,7 @@ export function vocabulary<
           const populations = populationsOf(definition.roles(typed));
           const processes = populations.flatMap(populate);
           const symmetricValues = definition.symmetricValues?.(typed) ?? [];
-          refuseShared([processes.map(({ id }) => id), ...symmetricValues]);
+          rejectSharedIds([processes.map(({ id }) => id), ...symmetricValues]);
           return {
             kind: 'protocol',
             name: definition.name,
@@ -209,22 +209,22 @@ const PROTOCOL = fields({
  */
 function sendTo<M extends Message>(to: ProcessId, message: M, by: object = sendTo): Send<M> {
   if (!(to instanceof ProcessId)) throw noReceivers(to);
-  return noted({ to, message }, by);
+  return recordEffect({ to, message }, by);
 }
 
 const noReceivers = (given: unknown): ModelError =>
   new ModelError(
-    `a message is addressed to ${given === undefined ? 'undefined' : inWords(given)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
+    `a message is addressed to ${given === undefined ? 'undefined' : describeValue(given)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
   );
 
 const NO_EFFECT =
   'a step has an effect that was not created with send, start or stop. Write step(next, send(to, message)), and pass several effects as an array, not as a List.';
 
-const STEPPING = optional(returning('Write return step(…)'));
-const HANDLERS = optional(named(STEPPING));
+const STEPPING = optional(aFunctionThatReturns('Write return step(…)'));
+const HANDLERS = optional(recordOf(STEPPING));
 
 const ROLE: Readonly<Record<keyof Role<unknown>, Validator>> = {
-  initial: returning('Return the initial local state'),
+  initial: aFunctionThatReturns('Return the initial local state'),
   on: HANDLERS,
   actions: HANDLERS,
   timers: HANDLERS,
@@ -236,13 +236,13 @@ const ROLE: Readonly<Record<keyof Role<unknown>, Validator>> = {
     ),
   ),
   recover: STEPPING,
-  initialTimers: optional(named(optional(aNumber))),
+  initialTimers: optional(recordOf(optional(aNumber))),
   durableTimers: optional(listOf(aString)),
-  clock: optional(madeBy('rising', 'first', 'none')),
+  clock: optional(createdWith('rising', 'first', 'none')),
   alphabet: optional(aFunction),
 };
 
-const FUNCTIONS = optional(named(optional(aFunction)));
+const FUNCTIONS = optional(recordOf(optional(aFunction)));
 
 const MUTABLE_ROLE = fields({
   ...ROLE,
@@ -286,7 +286,7 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
     const { initial, on, actions, recover, timers = {}, durableTimers = [] } = population.role;
     for (const table of [{ initial, recover }, on, actions, timers])
       for (const [own, run] of Object.entries(table ?? {}))
-        if (run && Reflect.get(ofAuthor(run), Symbol.toStringTag) === 'AsyncFunction')
+        if (run && Reflect.get(unwrapFunction(run), Symbol.toStringTag) === 'AsyncFunction')
           throw asyncRejection(`the function "${own}" of ${place}`, run);
     const stray = durableTimers.find((timer) => !Object.hasOwn(timers, timer));
     if (stray !== undefined)
@@ -297,5 +297,5 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
   });
 }
 
-const populate = ({ name, count, symmetric = false, role }: Named): readonly Process[] =>
+const populate = ({ name, count, symmetric = false, role }: Named): readonly ProtocolProcess[] =>
   ProcessId.family(name, count).map((id) => ({ id, roleName: name, symmetric, role }));

@@ -1,5 +1,5 @@
 import { ModelError, NotImmutable } from '../errors.ts';
-import { locationText } from '../findings/source-location.ts';
+import { formatLocation } from '../findings/source-location.ts';
 import { currentInspector } from '../inspector.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
 
@@ -9,7 +9,7 @@ export const USE_MUTABLE_ROLE =
 /** A line for the end of a message that says where a function of the user begins; empty if that is unknown. */
 export function definedAt(run: object): string {
   const location = currentInspector()?.locationOf(run);
-  return location === undefined ? '' : `\n  at ${locationText(location)}`;
+  return location === undefined ? '' : `\n  at ${formatLocation(location)}`;
 }
 
 /** @param result the promise that it has returned, whose failure no longer matters */

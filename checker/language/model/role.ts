@@ -10,7 +10,7 @@ export type Context<
   TimerName extends string = never,
   Time extends Rising = never,
 > = ProcessContext<RoleName> &
-  ([TimerName] extends [never] ? unknown : Timers<TimerName>) &
+  ([TimerName] extends [never] ? unknown : TimerContext<TimerName>) &
   ClockOf<Time>;
 
 export interface ProcessContext<RoleName extends string = string> {
@@ -22,7 +22,7 @@ export interface ProcessContext<RoleName extends string = string> {
 }
 
 /** Read access of a process to its own timers. */
-export interface Timers<TimerName extends string = string> {
+export interface TimerContext<TimerName extends string = string> {
   /** The ticks until a timer is due: 0 if it is due, undefined if it is not running. */
   remaining(timer: TimerName): number | undefined;
   /** Whether a timer is running and not yet due. */
@@ -57,7 +57,7 @@ function refuseToRead(): never {
 }
 
 /** The timers of a process none of whose timers is running. */
-export const NO_TIMERS: Timers & Clock<never> = withClock(
+export const NO_TIMERS: TimerContext & Clock<never> = withClock(
   { remaining: () => undefined, isRunning: () => false },
   undefined,
 );
@@ -133,7 +133,7 @@ export interface Role<
 }
 
 /** The steps that a process may start with: each to an initial local state, with the messages that it sends. */
-export function startsOf(
+export function initialStepsOf(
   role: Role<unknown>,
   context: AnyContext,
 ): readonly [Step<unknown>, ...Step<unknown>[]] {

@@ -1,10 +1,10 @@
 import { is, mergeDeep } from 'immutable';
-import { named, returning, validateArguments } from '../expected.ts';
-import { calling } from '../values/author.ts';
-import { firstOfEach } from '../values/by-text.ts';
-import { exactForm, formOfAnything, type Json, textOf } from '../values/canonical.ts';
+import { aFunctionThatReturns, recordOf, validateArguments } from '../expected.ts';
+import { markAsWrapper } from '../values/author.ts';
+import { uniqueBy } from '../values/by-text.ts';
+import { exactForm, formOfAnything, type Json, stringifyForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
-import { type Wrap, wrapped } from './altered.ts';
+import { type Wrap, wrapModelFunctions } from './altered.ts';
 import type { ModelInstance } from './instance.ts';
 
 /** A decision of a protocol, as a pure function. */
@@ -13,7 +13,7 @@ export type Rule = (...input: never[]) => unknown;
 export type Rules = Readonly<Record<string, Rule>>;
 
 /** Replacements for rules: each another function, or a constant answer. */
-export type Replacements<R extends Rules> = {
+export type RuleReplacements<R extends Rules> = {
   readonly [Name in keyof R]?: R[Name] | ReturnType<R[Name]>;
 };
 
@@ -40,7 +40,7 @@ let context: RuleContext | undefined;
 export const rulebook = <R extends Rules>(rules: R): R => {
   validateArguments(
     'rulebook',
-    { rules: named(returning('Return the result of the rule')) },
+    { rules: recordOf(aFunctionThatReturns('Return the result of the rule')) },
     { rules },
   );
   // Each replaceable rule has the type of the original.
@@ -64,7 +64,7 @@ function replaceable(name: string, own: Rule): Rule {
     note?.(rule, answer, input);
     return answer;
   };
-  return calling(Object.defineProperty(rule, 'length', { value: own.length }), own);
+  return markAsWrapper(Object.defineProperty(rule, 'length', { value: own.length }), own);
 }
 
 let isSpeculating = false;
@@ -76,7 +76,7 @@ export function abandonSpeculation(): void {
 }
 
 /** Runs a call that may not occur in any state. It throws on reaching a rule whose results are recorded, since they must not count. */
-export function withoutRuleCalls<Result>(run: () => Result): Result {
+export function runSpeculatively<Result>(run: () => Result): Result {
   const before = isSpeculating;
   isSpeculating = true;
   try {
@@ -100,7 +100,7 @@ function during<Result>(next: RuleContext | undefined, run: () => Result): Resul
 }
 
 /** Makes a function that later runs with the replacements that apply now. */
-export function withPresentRules<Given, Result>(
+export function bindCurrentRules<Given, Result>(
   run: (given: Given) => Result,
 ): (given: Given) => Result {
   const present = context;
@@ -108,7 +108,7 @@ export function withPresentRules<Given, Result>(
 }
 
 /** A call of a replaced rule in which the original gives another answer. */
-export interface Overruled {
+export interface OverriddenCall {
   readonly rule: string;
   readonly input: readonly unknown[];
   readonly answer: unknown;
@@ -116,13 +116,15 @@ export interface Overruled {
   readonly replacement: unknown;
 }
 
-/** Collects overruled answers while a function of the model runs; undefined outside `withOverruled`. */
-let overruled: Overruled[] | undefined;
+/** Collects overruled answers while a function of the model runs; undefined outside `collectOverriddenCalls`. */
+let overruled: OverriddenCall[] | undefined;
 
 /** Runs a function of the model. Returns its result and the overruled answers. */
-export function withOverruled<Result>(run: () => Result): readonly [Result, readonly Overruled[]] {
+export function collectOverriddenCalls<Result>(
+  run: () => Result,
+): readonly [Result, readonly OverriddenCall[]] {
   const before = overruled;
-  const here: Overruled[] = [];
+  const here: OverriddenCall[] = [];
   overruled = here;
   try {
     return [run(), here];
@@ -142,7 +144,7 @@ function compare(rule: string, own: Rule, input: never[], replacement: unknown):
 }
 
 /** The answers of a rule to one function of the model. */
-export interface Answered {
+export interface RuleResults {
   /** The exact forms of the first few different answers. */
   readonly answers: readonly Json[];
   /** The positions of the arguments that have the type of the answer, but did not always equal it. */
@@ -153,10 +155,10 @@ export interface Answered {
  * The answers of each rule, by the name of the rule and of the function that called it. A rule that was never called has no function.
  * Plain data, so that other processes can send it.
  */
-export type RuleCoverage = Readonly<Record<string, Readonly<Record<string, Answered>>>>;
+export type RuleCoverage = Readonly<Record<string, Readonly<Record<string, RuleResults>>>>;
 
-/** `Answered` while it is recorded. An object is stored by its form at once, since it may read a state only during the call. */
-interface Recorded extends Answered {
+/** `RuleResults` while it is recorded. An object is stored by its form at once, since it may read a state only during the call. */
+interface Recorded extends RuleResults {
   /** For each answer the value itself, or the canonical key of an object. */
   readonly keys: readonly unknown[];
 }
@@ -165,7 +167,7 @@ interface Recorded extends Answered {
 const MOST_ANSWERS = 4;
 
 /** Records the answers of a model's rules. Leaves out rules without parameters, whose answer is constant. */
-export class RuleAnswers {
+export class RuleRecorder {
   readonly #names: ReadonlyMap<Rule, string>;
   readonly #answered = new Map<string, Map<string, Recorded>>();
 
@@ -207,7 +209,7 @@ export class RuleAnswers {
         Object.fromEntries(
           Array.from(this.#answered.get(name) ?? [], ([caller, { answers, alike }]) => [
             caller,
-            { answers: distinct(answers), alike },
+            { answers: uniqueForms(answers), alike },
           ]),
         ),
       ]),
@@ -229,12 +231,12 @@ const typeOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? value.constructor : typeof value;
 
 /** The answers of rules in several runs. Those that are equal are repeated. */
-export const answersInAny = (runs: readonly RuleCoverage[]): RuleCoverage =>
+export const mergeRuleCoverage = (runs: readonly RuleCoverage[]): RuleCoverage =>
   mergeDeep<RuleCoverage>({}, ...runs);
 
 /** The answers without repetitions. */
-export const distinct = <Answer extends Json>(answers: readonly Answer[]): readonly Answer[] =>
-  firstOfEach(answers, textOf);
+export const uniqueForms = <Answer extends Json>(answers: readonly Answer[]): readonly Answer[] =>
+  uniqueBy(answers, stringifyForm);
 
 /** Replacements for rules of a model: everywhere, or only in calls from the function `within`. */
 interface Replaced {
@@ -254,7 +256,7 @@ export const withRules = (instance: ModelInstance, all: readonly Replaced[]): Mo
 });
 
 /** The model with every answer of its rules recorded in `answers`. */
-export const recorded = (instance: ModelInstance, answers: RuleAnswers): ModelInstance =>
+export const withRuleRecorder = (instance: ModelInstance, answers: RuleRecorder): ModelInstance =>
   answers.hasRules
     ? inContext(instance, (caller) => ({
         replaced: new Map(),
@@ -272,7 +274,7 @@ function inContext(
     const inside = (...given: never[]) =>
       during({ note: context?.note, ...own }, () => run(...given));
     // The wrapper has the type of `run`.
-    return calling(inside, run) as unknown as typeof run;
+    return markAsWrapper(inside, run) as unknown as typeof run;
   };
-  return wrapped(instance, under);
+  return wrapModelFunctions(instance, under);
 }

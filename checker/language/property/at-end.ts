@@ -1,4 +1,4 @@
-import { aFunction, aString, noMore, validateArguments } from '../expected.ts';
+import { aFunction, aString, noExtraArguments, validateArguments } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import type { Subject } from '../model/subject.ts';
 import type { Property } from './property.ts';
@@ -13,7 +13,7 @@ export function atEnd<S extends Subject>(
   test: (view: S['view']) => unknown,
   ...others: readonly never[]
 ): Property<S> {
-  const expected = { name: aString, test: aFunction, others: noMore };
+  const expected = { name: aString, test: aFunction, others: noExtraArguments };
   validateArguments(`atEnd ${JSON.stringify(name) ?? 'without a name'}`, expected, {
     name,
     test,

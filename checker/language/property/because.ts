@@ -1,5 +1,5 @@
-import { inWords, ModelError } from '../errors.ts';
-import { calling } from '../values/author.ts';
+import { describeValue, ModelError } from '../errors.ts';
+import { markAsWrapper } from '../values/author.ts';
 
 /** The reason why a predicate does not hold. Made by `because`. */
 export class Because {
@@ -26,7 +26,7 @@ let lastReason = '';
  */
 export function because(reason: string): Because {
   if (typeof reason !== 'string')
-    throw new ModelError(`because: the reason is ${inWords(reason)}; it must be a string.`);
+    throw new ModelError(`because: the reason is ${describeValue(reason)}; it must be a string.`);
   calls++;
   lastReason = reason;
   return new Because(reason);
@@ -37,10 +37,10 @@ export function because(reason: string): Because {
  * `every`, `some`, `&&` and `!` a reason counts as true, because it is an object, and the property would wrongly hold.
  * @throws ModelError when the wrapped predicate is called
  */
-export const refusingLostReasons = <Arguments extends readonly unknown[]>(
+export const withVerdictCheck = <Arguments extends readonly unknown[]>(
   holds: (...given: Arguments) => Verdict,
 ) =>
-  calling((...given: Arguments): Verdict => {
+  markAsWrapper((...given: Arguments): Verdict => {
     const callsBefore = calls;
     const verdict = holds(...given);
     if (typeof verdict !== 'boolean' && !(verdict instanceof Because))
@@ -57,8 +57,8 @@ function noVerdict(answer: unknown): string {
   if (answer === undefined)
     return 'the predicate returned undefined. Return true, false or because(…); a function body in braces needs a return statement.';
   if (typeof answer === 'function')
-    return `the predicate returned ${inWords(answer)} instead of true, false or because(…). Did you forget to call it?`;
+    return `the predicate returned ${describeValue(answer)} instead of true, false or because(…). Did you forget to call it?`;
   const isLater =
     typeof answer === 'object' && answer !== null && ('then' in answer || 'next' in answer);
-  return `the predicate returned ${inWords(answer)}. Return true, false or because(…): ${isLater ? 'a predicate cannot be an async function or a generator' : 'use an explicit comparison, such as value !== undefined'}.`;
+  return `the predicate returned ${describeValue(answer)}. Return true, false or because(…): ${isLater ? 'a predicate cannot be an async function or a generator' : 'use an explicit comparison, such as value !== undefined'}.`;
 }

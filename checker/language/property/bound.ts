@@ -1,4 +1,4 @@
-import { inWords } from '../errors.ts';
+import { describeValue } from '../errors.ts';
 import { aFunction, aNumber, aString, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import { isRising, Rising } from '../values/rising.ts';
@@ -11,7 +11,7 @@ export interface Bound<S extends Subject> {
   readonly subject?: (subject: S) => void;
   readonly limit: number;
   readonly measure: Measure;
-  /** Of a bound that the model brings: see `OwnBound`. */
+  /** Of a bound that the model brings: see `BuiltInBound`. */
   readonly words?: (limit: number) => string;
 }
 
@@ -31,7 +31,7 @@ function toNumber(size: Size): number {
   const number = isRising(size) ? Rising.numberOf(size) : size;
   if (typeof number === 'number' && !Number.isNaN(number)) return number;
   throw new TypeError(
-    `its measure returned ${number === undefined ? 'undefined' : inWords(number)}, which is not a number.`,
+    `its measure returned ${number === undefined ? 'undefined' : describeValue(number)}, which is not a number.`,
   );
 }
 

@@ -9,7 +9,7 @@ import {
   validateArguments,
 } from '../expected.ts';
 import { canonicalForm, type Json } from '../values/canonical.ts';
-import { readable } from '../values/readable.ts';
+import { formatForm } from '../values/readable.ts';
 
 /** All steps of each process of a role. Made by `stepsOf`. */
 export interface RoleTerm {
@@ -140,7 +140,7 @@ export function termName(term: FairTerm): string {
   if (typeof term === 'string') return term;
   if ('role' in term) return `steps of ${term.role}`;
   if ('action' in term)
-    return term.of === undefined ? term.action : `${term.action} ${readable(term.of)}`;
+    return term.of === undefined ? term.action : `${term.action} ${formatForm(term.of)}`;
   if ('environment' in term) return term.environment;
   return 'oneOf' in term ? term.oneOf.map(termName).join(' or ') : 'any step';
 }

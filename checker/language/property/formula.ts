@@ -1,7 +1,7 @@
 import type { Verdict } from './because.ts';
 
 /** A predicate over a state, as part of a formula. */
-export interface OverState {
+export interface StateAtom {
   readonly over: 'state';
   /** The name of the function that the author wrote; empty if it has none. */
   readonly name: string;
@@ -9,7 +9,7 @@ export interface OverState {
 }
 
 /** A predicate over a step that changes the state, as part of a formula. */
-export interface OverStates {
+export interface StepAtom {
   readonly over: 'states';
   readonly name: string;
   readonly holds: (
@@ -25,11 +25,11 @@ export interface OverStates {
  * can tell whether a run stays in a state for a while, since its parts about steps ignore those that change nothing.
  */
 export type Formula =
-  | { readonly is: 'now'; readonly predicate: OverState; readonly wanted: boolean }
+  | { readonly is: 'now'; readonly predicate: StateAtom; readonly wanted: boolean }
   /** Each later step that changes the state is as wanted: `[][A]_vars` in TLA+. */
-  | { readonly is: 'every step'; readonly predicate: OverStates; readonly wanted: boolean }
+  | { readonly is: 'every step'; readonly predicate: StepAtom; readonly wanted: boolean }
   /** Some later step changes the state and is as wanted: `<><<A>>_vars`. */
-  | { readonly is: 'some step'; readonly predicate: OverStates; readonly wanted: boolean }
+  | { readonly is: 'some step'; readonly predicate: StepAtom; readonly wanted: boolean }
   | { readonly is: 'always' | 'eventually'; readonly of: Formula }
   | { readonly is: 'and' | 'or'; readonly of: readonly Formula[] };
 
@@ -43,7 +43,7 @@ const DUAL = {
 } as const;
 
 /** The formula that is true exactly when another is false. */
-export function negated(formula: Formula): Formula {
+export function negate(formula: Formula): Formula {
   switch (formula.is) {
     case 'now':
       return { ...formula, wanted: !formula.wanted };
@@ -52,33 +52,33 @@ export function negated(formula: Formula): Formula {
       return { ...formula, is: DUAL[formula.is], wanted: !formula.wanted };
     case 'always':
     case 'eventually':
-      return { is: DUAL[formula.is], of: negated(formula.of) };
+      return { is: DUAL[formula.is], of: negate(formula.of) };
     case 'and':
     case 'or':
-      return { is: DUAL[formula.is], of: formula.of.map(negated) };
+      return { is: DUAL[formula.is], of: formula.of.map(negate) };
   }
 }
 
 /** The predicates of a formula, each once, in the order in which they are written. */
-export const predicatesIn = (formula: Formula): readonly (OverState | OverStates)[] => [
+export const predicatesIn = (formula: Formula): readonly (StateAtom | StepAtom)[] => [
   ...new Set(predicatesOf(formula)),
 ];
 
-function predicatesOf(formula: Formula): readonly (OverState | OverStates)[] {
+function predicatesOf(formula: Formula): readonly (StateAtom | StepAtom)[] {
   if ('predicate' in formula) return [formula.predicate];
   return 'is' in formula.of ? predicatesOf(formula.of) : formula.of.flatMap(predicatesOf);
 }
 
 /** A formula as text, with a name for each predicate. */
-export function formulaText(
+export function formatFormula(
   formula: Formula,
-  nameOf: (predicate: OverState | OverStates) => string,
+  nameOf: (predicate: StateAtom | StepAtom) => string,
 ): string {
   if ('predicate' in formula) {
     const name = formula.wanted ? nameOf(formula.predicate) : `not ${nameOf(formula.predicate)}`;
     return formula.is === 'now' ? name : `${formula.is} (${name})`;
   }
   return 'is' in formula.of
-    ? `${formula.is} ${formulaText(formula.of, nameOf)}`
-    : `(${formula.of.map((one) => formulaText(one, nameOf)).join(` ${formula.is} `)})`;
+    ? `${formula.is} ${formatFormula(formula.of, nameOf)}`
+    : `(${formula.of.map((one) => formatFormula(one, nameOf)).join(` ${formula.is} `)})`;
 }

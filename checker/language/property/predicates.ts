@@ -1,8 +1,8 @@
 import { List, Map } from 'immutable';
-import { a, aFunction, returning, validateArguments } from '../expected.ts';
+import { a, aFunction, aFunctionThatReturns, validateArguments } from '../expected.ts';
 import { canonicalForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
-import { readable } from '../values/readable.ts';
+import { formatForm } from '../values/readable.ts';
 import type { Rising } from '../values/rising.ts';
 import { because, type Verdict } from './because.ts';
 
@@ -28,17 +28,17 @@ export function onePer<Fact>(
 }
 
 /** Gets each call of `onePer` that found no two facts with the same key. @param all the same facts, which may be read again */
-export type NoteKeys = (
+export type OnePerListener = (
   facts: Iterable<unknown>,
   all: readonly unknown[],
   keyOf: (fact: never) => unknown,
 ) => void;
 
-/** Undefined outside `notingKeys`. */
-let noteKeys: NoteKeys | undefined;
+/** Undefined outside `withOnePerListener`. */
+let noteKeys: OnePerListener | undefined;
 
 /** Runs a function, and notes its calls of `onePer`. */
-export function notingKeys<Result>(note: NoteKeys, run: () => Result): Result {
+export function withOnePerListener<Result>(note: OnePerListener, run: () => Result): Result {
   const before = noteKeys;
   noteKeys = note;
   try {
@@ -78,10 +78,10 @@ export function noTwo<Key, Value>(
   const found = Array.from(all.entries()).filter(([key, value]) => {
     const answer: unknown = is(value, key);
     if (answer === undefined)
-      validateArguments('noTwo', { is: returning('Return true or false') }, { is });
+      validateArguments('noTwo', { is: aFunctionThatReturns('Return true or false') }, { is });
     return answer;
   });
-  const names = found.map(([key]) => readable(canonicalForm(key)));
+  const names = found.map(([key]) => formatForm(canonicalForm(key)));
   return names.length < 2 || because(`it is true of ${names.join(' and ')}`);
 }
 
@@ -94,7 +94,7 @@ const NO_TWO = {
 };
 
 const bothOf = (one: unknown, other: unknown): string =>
-  `${readable(canonicalForm(one))} and ${readable(canonicalForm(other))}`;
+  `${formatForm(canonicalForm(one))} and ${formatForm(canonicalForm(other))}`;
 
 /** Whether a number or a rising number is as high after a step as before. */
 export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>

@@ -4,11 +4,11 @@ import {
   a,
   aFunction,
   aString,
+  createdWith,
   either,
   fields,
   listOf,
-  madeBy,
-  noMore,
+  noExtraArguments,
   optional,
   type Validator,
   validateArguments,
@@ -16,12 +16,12 @@ import {
 import { Declaration } from '../findings/declaration.ts';
 import type { ModelInstance, StepKind, SystemInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
-import { calling } from '../values/author.ts';
+import { markAsWrapper } from '../values/author.ts';
 import type { ProcessId } from '../values/process-id.ts';
-import { because, refusingLostReasons, type Verdict } from './because.ts';
+import { because, type Verdict, withVerdictCheck } from './because.ts';
 import type { CallsForm } from './calls-form.ts';
 import type { Fairness } from './fairness.ts';
-import { type Formula, type OverStates, predicatesIn } from './formula.ts';
+import { type Formula, predicatesIn, type StepAtom } from './formula.ts';
 
 export type { StepKind, Verdict };
 
@@ -135,17 +135,19 @@ export const isLiveness = (kind: SafetyKind | LivenessKind): kind is LivenessKin
   LIVENESS.some((one) => one === kind);
 
 /** A property that depends on the parameters of its model. */
-export interface PropertyAt<S extends Subject, Parameters> extends OfSubject<S> {
+export interface ParameterisedProperty<S extends Subject, Parameters> extends OfSubject<S> {
   readonly kind: Property<S>['kind'];
   readonly name: string;
   /** Makes the property for chosen parameters, and the model that has them. */
   readonly at: (parameters: Parameters, model: ModelInstance) => Property<S>;
   /** A property that is checked with it. */
-  readonly also?: PropertyAt<S, Parameters>;
+  readonly also?: ParameterisedProperty<S, Parameters>;
 }
 
 /** An element of the `properties` of a spec. */
-export type Declared<S extends Subject, Parameters> = Property<S> | PropertyAt<S, Parameters>;
+export type Declared<S extends Subject, Parameters> =
+  | Property<S>
+  | ParameterisedProperty<S, Parameters>;
 
 /** A step of one process: its cause, and the local state before and after. */
 export interface ProcessStep {
@@ -157,7 +159,7 @@ export interface ProcessStep {
 }
 
 /** The run that led to a state, reduced to the steps of processes. */
-export interface Past {
+export interface ProcessTrace {
   /** The initial local states of a role's processes. */
   start(role: string): readonly (readonly [ProcessId, unknown])[];
   readonly steps: readonly PastStep[];
@@ -176,19 +178,19 @@ export type Predicate =
       /** Whether `holds` belongs to the checker and itself checks the purity of the spec functions that it calls. */
       readonly checksItself?: boolean;
       /** The reason why the predicate does not hold after a run, if the last state alone does not explain it. */
-      readonly explain?: (past: Past) => string;
+      readonly explain?: (past: ProcessTrace) => string;
       /** Of a predicate over the calls of a shared object: the calls in a run. */
-      readonly calls?: (past: Past) => CallsForm;
+      readonly calls?: (past: ProcessTrace) => CallsForm;
     }
-  | Pick<OverStates, 'over' | 'holds'>
+  | Pick<StepAtom, 'over' | 'holds'>
   | EachProcess<Subject>
   | EachPair<Subject>
   | EachStep<Subject>
   | Refinement
-  | OverRun;
+  | FormulaPredicate;
 
 /** A predicate over infinite runs. Made by `formula`. */
-export interface OverRun {
+export interface FormulaPredicate {
   readonly over: 'run';
   readonly formula: Formula;
   /** The refinement whose fairness it is about, if it is. */
@@ -216,7 +218,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachProcess<S> => {
   validateArguments('each', OF_ROLE, { role, holds, others });
-  return { over: 'each', role, holds: erase(refusingLostReasons(holds)) };
+  return { over: 'each', role, holds: erase(withVerdictCheck(holds)) };
 };
 
 /** For each predicate that `some` has made, its form in `reachable`, where the report can name the process. */
@@ -243,7 +245,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
     return locals.some(isTrue) || because(`the condition is false for every ${role}`);
   };
   witnessForms.set(ofState, ofEach);
-  return calling(ofState, holds);
+  return markAsWrapper(ofState, holds);
 };
 
 /**
@@ -256,7 +258,7 @@ export const eachPair = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachPair<S> => {
   validateArguments('eachPair', OF_ROLE, { role, holds, others });
-  return { over: 'pair', role, holds: erase(refusingLostReasons(holds)) };
+  return { over: 'pair', role, holds: erase(withVerdictCheck(holds)) };
 };
 
 /**
@@ -269,10 +271,10 @@ export const eachStep = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachStep<S> => {
   validateArguments('eachStep', OF_ROLE, { role, holds, others });
-  return { over: 'step', role, holds: erase(refusingLostReasons(holds)) };
+  return { over: 'step', role, holds: erase(withVerdictCheck(holds)) };
 };
 
-const OF_ROLE = { role: aString, holds: aFunction, others: noMore };
+const OF_ROLE = { role: aString, holds: aFunction, others: noExtraArguments };
 
 /**
  * The predicate holds in every reachable state:
@@ -312,7 +314,7 @@ export const deadlockFree = <S extends Subject>(
   return propertyOf('deadlock-free', name, 'state', final);
 };
 
-export interface Assuming {
+export interface LivenessOptions {
   /** The fairness assumptions, made by `weak` and `strong`. Default: none, so that a run may stop anywhere for ever. */
   readonly fairness?: Fairness | readonly Fairness[];
 }
@@ -334,7 +336,7 @@ export const leadsTo = <S extends Subject>(
   name: string,
   trigger: OverState<S>,
   predicate: OverState<S>,
-  assuming: Assuming = {},
+  assuming: LivenessOptions = {},
 ): Property<S> => ({
   ...ofRuns('leads-to')(name, predicate, assuming),
   trigger: propertyOf('leads-to', name, 'state', trigger).predicate,
@@ -361,7 +363,7 @@ function ofRuns(kind: LivenessKind) {
   return <S extends Subject>(
     name: string,
     predicate: OverState<S>,
-    assuming: Assuming = {},
+    assuming: LivenessOptions = {},
   ): Property<S> => ({
     ...propertyOf(kind, name, 'state', predicate),
     fairness: fairnessOf(kind, name, assuming),
@@ -369,7 +371,11 @@ function ofRuns(kind: LivenessKind) {
 }
 
 /** The fairness that a liveness property assumes. @param kind that of the property, or the function of the API that makes it */
-export const fairnessOf = (kind: string, name: string, assuming: Assuming): readonly Fairness[] => {
+export const fairnessOf = (
+  kind: string,
+  name: string,
+  assuming: LivenessOptions,
+): readonly Fairness[] => {
   validateArguments(placeOf(kind, name), { options: ASSUMING }, { options: assuming });
   const { fairness = [] } = assuming;
   return 'strength' in fairness ? [fairness] : fairness;
@@ -381,11 +387,11 @@ const placeOf = (kind: string, name: unknown): string => {
   return `${word} ${JSON.stringify(name) ?? 'without a name'}`;
 };
 
-const FAIRNESS = madeBy('weak or strong', 'strength', 'terms');
-export const SOME_FAIRNESS: Validator = optional(
+const FAIRNESS = createdWith('weak or strong', 'strength', 'terms');
+export const FAIRNESS_OPTION: Validator = optional(
   either('created with weak or strong, or an array of those', FAIRNESS, listOf(FAIRNESS)),
 );
-const ASSUMING = fields({ fairness: SOME_FAIRNESS });
+const ASSUMING = fields({ fairness: FAIRNESS_OPTION });
 
 /** A function, or what one of `makers` returns. */
 const predicateOver = (words: string, ...over: readonly unknown[]): Validator =>
@@ -409,10 +415,10 @@ function propertyOf(
   others: readonly never[] = [],
 ): Pick<Property<Subject>, 'kind' | 'name' | 'predicate' | 'declaration'> {
   const wanted = over === 'state' ? OVER_STATE : OVER_STEP;
-  const expected = { name: aString, predicate: wanted, others: noMore };
+  const expected = { name: aString, predicate: wanted, others: noExtraArguments };
   validateArguments(placeOf(kind, name), expected, { name, predicate, others });
   const given = (kind === 'reachable' && witnessForms.get(predicate)) || predicate;
-  const made = typeof given === 'function' ? { over, holds: refusingLostReasons(given) } : given;
+  const made = typeof given === 'function' ? { over, holds: withVerdictCheck(given) } : given;
   return { kind, name, predicate: erase(made), declaration: new Declaration() };
 }
 

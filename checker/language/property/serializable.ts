@@ -1,4 +1,11 @@
-import { aString, fields, listOf, noMore, optional, validateArguments } from '../expected.ts';
+import {
+  aString,
+  fields,
+  listOf,
+  noExtraArguments,
+  optional,
+  validateArguments,
+} from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import { atEnd } from './at-end.ts';
 import type { Property } from './property.ts';
@@ -12,7 +19,10 @@ export function serializable<S extends Subject>(
   options: { readonly ignore?: readonly string[] } = {},
   ...others: readonly never[]
 ): Property<S> {
-  const expected = { options: fields({ ignore: optional(listOf(aString)) }), others: noMore };
+  const expected = {
+    options: fields({ ignore: optional(listOf(aString)) }),
+    others: noExtraArguments,
+  };
   validateArguments('serializable', expected, { options, others });
   const property = atEnd<S>('the outcome is serializable', () => true);
   return { ...property, serial: { ignore: options.ignore ?? [] } };

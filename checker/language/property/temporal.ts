@@ -4,9 +4,9 @@ import type { ModelInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
 import { unknownName } from '../nearest.ts';
 import type { ProcessId } from '../values/process-id.ts';
-import { refusingLostReasons, type Verdict } from './because.ts';
-import { type Formula, negated, type OverState } from './formula.ts';
-import { type Assuming, fairnessOf, type PropertyAt } from './property.ts';
+import { type Verdict, withVerdictCheck } from './because.ts';
+import { type Formula, negate, type StateAtom } from './formula.ts';
+import { fairnessOf, type LivenessOptions, type ParameterisedProperty } from './property.ts';
 
 /** A part of a formula: made by one of its words, or a function of the state. */
 type Part<S extends Subject> = Formula | ((view: S['view'], world: S['world']) => Verdict);
@@ -45,8 +45,8 @@ interface Words<S extends Subject> {
 export const formula = <S extends Subject>(
   name: string,
   build: (words: Words<S>) => Part<S>,
-  assuming: Assuming = {},
-): PropertyAt<S, unknown> => {
+  assuming: LivenessOptions = {},
+): ParameterisedProperty<S, unknown> => {
   validateArguments(
     `formula ${JSON.stringify(name) ?? ''}`,
     { name: aString, build: aFunction },
@@ -70,12 +70,12 @@ const PART: Validator = a(
 );
 
 /** The predicates that are made of functions, so that one function is one predicate wherever it is written. */
-const known = new WeakMap<object, OverState>();
+const known = new WeakMap<object, StateAtom>();
 
 /** Erases the types of a model: a spec only accepts formulas about its own model. */
 function made<S extends Subject>(part: Part<S>): Formula {
   if (typeof part !== 'function') return part;
-  const holds = refusingLostReasons(part) as Erased;
+  const holds = withVerdictCheck(part) as Erased;
   const predicate = known.get(part) ?? { over: 'state', name: part.name, holds };
   known.set(part, predicate);
   return { is: 'now', predicate, wanted: true };
@@ -91,18 +91,18 @@ function wordsFor<S extends Subject>(model: ModelInstance): Words<S> {
   const partOf = (word: string, part: Part<S>): Formula => partsOf(word, [part])[0]!;
   const ofStep = (word: string, is: OfStep<S>) => {
     validateArguments(word, { is: aFunction }, { is });
-    const holds = refusingLostReasons(is) as Erased;
+    const holds = withVerdictCheck(is) as Erased;
     return { predicate: { over: 'states', name: is.name, holds }, wanted: true } as const;
   };
   return {
     always: (part) => ({ is: 'always', of: partOf('always', part) }),
     eventually: (part) => ({ is: 'eventually', of: partOf('eventually', part) }),
-    not: (part) => negated(partOf('not', part)),
+    not: (part) => negate(partOf('not', part)),
     and: (...parts) => ({ is: 'and', of: partsOf('and', parts) }),
     or: (...parts) => ({ is: 'or', of: partsOf('or', parts) }),
     implies: (premise, conclusion) => ({
       is: 'or',
-      of: [negated(partOf('implies', premise)), partOf('implies', conclusion)],
+      of: [negate(partOf('implies', premise)), partOf('implies', conclusion)],
     }),
     everyStep: (is) => ({ is: 'every step', ...ofStep('everyStep', is) }),
     someStep: (is) => ({ is: 'some step', ...ofStep('someStep', is) }),

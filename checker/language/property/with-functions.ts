@@ -6,7 +6,7 @@ import type { Predicate, Property } from './property.ts';
 type Wrap = <Run extends (...given: never[]) => unknown>(run: Run) => Run;
 
 /** A predicate with its function wrapped, unless that is the checker's. A formula stays as it is. */
-export function withFunction(predicate: Predicate, wrap: Wrap): Predicate {
+export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
     return predicate;
   const withHolds = <One extends { readonly holds: (...given: never[]) => unknown }>(one: One) => ({
@@ -38,14 +38,14 @@ function withinFormula(formula: Formula, wrap: Wrap, known = new Map<object, obj
 }
 
 /** A property with the functions of all its predicates wrapped. */
-export function withFunctions(property: Property<Subject>, wrap: Wrap): Property<Subject> {
+export function wrapProperty(property: Property<Subject>, wrap: Wrap): Property<Subject> {
   const { predicate, trigger } = property;
   return {
     ...property,
     predicate:
       predicate.over === 'run'
         ? { ...predicate, formula: withinFormula(predicate.formula, wrap) }
-        : withFunction(predicate, wrap),
-    ...(trigger && { trigger: withFunction(trigger, wrap) }),
+        : wrapPredicate(predicate, wrap),
+    ...(trigger && { trigger: wrapPredicate(trigger, wrap) }),
   };
 }

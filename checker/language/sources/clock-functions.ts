@@ -4,17 +4,17 @@ import {
   currentSources,
   replaceIn,
   replaceProperty,
-  type Sources,
   START,
+  type VirtualSources,
   wrapMethod,
 } from './sources.ts';
 
 /** How long a process has been running at the start of the search. Code takes a reading of 0 for "no reading", which Node.js never gives. */
 const STARTUP = 1000;
 
-const uptime = (sources: Sources): number => STARTUP + sources.elapsed();
+const uptime = (sources: VirtualSources): number => STARTUP + sources.elapsed();
 
-function hrtime(sources: Sources, earlier: unknown): readonly [number, number] {
+function hrtime(sources: VirtualSources, earlier: unknown): readonly [number, number] {
   const [seconds, nanoseconds] = Array.isArray(earlier) ? earlier : [0, 0];
   const difference = uptime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
   const whole = Math.floor(difference / 1e9);

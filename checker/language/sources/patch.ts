@@ -1,12 +1,12 @@
 import { shared } from './shared.ts';
 
 /** What a replaced function does while Holds runs code. */
-export type Replacement<Runtime> = (runtime: Runtime, ...args: readonly unknown[]) => unknown;
+export type GlobalReplacement<Runtime> = (runtime: Runtime, ...args: readonly unknown[]) => unknown;
 
 /** A replacement that gets the receiver, and can call the original function. */
-type Wrapper<Runtime> = (runtime: Runtime, call: Call) => unknown;
+type Wrapper<Runtime> = (runtime: Runtime, call: InterceptedCall) => unknown;
 
-export interface Call {
+export interface InterceptedCall {
   readonly self: unknown;
   readonly args: readonly unknown[];
   readonly original: (...args: readonly unknown[]) => unknown;
@@ -30,7 +30,7 @@ export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
   /** Replaces methods of an object while Holds runs code. At other times they behave as before. */
   function replaceIn(
     object: object,
-    replacements: Readonly<Record<string, Replacement<Runtime>>>,
+    replacements: Readonly<Record<string, GlobalReplacement<Runtime>>>,
   ): void {
     for (const [name, replacement] of Object.entries(replacements))
       wrapMethod(object, name, (runtime, { args }) => replacement(runtime, ...args));
@@ -55,7 +55,11 @@ export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
   }
 
   /** Replaces the value of a read-only property while Holds runs code. */
-  function replaceProperty(object: object, name: string, virtual: Replacement<Runtime>): void {
+  function replaceProperty(
+    object: object,
+    name: string,
+    virtual: GlobalReplacement<Runtime>,
+  ): void {
     const { get: real } = Reflect.getOwnPropertyDescriptor(object, name) ?? {};
     if (isReplaced(real)) return;
     const value: unknown = Reflect.get(object, name);

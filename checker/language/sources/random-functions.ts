@@ -1,6 +1,6 @@
 import { node } from './node-globals.ts';
-import type { Replacement } from './patch.ts';
-import { replaceIn, type Sources } from './sources.ts';
+import type { GlobalReplacement } from './patch.ts';
+import { replaceIn, type VirtualSources } from './sources.ts';
 
 /** Makes the sources of randomness use the fixed sequence of the running code. */
 export function replaceRandomFunctions(): void {
@@ -19,7 +19,7 @@ export function replaceRandomFunctions(): void {
 
 /** A function that returns its result, or passes it to a callback if that is its last argument. */
 const withCallback =
-  (compute: Replacement<Sources>): Replacement<Sources> =>
+  (compute: GlobalReplacement<VirtualSources>): GlobalReplacement<VirtualSources> =>
   (sources, ...args) => {
     const callback = args.at(-1);
     if (typeof callback !== 'function') return compute(sources, ...args);
@@ -27,13 +27,18 @@ const withCallback =
     return undefined;
   };
 
-function randomInt(sources: Sources, ...args: readonly unknown[]): number {
+function randomInt(sources: VirtualSources, ...args: readonly unknown[]): number {
   const [min = 0, max = 0] = (args.length > 1 ? args : [0, ...args]).map(Number);
   return min + Math.floor(sources.choose('crypto.randomInt') * (max - min));
 }
 
 /** The offset and the size count elements of the array. */
-function fill(sources: Sources, array: unknown, offset: unknown = 0, size: unknown = Infinity) {
+function fill(
+  sources: VirtualSources,
+  array: unknown,
+  offset: unknown = 0,
+  size: unknown = Infinity,
+) {
   const view = array instanceof ArrayBuffer ? new Uint8Array(array) : array;
   if (!ArrayBuffer.isView(view)) return array;
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
@@ -44,7 +49,7 @@ function fill(sources: Sources, array: unknown, offset: unknown = 0, size: unkno
   return array;
 }
 
-const randomUUID: Replacement<Sources> = (sources) =>
+const randomUUID: GlobalReplacement<VirtualSources> = (sources) =>
   '00000000-0000-4000-8000-000000000000'.replaceAll('0', () =>
     Math.floor(sources.random() * 16).toString(16),
   );

@@ -19,7 +19,7 @@ export interface SourceOptions {
 }
 
 /** The virtual clock and the fixed random numbers of one process. */
-export class Sources {
+export class VirtualSources {
   readonly pid: number;
   /** Whether the code has depended on the clock. The executor may reset it. */
   hasReadClock = false;
@@ -84,12 +84,12 @@ export class Sources {
 
 /** Where the running code gets its sources from: a step of a mutable role, or async code. */
 export const providers: {
-  ofStep?: (() => Sources) | undefined;
-  ofAsyncCode?: () => Sources | undefined;
+  ofStep?: (() => VirtualSources) | undefined;
+  ofAsyncCode?: () => VirtualSources | undefined;
 } = shared('holds.sources', () => ({}));
 
 /** Undefined unless Holds is running code, so that the clock and the random numbers are real. */
-export const currentSources = (): Sources | undefined =>
+export const currentSources = (): VirtualSources | undefined =>
   providers.ofStep?.() ?? providers.ofAsyncCode?.();
 
 export const { replaceIn, wrapMethod, replaceProperty } = patcherFor(currentSources);

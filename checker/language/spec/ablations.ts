@@ -1,19 +1,19 @@
 import { durableFields } from '../model/altered.ts';
 import type { ModelInstance } from '../model/instance.ts';
-import { type Answered, distinct, type Rule, type RuleCoverage } from '../model/rules.ts';
+import { type Rule, type RuleCoverage, type RuleResults, uniqueForms } from '../model/rules.ts';
 import type { Json } from '../values/canonical.ts';
 import { isObject } from '../values/shape.ts';
-import type { Change, Removal, Replacement } from './variant.ts';
+import type { ModelChange, ModelMutation, MutantRule } from './variant.ts';
 
 /** A replacement of one rule, or the removal of one durable field. It should break a property. */
-export interface Ablation {
+export interface Mutant {
   /** The name of the rule, or of the field with its role: `server.votedFor`. */
   readonly subject: string;
   /** The only function of the model for which the rule is replaced; undefined for all. */
   readonly within: string | undefined;
   /** The replacement, in words. */
   readonly by: string;
-  readonly removal: Removal;
+  readonly removal: ModelMutation;
   /** Whether the rule ever gave another answer than its replacement. Otherwise the model does not change in these scopes. */
   readonly changes: boolean;
 }
@@ -23,11 +23,11 @@ export interface Ablation {
  * @param coverage the answers of the rules in the unchanged model
  * @param crashes whether processes can crash
  */
-export function ablationsOf(
+export function mutantsOf(
   model: ModelInstance,
   coverage: RuleCoverage,
   crashes: boolean,
-): readonly Ablation[] {
+): readonly Mutant[] {
   const rules = Object.entries(coverage).flatMap(([name, callers]) => {
     const all = Object.entries(callers);
     const places = all.length > 1 ? [undefined, ...Object.keys(callers)] : [undefined];
@@ -48,13 +48,13 @@ export function ablationsOf(
 }
 
 /** The replacements for a rule: true and false for a boolean; for another type the given answers, and the arguments of this type. */
-function replacementsFor(answered: readonly Answered[]): readonly Replacement[] {
-  const answers = distinct(answered.flatMap((one) => one.answers));
+function replacementsFor(answered: readonly RuleResults[]): readonly MutantRule[] {
+  const answers = uniqueForms(answered.flatMap((one) => one.answers));
   const constants = answers.some((one) => typeof one === 'boolean')
     ? [true, false]
     : answers.filter(isPrimitive).slice(0, 2);
   const isBoolean = typeof answers[0] === 'boolean';
-  const positions = isBoolean ? [] : distinct(answered.flatMap(({ alike }) => alike));
+  const positions = isBoolean ? [] : uniqueForms(answered.flatMap(({ alike }) => alike));
   return [
     ...constants.map((answer) => ({ answer })),
     ...positions.map((argument) => ({ argument })),
@@ -62,12 +62,12 @@ function replacementsFor(answered: readonly Answered[]): readonly Replacement[] 
 }
 
 /** Whether a rule sometimes gave another answer than its replacement. */
-const isOther = (replacement: Replacement, { answers, alike }: Answered): boolean =>
+const isOther = (replacement: MutantRule, { answers, alike }: RuleResults): boolean =>
   'answer' in replacement
-    ? distinct([replacement.answer, ...answers]).length > 1
+    ? uniqueForms([replacement.answer, ...answers]).length > 1
     : alike.includes(replacement.argument);
 
-const wordsOf = (replacement: Replacement): string =>
+const wordsOf = (replacement: MutantRule): string =>
   'answer' in replacement
     ? String(primitiveOf(replacement.answer))
     : `its ${ORDINALS[replacement.argument] ?? `${replacement.argument + 1}th`} argument`;
@@ -86,21 +86,21 @@ function primitiveOf(form: Json): unknown {
 }
 
 /** How a removal changes the model. */
-export function changeBy(removal: Removal): Change {
+export function toModelChange(removal: ModelMutation): ModelChange {
   const unchanged = { set: {}, replaces: {}, forgets: {} };
   if ('field' in removal) return { ...unchanged, forgets: { [removal.role]: [removal.field] } };
   const { rule, within, replacement } = removal;
   return { ...unchanged, replaces: { [rule]: ruleOf(replacement) }, within };
 }
 
-function ruleOf(replacement: Replacement): Rule {
+function ruleOf(replacement: MutantRule): Rule {
   if ('argument' in replacement) return (...input: never[]) => input[replacement.argument];
   const answer = primitiveOf(replacement.answer);
   return () => answer;
 }
 
 /** The ablations in which one durable field does not survive crashes. */
-const forgottenFields = (model: ModelInstance): readonly Ablation[] =>
+const forgottenFields = (model: ModelInstance): readonly Mutant[] =>
   Object.entries(model.roles).flatMap(([name, role]) =>
     durableFields(model, role, name).map((field) => ({
       subject: `${name}.${field}`,

@@ -15,7 +15,7 @@ export const reasonToAccept = (accept: Accepted, finding: Finding): string | und
   accept[acceptKey(finding)] ?? accept[finding.code];
 
 /** @throws ModelError if a key does not begin with a code, or a reason is blank */
-export function refuseInvalidAccept(spec: string, accept: Accepted): void {
+export function validateAccept(spec: string, accept: Accepted): void {
   for (const [key, reason] of Object.entries(accept)) {
     const [code = ''] = key.split(': ', 1);
     if (!Object.hasOwn(CODES, code))

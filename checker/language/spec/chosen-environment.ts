@@ -2,7 +2,13 @@ import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { type ParameterValues, UNLIMITED } from '../model/parameters.ts';
 import { anyEnvironment } from './any-network.ts';
-import { type Environment, FAULTS, type Fault, type NetworkOrder, NO_FAULTS } from './faults.ts';
+import {
+  type Environment,
+  FAULTS,
+  type NetworkOrder,
+  NO_FAULTS,
+  type ProtocolFault,
+} from './faults.ts';
 import type { Spec } from './spec.ts';
 
 /** The environment of a protocol with these parameters. @throws ModelError if some choices conflict */
@@ -23,7 +29,7 @@ export function environmentOf(spec: Spec, values: ParameterValues): Environment 
 }
 
 function budgetOf(values: ParameterValues): Environment['budget'] {
-  const budget: Record<Fault, number> = { ...NO_FAULTS };
+  const budget: Record<ProtocolFault, number> = { ...NO_FAULTS };
   for (const fault of FAULTS)
     budget[fault] = values[fault] === UNLIMITED ? Infinity : Number(values[fault] ?? 0);
   return budget;
@@ -49,7 +55,7 @@ function conflictOf(
 }
 
 /** @throws ModelError if processes can read clocks, and the spec does not limit the times, or has what does not go with clocks */
-export function refuseUnlikeClocks(
+export function validateClocks(
   { name, rising, properties }: Spec,
   model: ModelInstance,
   { synchronous }: Environment,

@@ -1,31 +1,36 @@
-import { ModelError, saidBy, UsageError } from '../errors.ts';
-import { forgetting, without } from '../model/altered.ts';
+import { ModelError, thrownMessage, UsageError } from '../errors.ts';
+import { withoutActions, withoutDurableFields } from '../model/altered.ts';
 import type { ModelInstance } from '../model/instance.ts';
-import { type ParameterValue, type ParameterValues, readValue } from '../model/parameters.ts';
+import { type ParameterValue, type ParameterValues, parseParameter } from '../model/parameters.ts';
 import { type Rule, type Rules, withRules } from '../model/rules.ts';
 import type { Subject } from '../model/subject.ts';
-import { misspelt, unknownName } from '../nearest.ts';
+import { intendedName, unknownName } from '../nearest.ts';
 import type { Measure } from '../property/bound.ts';
 import { type Property, predicatesOf } from '../property/property.ts';
-import { watchingFields } from '../values/watched.ts';
-import { changeBy } from './ablations.ts';
+import { watchOwnFields } from '../values/watched.ts';
+import { toModelChange } from './ablations.ts';
 import { validateAnyNetwork, withAnyNetwork } from './any-network.ts';
 import { exclusionOf } from './assumption.ts';
-import { environmentOf, refuseUnlikeClocks } from './chosen-environment.ts';
+import { environmentOf, validateClocks } from './chosen-environment.ts';
 import { DECLARATIONS } from './environment.ts';
 import type { Environment } from './faults.ts';
 import { scopesOf } from './scopes.ts';
 import { type Selection, selectionOf } from './selection.ts';
 import { type Spec, spreadName } from './spec.ts';
 import type { Storyboard } from './storyboard.ts';
-import { type Change, changesModel, type Settings, type VariantSearch } from './variant.ts';
+import {
+  changesModel,
+  type ModelChange,
+  type SpecSettings,
+  type VariantSearch,
+} from './variant.ts';
 
 /** A bound with its chosen limit. */
 export interface Limit {
   readonly name: string;
   readonly limit: number;
   readonly measure: Measure;
-  /** Of a bound that the model brings: see `OwnBound`. */
+  /** Of a bound that the model brings: see `BuiltInBound`. */
   readonly words?: string;
 }
 
@@ -74,14 +79,14 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
     selection.variant === undefined
       ? undefined
       : chosen(`variant of ${specName}`, selection.variant, variants);
-  const change = removal === undefined ? variant : changeBy(removal);
+  const change = removal === undefined ? variant : toModelChange(removal);
   const given: Record<string, ParameterValue> = {};
   for (const [name, parameter] of Object.entries(spec.parameters)) given[name] = parameter.default;
-  const set = (chosen: Settings = {}) => {
+  const set = (chosen: SpecSettings = {}) => {
     for (const [name, value] of Object.entries(chosen)) {
       const parameter = ownMember(spec.parameters, name);
       if (parameter === undefined) throw noParameter(spec, name);
-      given[name] = readValue(name, parameter, value);
+      given[name] = parseParameter(name, parameter, value);
     }
   };
   if (scope !== undefined) set(chosen(`scope of ${specName}`, scope, scopes));
@@ -99,7 +104,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   // Parameters of a plain system can have the names of faults.
   const environment = environmentOf(spec, model.kind === 'system' ? {} : values);
   if (environment.isAnyNetwork) validateAnyNetwork(spec, model, values);
-  refuseUnlikeClocks(spec, model, environment);
+  validateClocks(spec, model, environment);
   const properties = spec.properties.map((property) =>
     'at' in property
       ? made(`${spec.name}: property "${property.name}"`, () => property.at(asked, model))
@@ -187,7 +192,7 @@ function refuseAtEnd({ name, model }: Spec, properties: readonly Property<Subjec
 
 const replacedBy = (
   { parameters, bounds }: Spec,
-  change: Change | undefined,
+  change: ModelChange | undefined,
   values: ParameterValues,
 ): ParameterValues =>
   Object.fromEntries(
@@ -229,7 +234,7 @@ function made<Result>(name: string, make: () => Result): Result {
   try {
     return make();
   } catch (error) {
-    throw new ModelError(`${name} cannot be built with these parameters: ${saidBy(error)}`, {
+    throw new ModelError(`${name} cannot be built with these parameters: ${thrownMessage(error)}`, {
       cause: error,
     });
   }
@@ -237,20 +242,20 @@ function made<Result>(name: string, make: () => Result): Result {
 
 /** The same parameters for functions of the author: a misspelt one would be undefined, and `count > undefined` is never true. */
 const refusingMisspelt = (values: ParameterValues): ParameterValues =>
-  watchingFields(values, ({ name }) => {
+  watchOwnFields(values, ({ name }) => {
     const names = Object.keys(values);
-    if (misspelt(name, names)) throw new ModelError(unknownName('parameter', name, names));
+    if (intendedName(name, names)) throw new ModelError(unknownName('parameter', name, names));
   });
 
 /** The model with these parameters, as the spec and its variant change it. */
 function modelOf(
   { model, replaces, without: left }: Spec,
-  change: Change | undefined,
+  change: ModelChange | undefined,
   values: ParameterValues,
 ): ModelInstance {
   const { rules } = model;
-  const whole = without(model.instantiate(values), left);
-  const kept = change === undefined ? whole : forgetting(whole, change.forgets);
+  const whole = withoutActions(model.instantiate(values), left);
+  const kept = change === undefined ? whole : withoutDurableFields(whole, change.forgets);
   if (Object.keys(rules).length === 0) return kept;
   const byRule = (given: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
     new Map(Object.entries(given).map(([name, other]) => [chosen('rule', name, rules), other]));

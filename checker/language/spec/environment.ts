@@ -10,17 +10,17 @@ import {
   type Environment,
   type EqualMessages,
   FAULTS,
-  type Fault,
   type Ignored,
-  type Names,
-  type Network,
+  type NamesOrAll,
+  type NetworkKind,
   type Partitions,
+  type ProtocolFault,
 } from './faults.ts';
 
 /** The part of a spec that describes the environment of a protocol: network, faults and time. */
 export interface EnvironmentDefinition<RoleName extends string> {
   /** The order of messages between two processes, or 'any' for a network with unlimited faults. Default: 'unordered'. */
-  readonly network?: Network;
+  readonly network?: NetworkKind;
   /** What happens to a message that its receiver ignores. Default: 'received'. */
   readonly ignored?: Ignored;
   /** What happens to a message that is sent while an equal one is on its way. Default: 'kept'. */
@@ -39,7 +39,7 @@ export interface EnvironmentDefinition<RoleName extends string> {
    * How often each fault may happen in one run: a number, or 'unlimited' for a fault that states do not count. Default: never. Loss,
    * duplication, crash and restart are always parameters of the spec, other faults only if the spec or a variant names them.
    */
-  readonly faults?: { readonly [F in Fault]?: number | Unlimited } & {
+  readonly faults?: { readonly [F in ProtocolFault]?: number | Unlimited } & {
     /** Only for `inEveryOrder` with real servers or live fakes: a response arrives late. */
     readonly delay?: number;
   };
@@ -64,8 +64,8 @@ export interface EnvironmentDefinition<RoleName extends string> {
 }
 
 /** The part of the environment that variants and `--set` can change. */
-export type EnvironmentSettings = { readonly [F in Fault]?: number | Unlimited } & {
-  readonly network?: Network;
+export type EnvironmentSettings = { readonly [F in ProtocolFault]?: number | Unlimited } & {
+  readonly network?: NetworkKind;
   readonly jumpBy?: number;
   readonly synchronous?: boolean;
   readonly drift?: number;
@@ -95,7 +95,7 @@ export function environmentParameters(
   const { faults = {}, network, jumpBy = 1, synchronous = false, drift = 0 } = definition;
   const isNamed = (name: string) =>
     Object.hasOwn(definition, name) || settings.some((set) => Object.hasOwn(set, name));
-  const isPossible = (fault: Fault) =>
+  const isPossible = (fault: ProtocolFault) =>
     COMMON_FAULTS.some((common) => common === fault) ||
     faults[fault] !== undefined ||
     isNamed(fault);
@@ -117,7 +117,7 @@ const budgetOf = (budget: number | Unlimited = 0): Parameter => ({
   orUnlimited: true,
 });
 
-const networkParameter = (network: Network = 'unordered'): Parameter => ({
+const networkParameter = (network: NetworkKind = 'unordered'): Parameter => ({
   ...choice('unordered', 'fifo', 'any'),
   default: network,
 });
@@ -160,6 +160,6 @@ export const rolesNamed = (
   environment: Environment,
 ): readonly { readonly what: string; readonly role: string }[] =>
   (['crashing', 'pausing', 'jumping', 'partitioning', 'lying'] as const).flatMap((what) => {
-    const roles: Names = environment[what];
+    const roles: NamesOrAll = environment[what];
     return roles === 'all' ? [] : roles.map((role) => ({ what, role }));
   });

@@ -5,7 +5,7 @@
 export type NetworkOrder = 'unordered' | 'fifo';
 
 /** The network of a spec. 'any': messages are lost, duplicated, delayed and reordered without limit. */
-export type Network = NetworkOrder | 'any';
+export type NetworkKind = NetworkOrder | 'any';
 
 /**
  * What happens to an ignored message, one whose delivery would neither change the receiver nor send anything.
@@ -34,10 +34,10 @@ export const FAULTS = [
   'byzantine',
 ] as const;
 
-export type Fault = (typeof FAULTS)[number];
+export type ProtocolFault = (typeof FAULTS)[number];
 
 /** How often each fault may happen in one run; Infinity for a fault that is not counted. */
-export type FaultBudget = Readonly<Record<Fault, number>>;
+export type FaultBudget = Readonly<Record<ProtocolFault, number>>;
 
 /** Zero for each fault, as a budget or as the count of faults so far. */
 export const NO_FAULTS: FaultBudget = {
@@ -53,7 +53,10 @@ export const NO_FAULTS: FaultBudget = {
 };
 
 /** The fault counts that traces show: those of the common faults, and of those that the budget allows. */
-export const shownCounts = (counts: FaultBudget, budget: FaultBudget): Partial<FaultBudget> =>
+export const reportedFaultCounts = (
+  counts: FaultBudget,
+  budget: FaultBudget,
+): Partial<FaultBudget> =>
   Object.fromEntries(
     FAULTS.filter(
       (fault) => budget[fault] > 0 || COMMON_FAULTS.some((common) => common === fault),
@@ -67,7 +70,7 @@ export const shownCounts = (counts: FaultBudget, budget: FaultBudget): Partial<F
 export type Partitions = 'symmetric' | 'one-way' | 'both';
 
 /** A set of roles, or of kinds of messages, by name. */
-export type Names = readonly string[] | 'all';
+export type NamesOrAll = readonly string[] | 'all';
 
 /** The environment of a protocol with all parameters chosen. `EnvironmentDefinition` describes the fields. */
 export interface Environment {
@@ -79,13 +82,13 @@ export interface Environment {
   /** The most messages in flight from one process to another. */
   readonly capacity: number;
   /** The kinds of messages that are lost in a crash of their sender or receiver. */
-  readonly connections: Names;
+  readonly connections: NamesOrAll;
   readonly budget: FaultBudget;
-  readonly crashing: Names;
-  readonly pausing: Names;
-  readonly jumping: Names;
-  readonly partitioning: Names;
-  readonly lying: Names;
+  readonly crashing: NamesOrAll;
+  readonly pausing: NamesOrAll;
+  readonly jumping: NamesOrAll;
+  readonly partitioning: NamesOrAll;
+  readonly lying: NamesOrAll;
   readonly partitions: Partitions;
   readonly jumpBy: number;
   readonly synchronous: boolean;
@@ -93,5 +96,5 @@ export interface Environment {
 }
 
 /** Whether a set of roles or kinds contains one. */
-export const isAmong = (name: string, names: Names): boolean =>
+export const isAmong = (name: string, names: NamesOrAll): boolean =>
   names === 'all' || names.includes(name);

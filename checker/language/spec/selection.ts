@@ -1,4 +1,4 @@
-import type { Removal, Settings } from './variant.ts';
+import type { ModelMutation, SpecSettings } from './variant.ts';
 
 /**
  * What is chosen of a spec: with the spec it makes a configuration. It is plain data, so results, walks and questions to other processes
@@ -11,9 +11,9 @@ export interface Selection {
   readonly variant?: string | undefined;
   readonly scope?: string | undefined;
   /** Values of parameters, bounds and faults that differ from the declared ones. */
-  readonly set?: Settings | undefined;
+  readonly set?: SpecSettings | undefined;
   /** In an ablation: the change of the model. */
-  readonly removal?: Removal | undefined;
+  readonly removal?: ModelMutation | undefined;
 }
 
 /** The selection alone, from what also has other fields. */

@@ -5,7 +5,7 @@ import { FAULTS } from './faults.ts';
 const OFF_AT_ZERO: ReadonlySet<string> = new Set([...FAULTS, 'drift']);
 
 /** The parameters for a heading: without switches that are off and faults that cannot happen. */
-export const settingsToShow = (
+export const headingSettings = (
   parameters: ParameterValues,
 ): readonly (readonly [string, ParameterValue])[] =>
   Object.entries(parameters).filter(
@@ -18,5 +18,5 @@ export const settingsToShow = (
   );
 
 /** A parameter in a heading: `crash 1`, or only the name of a switch. */
-export const settingText = ([name, value]: readonly [string, ParameterValue]): string =>
+export const formatSetting = ([name, value]: readonly [string, ParameterValue]): string =>
   value === true ? name : `${name} ${value}`;

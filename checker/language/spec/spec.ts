@@ -1,21 +1,21 @@
-import { inWords, ModelError } from '../errors.ts';
+import { describeValue, ModelError } from '../errors.ts';
 import { a, isObject, validateArguments } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import { aModel, type Model } from '../model/model.ts';
 import {
+  describeRange,
   integer,
   type Parameter,
   type ParameterValues,
   parameterOf,
-  rangeOf,
-  valueIn,
+  tryParseParameter,
 } from '../model/parameters.ts';
-import type { Replacements, Rule, Rules } from '../model/rules.ts';
+import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
 import type { Subject } from '../model/subject.ts';
 import { suggestion, unknownName } from '../nearest.ts';
 import type { Bound } from '../property/bound.ts';
 import type { Declared, Property } from '../property/property.ts';
-import { type Accepted, refuseInvalidAccept } from './accept.ts';
+import { type Accepted, validateAccept } from './accept.ts';
 import {
   type EnvironmentChoices,
   type EnvironmentDefinition,
@@ -26,10 +26,10 @@ import {
 import { FAULTS } from './faults.ts';
 import { type DeclaredProperties, propertiesOf } from './properties.ts';
 import { type Storyboard, type StoryboardDefinition, storyboardOf } from './storyboard.ts';
-import { refuseStray } from './stray-fields.ts';
+import { validateSpecFields } from './stray-fields.ts';
 import {
   replacementsOf,
-  type Settings,
+  type SpecSettings,
   type Variant,
   type VariantDefinition,
   variantsOf,
@@ -80,7 +80,7 @@ interface SpecDefinition<
   /** The frames at the beginning of pictures of long traces. */
   readonly storyboard?: StoryboardDefinition<S>;
   /** Replacements for rules of the model in this spec, such as the rule that chooses the processes that may time out. */
-  readonly rules?: Replacements<NoInfer<R>>;
+  readonly rules?: RuleReplacements<NoInfer<R>>;
   /** Actions of the model that this spec leaves out. */
   readonly without?: readonly string[];
   /**
@@ -139,7 +139,7 @@ export interface Spec {
   readonly replaces: Readonly<Record<string, Rule>>;
   readonly without: readonly string[];
   /** The settings of each scope, by its name; none, if the spec is searched with its own settings only. */
-  readonly scopes: Readonly<Record<string, Settings>>;
+  readonly scopes: Readonly<Record<string, SpecSettings>>;
   /** The reasons why nothing breaks without some rules, see `SpecDefinition`. */
   readonly spare: Readonly<Record<string, string>>;
   /** The reasons for accepting findings, see `SpecDefinition`. */
@@ -187,11 +187,11 @@ export function spec<
 ): Spec {
   validateArguments('spec', { model: aModel(), definition: AN_OBJECT }, { model, definition });
   const { name: specName = model.name, labels = {}, accept = {} } = definition;
-  refuseStray(specName, model, definition);
+  validateSpecFields(specName, model, definition);
   const bounds = boundsOf<S>(model, definition.bounds);
   const properties = propertiesOf(specName, model, definition.properties);
   const families = Object.entries<number>(definition.rising ?? {});
-  const scopes: Readonly<Record<string, Settings>> = definition.scopes ?? {};
+  const scopes: Readonly<Record<string, SpecSettings>> = definition.scopes ?? {};
   const variants = variantsOf(model.rules, definition.variants ?? {});
   refuseRepeated(
     specName,
@@ -224,7 +224,7 @@ export function spec<
   refuseNoWitness(specName, definition.normalRun, properties);
   refuseStrayVariants(specName, variants, properties, model.isReexecuted);
   refuseStrayLabels(specName, labels, properties);
-  refuseInvalidAccept(specName, accept);
+  validateAccept(specName, accept);
   return {
     name: specName,
     about: definition.about,
@@ -346,11 +346,11 @@ function refuseDefaults(
   for (const [name, parameter] of parameters) {
     if (typeof parameter !== 'object')
       throw new ModelError(
-        `${spec}: the parameter ${name} is ${inWords(parameter)}. Declare it with a range, as in ${name}: integer(2, { from: 1, to: 5 }).`,
+        `${spec}: the parameter ${name} is ${describeValue(parameter)}. Declare it with a range, as in ${name}: integer(2, { from: 1, to: 5 }).`,
       );
-    if (valueIn(parameter, String(parameter.default)) === undefined)
+    if (tryParseParameter(parameter, String(parameter.default)) === undefined)
       throw new ModelError(
-        `${spec}: the default ${name}=${parameter.default} is invalid: ${name} must be ${rangeOf(parameter)}.`,
+        `${spec}: the default ${name}=${parameter.default} is invalid: ${name} must be ${describeRange(parameter)}.`,
       );
   }
 }

@@ -4,7 +4,7 @@ import type { Spec } from './spec.ts';
  * The specs that some modules export, alone or in a list, each once, with the file of the first that exports it. One that exports it alone
  * comes before those with lists.
  */
-export function specsIn(modules: Readonly<Record<string, object>>): readonly Spec[] {
+export function exportedSpecs(modules: Readonly<Record<string, object>>): readonly Spec[] {
   const files = new Map<Spec, string>();
   const add = (file: string, exported: readonly unknown[]) => {
     for (const one of exported) if (isSpec(one) && !files.has(one)) files.set(one, file);

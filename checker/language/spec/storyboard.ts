@@ -2,7 +2,7 @@ import { a, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import type { About, EachStep, OverState, Predicate } from '../property/property.ts';
 import { canonicalForm } from '../values/canonical.ts';
-import { readable } from '../values/readable.ts';
+import { formatForm } from '../values/readable.ts';
 
 /** The storyboard at the beginning of the picture of a long trace: the important steps, and the display of processes in them. */
 export interface StoryboardDefinition<S extends Subject> {
@@ -34,7 +34,7 @@ export interface Storyboard {
 }
 
 /** A part of a process as a picture shows it. */
-export type Part =
+export type StoryboardPart =
   | { readonly badge: string }
   | { readonly name: string; readonly value: string }
   | { readonly name: string; readonly cells: readonly string[]; readonly framed: number }
@@ -74,11 +74,11 @@ export const bar = (left: number | undefined): Bar | undefined =>
   left === undefined ? undefined : new Bar(left);
 
 const textOf = (value: unknown): string =>
-  typeof value === 'string' ? value : readable(canonicalForm(value));
+  typeof value === 'string' ? value : formatForm(canonicalForm(value));
 
 /** What a function of `shows` returned, as parts of a picture. */
-export const partsOf = (shown: Shown): readonly Part[] =>
-  Object.entries(shown).flatMap(([name, value]): readonly Part[] => {
+export const toStoryboardParts = (shown: Shown): readonly StoryboardPart[] =>
+  Object.entries(shown).flatMap(([name, value]): readonly StoryboardPart[] => {
     if (value === undefined || value === null || value === false) return [];
     if (value === true) return [{ badge: name }];
     if (value instanceof Cells) return [{ name, cells: value.cells, framed: value.framed }];

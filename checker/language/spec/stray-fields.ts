@@ -1,17 +1,17 @@
-import { inWords, ModelError } from '../errors.ts';
+import { describeValue, ModelError } from '../errors.ts';
 import {
   a,
   aBoolean,
   aFunction,
   aNumber,
   aString,
+  createdWith,
   either,
   fields,
   isObject,
   listOf,
-  madeBy,
-  named,
   optional,
+  recordOf,
   type Validator,
   validateArguments,
 } from '../expected.ts';
@@ -25,7 +25,7 @@ import { STRATEGY_NAMES } from './variant.ts';
 const aProperty: Validator = (value, place) =>
   Array.isArray(value)
     ? listOf(aProperty)(value, place)
-    : madeBy(
+    : createdWith(
         'invariant, reachable, eventually, … or an array of those',
         'kind',
         'name',
@@ -34,7 +34,7 @@ const aProperty: Validator = (value, place) =>
 export const PROPERTIES = listOf(aProperty);
 
 const anything: Validator = () => undefined;
-const SETTINGS = named(
+const SETTINGS = recordOf(
   a(
     'a number, a string, true or false',
     (value) => value === undefined || ['number', 'string', 'boolean'].includes(typeof value),
@@ -47,7 +47,7 @@ const oneOf = (...words: readonly string[]): Validator =>
       ? undefined
       : unknownName(
           `option for ${place}`,
-          typeof value === 'string' ? value : inWords(value),
+          typeof value === 'string' ? value : describeValue(value),
           words,
         ),
   );
@@ -78,33 +78,35 @@ const COMMON: Readonly<Record<string, Validator>> = {
   // What a function returns is checked when it is called.
   properties: (value, place) =>
     typeof value === 'function' ? undefined : PROPERTIES(value, place),
-  labels: optional(named(aString)),
+  labels: optional(recordOf(aString)),
   assume: optional(aFunction),
-  bounds: optional(named(madeBy('atMost, atMostOverall or messagesInFlight', 'limit', 'measure'))),
-  rising: optional(named(aNumber)),
+  bounds: optional(
+    recordOf(createdWith('atMost, atMostOverall or messagesInFlight', 'limit', 'measure')),
+  ),
+  rising: optional(recordOf(aNumber)),
   normalRun: optional(aString),
   storyboard: optional(
     fields({
-      milestones: named(
+      milestones: recordOf(
         either(
           'a function of the state, each(…) or eachStep(…)',
           aFunction,
-          madeBy('each', 'over', 'holds'),
+          createdWith('each', 'over', 'holds'),
         ),
       ),
-      shows: named(optional(aFunction)),
+      shows: recordOf(optional(aFunction)),
     }),
   ),
-  rules: optional(named(anything)),
+  rules: optional(recordOf(anything)),
   without: optional(listOf(aString)),
-  scopes: optional(named(SETTINGS)),
-  spare: optional(named(aString)),
-  accept: optional(named(aString)),
+  scopes: optional(recordOf(SETTINGS)),
+  spare: optional(recordOf(aString)),
+  accept: optional(recordOf(aString)),
   variants: optional(
-    named(
+    recordOf(
       fields({
-        set: optional(named(anything)),
-        forgets: optional(named(optional(listOf(aString)))),
+        set: optional(recordOf(anything)),
+        forgets: optional(recordOf(optional(listOf(aString)))),
         violates: aString,
         search: optional(aSearch),
       }),
@@ -122,7 +124,7 @@ const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Validato
   partitions: oneOf('symmetric', 'one-way', 'both'),
   capacity: optional(aNumber),
   faults: optional(
-    named(
+    recordOf(
       optional(
         either(
           "a number or 'unlimited'",
@@ -155,7 +157,7 @@ const ALL: Readonly<Record<string, Validator>> = { ...ENVIRONMENT, ...COMMON };
  * Refuses mistakes that the compiler finds, too. Models also run without the compiler, and a misspelt field would have no effect.
  * @throws ModelError for unknown fields, faults and words, and for the environment of a plain system
  */
-export function refuseStray(
+export function validateSpecFields(
   spec: string,
   {
     kind,

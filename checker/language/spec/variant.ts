@@ -1,19 +1,19 @@
-import type { Forgotten } from '../model/instance.ts';
+import type { LostFields } from '../model/instance.ts';
 import type { ParameterValue } from '../model/parameters.ts';
-import type { Replacements, Rule, Rules } from '../model/rules.ts';
+import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
 import type { Json } from '../values/canonical.ts';
 
 /** Values of parameters, bounds, faults and the network that differ from the spec's own. */
-export type Settings = Readonly<Record<string, ParameterValue>>;
+export type SpecSettings = Readonly<Record<string, ParameterValue>>;
 
 /** How a model differs from that of its spec. */
-export interface Change {
-  readonly set: Settings;
+export interface ModelChange {
+  readonly set: SpecSettings;
   /** The replacements for rules of the model, by name. */
   readonly replaces: Readonly<Record<string, Rule>>;
   /** The only function of the model for which rules are replaced, such as `server voteReply`. Default: all. */
   readonly within?: string | undefined;
-  readonly forgets: Forgotten;
+  readonly forgets: LostFields;
 }
 
 export const STRATEGY_NAMES = ['bfs', 'dfs', 'guided', 'random'] as const;
@@ -31,28 +31,28 @@ export interface VariantSearch {
 }
 
 /** A deliberately broken form of a model, and the property that it must violate. */
-export interface Variant extends Change {
+export interface Variant extends ModelChange {
   /** The name of one of the spec's properties. */
   readonly violates: string;
   readonly search?: VariantSearch | undefined;
 }
 
 /** A replacement for a rule in an ablation: a constant answer, given by its exact form, or one of the arguments. */
-export type Replacement = { readonly answer: Json } | { readonly argument: number };
+export type MutantRule = { readonly answer: Json } | { readonly argument: number };
 
 /** The change of a model in an ablation, as plain data for other processes. */
-export type Removal =
+export type ModelMutation =
   | {
       readonly rule: string;
       readonly within: string | undefined;
-      readonly replacement: Replacement;
+      readonly replacement: MutantRule;
     }
   | { readonly role: string; readonly field: string };
 
 /** A variant as a spec declares it. */
-export interface VariantDefinition<Locals, Settings, R extends Rules> {
+export interface VariantDefinition<Locals, SpecSettings, R extends Rules> {
   /** Rules of the model, each with another function or with the answer that it always gives; also parameters, bounds and faults. */
-  readonly set?: Settings & Replacements<R>;
+  readonly set?: SpecSettings & RuleReplacements<R>;
   /** Durable fields that a crash takes: `{ server: ['votedFor'] }`. */
   readonly forgets?: {
     readonly [Name in keyof Locals]?: readonly (keyof Locals[Name] & string)[];
@@ -81,9 +81,9 @@ export function variantsOf(
       const settings = Object.entries(set);
       const replaces = replacementsOf(Object.fromEntries(settings.filter(isRule)));
       // By its type, every other setting is a parameter, a bound or a fault.
-      const plain = Object.fromEntries(settings.filter((one) => !isRule(one))) as Settings;
+      const plain = Object.fromEntries(settings.filter((one) => !isRule(one))) as SpecSettings;
       // By its type, it has names of fields by role.
-      return [name, { set: plain, replaces, forgets: forgets as Forgotten, violates, search }];
+      return [name, { set: plain, replaces, forgets: forgets as LostFields, violates, search }];
     }),
   );
 }
@@ -99,5 +99,5 @@ export const replacementsOf = (given: object): Readonly<Record<string, Rule>> =>
   );
 
 /** Whether a variant changes functions of the model, not only parameters and faults. */
-export const changesModel = ({ replaces, forgets }: Change): boolean =>
+export const changesModel = ({ replaces, forgets }: ModelChange): boolean =>
   Object.keys({ ...replaces, ...forgets }).length > 0;

@@ -9,7 +9,7 @@ export function sortedBy<Item>(
 }
 
 /** The first of all items with the same text, in their order. */
-export function firstOfEach<Item>(
+export function uniqueBy<Item>(
   items: readonly Item[],
   textOfItem: (item: Item) => string,
 ): readonly Item[] {

@@ -1,6 +1,12 @@
 import { isImmutable, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
-import { exactForm, isComparedByIdentity, textOf } from './canonical.ts';
-import { flawOfArray, flawOfCollection, flawOfObject, flawOfRecord, isLiteral } from './flaws.ts';
+import { exactForm, isComparedByIdentity, stringifyForm } from './canonical.ts';
+import {
+  arrayProblem,
+  collectionProblem,
+  isLiteral,
+  objectProblem,
+  recordProblem,
+} from './flaws.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, type RecordType, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
@@ -42,7 +48,8 @@ export function markFrozenAs(value: object, equal: object): void {
  * exact form, composed of the texts of its parts.
  * @throws ModelError with the place of a part that is not data
  */
-export const canonicalKey = (value: unknown): string => keyOf(value, 0) ?? textOf(exactForm(value));
+export const canonicalKey = (value: unknown): string =>
+  keyOf(value, 0) ?? stringifyForm(exactForm(value));
 
 /** The part of a key that shows a field with this name. */
 export const fieldInKey = (name: string): string => `${JSON.stringify(name)}:`;
@@ -84,16 +91,16 @@ const isUnique = (value: object): boolean => value instanceof ProcessId || isRis
 function composed(value: object, depth: number): string | undefined {
   if (isPlain(value)) return fields(value, depth);
   if (value instanceof ProcessId) return `{"#id":${JSON.stringify(String(value))}}`;
-  if (isRising(value)) return textOf(exactForm(value));
+  if (isRising(value)) return stringifyForm(exactForm(value));
   if (Array.isArray(value))
-    return flawOfArray(value) ? undefined : tagged('#array', listed(value, depth));
+    return arrayProblem(value) ? undefined : tagged('#array', listed(value, depth));
   if (Record.isRecord(value)) return composedOfRecord(value, depth);
   if (isImmutable(value)) return composedOfCollection(value, depth);
   return isLiteral(value) ? fields(value, depth) : undefined;
 }
 
 function composedOfCollection(value: object, depth: number): string | undefined {
-  if (flawOfCollection(value)) return undefined;
+  if (collectionProblem(value)) return undefined;
   if (List.isList(value)) return listed(value, depth);
   if (OrderedMap.isOrderedMap(value)) return tagged('#ordered-map', entries(value, depth));
   if (Map.isMap(value)) return tagged('#map', entries(value, depth, true));
@@ -143,7 +150,7 @@ function entries(
 /** The text of a plain object. */
 function fields(value: object, depth: number): string | undefined {
   const names = Object.keys(value);
-  if (flawOfObject(value, names.length)) return undefined;
+  if (objectProblem(value, names.length)) return undefined;
   if (names.length > 1) names.sort();
   let text = '';
   for (const name of names) {
@@ -156,7 +163,7 @@ function fields(value: object, depth: number): string | undefined {
 }
 
 function composedOfRecord(record: Record<object>, depth: number): string | undefined {
-  if (flawOfRecord(record)) return undefined;
+  if (recordProblem(record)) return undefined;
   let text = '';
   for (const { field, label } of fieldsOfType(recordTypeOf(record))) {
     const key = field === undefined ? '' : keyOf(fieldOfRecord(record, field), depth);

@@ -12,11 +12,17 @@ import {
 import stringify from 'json-stable-stringify';
 import { ModelError, NotImmutable } from '../errors.ts';
 import { sortedBy } from './by-text.ts';
-import { flawOfArray, flawOfCollection, flawOfObject, flawOfRecord, isLiteral } from './flaws.ts';
+import {
+  arrayProblem,
+  collectionProblem,
+  isLiteral,
+  objectProblem,
+  recordProblem,
+} from './flaws.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising, Rising } from './rising.ts';
-import { escapedName, type Json, UNSHOWN } from './shape.ts';
+import { escapeFieldName, HIDDEN_FIELD, type Json } from './shape.ts';
 
 export type { Json };
 
@@ -82,7 +88,7 @@ function formOf(value: unknown, place: Place): Json {
 }
 
 /** The text of a canonical form, with sorted object keys. */
-export function textOf(form: Json): string {
+export function stringifyForm(form: Json): string {
   const text = stringify(form);
   // stringify returns undefined only for undefined and functions, which Json excludes.
   if (text === undefined) throw new TypeError('a canonical form is always JSON');
@@ -128,15 +134,15 @@ function formOfObject(value: object, place: Place): Json {
 
 /** The flaw of a value of a valid kind, and the remedy; undefined if there is none. */
 function flawOf(value: object): string | undefined {
-  if (Array.isArray(value)) return flawOfArray(value);
-  if (Record.isRecord(value)) return flawOfRecord(value);
-  if (isImmutable(value)) return flawOfCollection(value);
-  return isLiteral(value) ? flawOfObject(value, Object.keys(value).length) : undefined;
+  if (Array.isArray(value)) return arrayProblem(value);
+  if (Record.isRecord(value)) return recordProblem(value);
+  if (isImmutable(value)) return collectionProblem(value);
+  return isLiteral(value) ? objectProblem(value, Object.keys(value).length) : undefined;
 }
 
 function formOfFields(fields: object, place: Place): { readonly [field: string]: Json } {
   const forms = Object.entries(fields).map(([name, value]): [string, Json] => [
-    escapedName(name),
+    escapeFieldName(name),
     formOf(value, inside(place, `.${name}`)),
   ]);
   // An assignment would lose a field named __proto__; fromEntries keeps it.
@@ -147,9 +153,9 @@ function formOfCollection(value: object, place: Place): Json {
   if (List.isList(value)) return formsOf(value, place);
   refuseIdentity(value, place.path);
   if (OrderedMap.isOrderedMap(value)) return { '#ordered-map': entriesOf(value, place) };
-  if (Map.isMap(value)) return { '#map': sortedBy(textOf, entriesOf(value, place)) };
+  if (Map.isMap(value)) return { '#map': sortedBy(stringifyForm, entriesOf(value, place)) };
   if (OrderedSet.isOrderedSet(value)) return { '#ordered-set': formsOf(value, place, '{}') };
-  if (Set.isSet(value)) return { '#set': sortedBy(textOf, formsOf(value, place, '{}')) };
+  if (Set.isSet(value)) return { '#set': sortedBy(stringifyForm, formsOf(value, place, '{}')) };
   if (Stack.isStack(value)) return { '#stack': formsOf(value, place, '[]') };
   throw notData(place.path, 'a lazy sequence');
 }
@@ -175,7 +181,7 @@ function refuseIdentity(collection: object, place: string): void {
   for (const member of members)
     if (isComparedByIdentity(member))
       throw new ModelError(
-        `${place === '' ? 'A state or message' : `The state or message at ${place}`} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${textOf(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
+        `${place === '' ? 'A state or message' : `The state or message at ${place}`} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyForm(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
       );
 }
 
@@ -194,7 +200,7 @@ export function isComparedByIdentity(value: unknown): boolean {
     return value.some((item, key) => isComparedByIdentity(item) || isComparedByIdentity(key));
   if (isImmutable(value) && isCollection(value)) return value.some(isComparedByIdentity);
   // Holds marks the members of a fake's native Set, which are meant to be compared by identity.
-  return !Object.hasOwn(value, UNSHOWN);
+  return !Object.hasOwn(value, HIDDEN_FIELD);
 }
 
 const notData = (place: string, what: string): ModelError =>

@@ -1,5 +1,5 @@
-import { type Json, textOf } from './canonical.ts';
-import { readable } from './readable.ts';
+import { type Json, stringifyForm } from './canonical.ts';
+import { formatForm } from './readable.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */
@@ -13,7 +13,7 @@ const SHORT_LISTS = 24;
  * `log [1] → [1, 2]`, `nextIndex server-2: 2 → 1`. Empty if the values are equal.
  */
 export function differences(before: Json, after: Json, place = ''): readonly string[] {
-  if (textOf(before) === textOf(after)) return [];
+  if (stringifyForm(before) === stringifyForm(after)) return [];
   const old = shapeOf(before);
   const now = shapeOf(after);
   if (old.is === 'record' && now.is === 'record') return ofRecords(old.fields, now.fields, place);
@@ -29,8 +29,8 @@ function ofRecords(before: JsonObject, after: JsonObject, place: string): readon
   return names.flatMap((name) => {
     const [old, now] = [before[name], after[name]];
     const inner = fieldPlace(place, name);
-    if (old === undefined) return now === undefined ? [] : [words(inner, '+', readable(now))];
-    if (now === undefined) return [words(inner, '−', readable(old))];
+    if (old === undefined) return now === undefined ? [] : [words(inner, '+', formatForm(now))];
+    if (now === undefined) return [words(inner, '−', formatForm(old))];
     return differences(old, now, inner);
   });
 }
@@ -38,14 +38,16 @@ function ofRecords(before: JsonObject, after: JsonObject, place: string): readon
 type Entries = readonly (readonly [Json, Json])[];
 
 function ofMaps(before: Entries, after: Entries, place: string): readonly string[] {
-  const old = new Map(before.map(([key, value]) => [textOf(key), value]));
-  const now = new Map(after.map(([key, value]) => [textOf(key), value]));
-  const lost = before.filter(([key]) => !now.has(textOf(key))).map(([key]) => readable(key));
+  const old = new Map(before.map(([key, value]) => [stringifyForm(key), value]));
+  const now = new Map(after.map(([key, value]) => [stringifyForm(key), value]));
+  const lost = before
+    .filter(([key]) => !now.has(stringifyForm(key)))
+    .map(([key]) => formatForm(key));
   const gained = after
-    .filter(([key]) => !old.has(textOf(key)))
-    .map(([key, value]) => `${readable(key)}: ${readable(value)}`);
+    .filter(([key]) => !old.has(stringifyForm(key)))
+    .map(([key, value]) => `${formatForm(key)}: ${formatForm(value)}`);
   const changed = before.flatMap(([key, value]) => {
-    const next = now.get(textOf(key));
+    const next = now.get(stringifyForm(key));
     return next === undefined ? [] : differences(value, next, keyPlace(place, key));
   });
   return [...line(place, '−', lost), ...line(place, '+', gained), ...changed];
@@ -78,15 +80,15 @@ function ofReplaced(before: Json, after: Json, place: string): readonly string[]
 }
 
 const becomes = (place: string, before: Json, after: Json): string =>
-  words(place, readable(before), '→', readable(after));
+  words(place, formatForm(before), '→', formatForm(after));
 
 const gainsAndLosses = (
   place: string,
   lost: readonly Json[],
   gained: readonly Json[],
 ): readonly string[] => [
-  ...line(place, '−', lost.map(readable)),
-  ...line(place, '+', gained.map(readable)),
+  ...line(place, '−', lost.map(formatForm)),
+  ...line(place, '+', gained.map(formatForm)),
 ];
 
 /** The lost or gained items in one line; no line if there are none. */
@@ -94,23 +96,23 @@ const line = (place: string, sign: string, items: readonly string[]): readonly s
   items.length === 0 ? [] : [words(place, sign, items.join(', '))];
 
 function without(items: readonly Json[], others: readonly Json[]): readonly Json[] {
-  const texts = new Set(others.map(textOf));
-  return items.filter((item) => !texts.has(textOf(item)));
+  const texts = new Set(others.map(stringifyForm));
+  return items.filter((item) => !texts.has(stringifyForm(item)));
 }
 
 const same = (a: Json | undefined, b: Json | undefined): boolean =>
-  a !== undefined && b !== undefined && textOf(a) === textOf(b);
+  a !== undefined && b !== undefined && stringifyForm(a) === stringifyForm(b);
 
 const fieldPlace = (place: string, name: string): string =>
   place === '' ? name : place.endsWith(':') ? `${place} ${name}` : `${place}.${name}`;
 
-const keyPlace = (place: string, key: Json): string => `${words(place, readable(key))}:`;
+const keyPlace = (place: string, key: Json): string => `${words(place, formatForm(key))}:`;
 
 const words = (...parts: readonly string[]): string =>
   parts.filter((part) => part !== '').join(' ');
 
 /** The names of the fields that do not have the same value in all of some objects. */
-export const varyingIn = (all: readonly JsonObject[]): readonly string[] =>
+export const varyingFields = (all: readonly JsonObject[]): readonly string[] =>
   [...new Set(all.flatMap(Object.keys))].filter(
-    (name) => new Set(all.map((fields) => textOf(fields[name] ?? null))).size > 1,
+    (name) => new Set(all.map((fields) => stringifyForm(fields[name] ?? null))).size > 1,
   );

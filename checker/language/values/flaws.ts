@@ -1,4 +1,4 @@
-import { ownFieldsOf } from './value.ts';
+import { ownFieldCount } from './value.ts';
 
 /**
  * Flaws of values of a valid kind: they have parts that are not in their key, or can still be changed. Each function returns the flaw and
@@ -15,7 +15,7 @@ export function isLiteral(value: object): boolean {
 }
 
 /** @param fields the number of enumerable fields of the object */
-export function flawOfObject(value: object, fields: number): string | undefined {
+export function objectProblem(value: object, fields: number): string | undefined {
   if ('__ownerID' in value)
     return 'a Record spread with { ...record }, which copies none of its fields. Use { ...record.toObject() } or record.set';
   if (Object.getOwnPropertySymbols(value).length > 0)
@@ -25,7 +25,7 @@ export function flawOfObject(value: object, fields: number): string | undefined 
   return undefined;
 }
 
-export function flawOfArray(value: readonly unknown[]): string | undefined {
+export function arrayProblem(value: readonly unknown[]): string | undefined {
   if (Object.getPrototypeOf(value) !== Array.prototype && !isLiteral(Object.getPrototypeOf(value)))
     return 'an instance of an Array subclass. Use a Record or a plain array';
   for (let index = 0; index < value.length; index++)
@@ -37,14 +37,14 @@ export function flawOfArray(value: readonly unknown[]): string | undefined {
   return undefined;
 }
 
-export function flawOfRecord(value: object): string | undefined {
+export function recordProblem(value: object): string | undefined {
   // Immutable.js sets two properties: the values, and the owner that may change them.
-  if (Reflect.ownKeys(value).length > 2 + ownFieldsOf(value))
+  if (Reflect.ownKeys(value).length > 2 + ownFieldCount(value))
     return 'a Record with a field added by a subclass, which the next set would lose. Declare the field in Record(), with a default';
   return flawOfOwner(value);
 }
 
-export function flawOfCollection(value: object): string | undefined {
+export function collectionProblem(value: object): string | undefined {
   for (const name of Object.keys(value))
     if (!name.startsWith('_') && name !== 'size')
       return `a collection with an extra property "${name}", which the next update would lose. Put the collection and the property into an object`;

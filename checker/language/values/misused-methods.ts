@@ -1,5 +1,5 @@
 import { Map, Seq } from 'immutable';
-import { inWords } from '../errors.ts';
+import { describeValue } from '../errors.ts';
 import { isObject, lacksReturn } from '../expected.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
@@ -21,13 +21,13 @@ const LOOKS_UP_KEY = /^(get|has|delete|remove)$/;
 const USES_ANSWERS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
 
 /** The mistake in a call of a method, with the remedy; undefined if there is none. */
-export function mistakeInCall(of: object, method: string, first: unknown): string | undefined {
+export function describeMisuse(of: object, method: string, first: unknown): string | undefined {
   if (LOOKS_UP.test(method) && isNameOfProcess(of, first)) {
     const kind = Map.isMap(of) ? 'a Map whose keys are' : 'a collection of';
     return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
   }
   if (LOOKS_UP_KEY.test(method) && isObject(first) && (Array.isArray(first) || isPlain(first)))
-    return `${inWords(first)} from a ${of.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
+    return `${describeValue(first)} from a ${of.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
   if (USES_ANSWERS.test(method) && typeof first === 'function' && lacksReturn(String(first)))
     return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;
   return undefined;

@@ -23,7 +23,7 @@ const quickened = new WeakSet<object>();
  * Replaces `get`, `equals` and `hashCode` of all records by faster methods with the same results: those of Immutable.js make two lazy sequences
  * in each call. A model may use another copy of Immutable.js than the checker, so this is called for a record of each class.
  */
-export function quickenRecordsLike(record: object): void {
+export function speedUpRecords(record: object): void {
   const shared = sharedPrototypeOf(record);
   if (quickened.has(shared)) return;
   quickened.add(shared);

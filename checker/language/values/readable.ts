@@ -1,5 +1,5 @@
 import { canonicalForm, type Json } from './canonical.ts';
-import { isUnshown, type JsonObject, shapeOf } from './shape.ts';
+import { isHiddenField, type JsonObject, shapeOf } from './shape.ts';
 
 /** A longer string, such as the contents of a file, is abbreviated. */
 const MAX_ATOM = 1000;
@@ -8,34 +8,34 @@ const abbreviated = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
 /** A value in one line for reports: `{term 1, leader server-2, log [a, b]}`. */
-export function readable(form: Json): string {
+export function formatForm(form: Json): string {
   const shape = shapeOf(form);
   switch (shape.is) {
     case 'atom':
       return shape.text.length > MAX_ATOM ? abbreviated(shape.text) : shape.text;
     case 'list':
-      return `[${shape.items.map(readable).join(', ')}]`;
+      return `[${shape.items.map(formatForm).join(', ')}]`;
     case 'set':
-      return `{${shape.items.map(readable).join(', ')}}`;
+      return `{${shape.items.map(formatForm).join(', ')}}`;
     case 'map':
-      return `{${shape.entries.map(([key, value]) => `${readable(key)}: ${readable(value)}`).join(', ')}}`;
+      return `{${shape.entries.map(([key, value]) => `${formatForm(key)}: ${formatForm(value)}`).join(', ')}}`;
     case 'record':
-      return `{${readableFields(shape.fields)}}`;
+      return `{${formatRecordFields(shape.fields)}}`;
   }
 }
 
 /** The same for a value that is not in its canonical form. */
-export const readableValue = (value: unknown): string => readable(canonicalForm(value));
+export const formatModelValue = (value: unknown): string => formatForm(canonicalForm(value));
 
 /** The fields of a record, without the braces: `term 1, leader server-2`. */
-export const readableFields = (fields: JsonObject): string =>
+export const formatRecordFields = (fields: JsonObject): string =>
   Object.entries(fields)
-    .filter(([name]) => !isUnshown(name))
-    .map(([name, value]) => `${name} ${readable(value)}`)
+    .filter(([name]) => !isHiddenField(name))
+    .map(([name, value]) => `${name} ${formatForm(value)}`)
     .join(', ');
 
 /** `a, b and c`, or `a, b or c`; of many, only the first are named. */
-export function allOf(
+export function joinNames(
   names: readonly string[],
   type: 'conjunction' | 'disjunction' = 'conjunction',
   most = 3,

@@ -1,6 +1,6 @@
 import { Record } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { quickenRecordsLike } from './quick-records.ts';
+import { speedUpRecords } from './quick-records.ts';
 
 /** The type of an Immutable.js record. */
 export interface RecordType {
@@ -36,7 +36,7 @@ export function recordTypeOf(record: Record<object>): RecordType {
   const prototype: object = Object.getPrototypeOf(record);
   const known = types.get(prototype);
   if (known !== undefined) return known;
-  quickenRecordsLike(record);
+  speedUpRecords(record);
   const name = Record.getDescriptiveName(record);
   const fields = Object.keys(record.toObject());
   const method = fields.find(

@@ -3,7 +3,7 @@ import { ModelError } from '../errors.ts';
 import { providers } from '../sources/sources.ts';
 import { canonicalKey, isMarkedFrozen } from './canonical-key.ts';
 import { idsInJson, ProcessId } from './process-id.ts';
-import { stateValue } from './state-value.ts';
+import { toStateValue } from './state-value.ts';
 
 // While functions of a model run, calls of built-in functions are refused whose results are silently wrong, or others each time.
 
@@ -15,7 +15,7 @@ let running: { readonly place: string; refused: ModelError | undefined } | undef
  * @param place the name of the function
  * @throws ModelError if it made a call that is refused
  */
-export function refusingCalls<Result>(place: string, run: () => Result): Result {
+export function withCallsForbidden<Result>(place: string, run: () => Result): Result {
   const outer = running;
   const here = { place, refused: undefined };
   running = here;
@@ -33,7 +33,7 @@ export function refusingCalls<Result>(place: string, run: () => Result): Result 
 }
 
 /** Runs other code within a function of a model, whose calls are not refused: the checker answers them, always in the same way. */
-export function answeringCalls<Result>(run: () => Result): Result {
+export function withCallsAllowed<Result>(run: () => Result): Result {
   const [outer, outerSearches] = [running, refusesVainSearches];
   running = undefined;
   refusesVainSearches = false;
@@ -73,7 +73,7 @@ function refuseCopy(text: string): void {
 }
 
 /** Lets some functions of an object refuse calls of functions of a model, for good. */
-export function refuseCalls(place: string, owner: object, names: readonly string[]): void {
+export function forbidCalls(place: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     // A function may have others as its fields.
     const refusing = new Proxy(Reflect.get(owner, name) as () => unknown, {
@@ -87,7 +87,7 @@ export function refuseCalls(place: string, owner: object, names: readonly string
 }
 
 /** Lets functions of a model not read some fields of an object, for good. */
-export function refuseReads(place: string, owner: object, names: readonly string[]): void {
+export function forbidReads(place: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     const value: unknown = Reflect.get(owner, name);
     Object.defineProperty(owner, name, {
@@ -172,7 +172,7 @@ function replaceBuiltIns(): () => void {
       return clone(value, options);
     } catch (error) {
       if (running === undefined) throw error;
-      return clone(stateValue(value), options);
+      return clone(toStateValue(value), options);
     }
   };
   for (const { owner, name, checked } of REPLACED) Reflect.set(owner, name, checked);
@@ -217,7 +217,7 @@ let refusesVainSearches = false;
  * objects by identity, and Immutable.js does so with plain objects and arrays, so `list.includes({ kind: 'x' })` is false in every state.
  * Whether objects of the state are the same is tested by copies of them.
  */
-export function withoutVainSearches<Result>(run: () => Result): Result {
+export function withLookupCheck<Result>(run: () => Result): Result {
   const outer = refusesVainSearches;
   refusesVainSearches = true;
   try {

@@ -1,13 +1,13 @@
 import { ProcessId } from './process-id.ts';
 import { isRising, type Rising } from './rising.ts';
-import { withParts } from './with-parts.ts';
+import { mapParts } from './with-parts.ts';
 
 /** Maps a process id or a rising number to its replacement. */
 type Leaf = (one: ProcessId | Rising) => unknown;
 
 /** Replaces every process id and every rising number in a value, also in map keys and nested values. */
-export function replace(value: unknown, leaf: Leaf): unknown {
+export function replaceOpaqueValues(value: unknown, leaf: Leaf): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof ProcessId || isRising(value)) return leaf(value);
-  return withParts(value, (part) => replace(part, leaf));
+  return mapParts(value, (part) => replaceOpaqueValues(part, leaf));
 }

@@ -1,18 +1,18 @@
 import { ProcessId } from './process-id.ts';
-import { replace } from './replace.ts';
+import { replaceOpaqueValues } from './replace.ts';
 import { Rising } from './rising.ts';
 
 /** The least and the greatest rising number of a family in some values. */
-export interface Span {
+export interface RisingSpan {
   readonly least: number;
   readonly greatest: number;
 }
 
 /** The span of each family of rising numbers in some values. A family's `none` does not count. */
-export function spansIn(...values: readonly unknown[]): ReadonlyMap<string, Span> {
-  const spans = new Map<string, Span>();
+export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, RisingSpan> {
+  const spans = new Map<string, RisingSpan>();
   for (const value of values)
-    replace(value, (one) => {
+    replaceOpaqueValues(value, (one) => {
       if (one instanceof ProcessId) return one;
       const number = Rising.numberOf(one);
       if (!Number.isFinite(number)) return one;
@@ -30,9 +30,9 @@ export function spansIn(...values: readonly unknown[]): ReadonlyMap<string, Span
  * Adds an amount to all rising numbers of a family in a value; a family's `none` stays.
  * @param shift the amount for each family, which may be negative
  */
-export const shifted = <Value>(value: Value, shift: ReadonlyMap<string, number>): Value =>
+export const shiftRising = <Value>(value: Value, shift: ReadonlyMap<string, number>): Value =>
   // Numbers are replaced by numbers, so the value keeps its type.
-  replace(value, (one) => {
+  replaceOpaqueValues(value, (one) => {
     if (one instanceof ProcessId) return one;
     const by = shift.get(one.family) ?? 0;
     return by === 0 ? one : Rising.at(one.family, Rising.numberOf(one) + by);

@@ -176,7 +176,7 @@ const certain: number[] = [];
 const MOST_CERTAIN = 8;
 
 /** Constants with which a function might compare a number, though it must not. The symmetry checks test these. */
-export const certainNumbers = (): readonly number[] => certain;
+export const literalRisingNumbers = (): readonly number[] => certain;
 
 /** Whether a value is a rising number. */
 export const isRising = (value: unknown): value is Rising => value instanceof Rising;

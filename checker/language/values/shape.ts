@@ -54,11 +54,11 @@ const BARE = /^(?!(true|false|-?\d+(\.\d+)?)$)[\w.:-]+$/;
 function atomText(form: null | boolean | number | string): string {
   if (form === null) return 'none';
   if (typeof form !== 'string') return String(form);
-  return BARE.test(form) ? form : quoted(form);
+  return BARE.test(form) ? form : quoteString(form);
 }
 
 /** A text in quotes, as one would write it in code: in single ones if it contains double ones, such as the text of JSON. */
-export const quoted = (text: string): string =>
+export const quoteString = (text: string): string =>
   text.includes('"') && !/['\\\p{Cc}]/u.test(text) ? `'${text}'` : JSON.stringify(text);
 
 function mapShape(content: Json): Shape | undefined {
@@ -72,21 +72,21 @@ function mapShape(content: Json): Shape | undefined {
 }
 
 /** The name of a field that readers are not shown: a memory that only the search needs. */
-export const UNSHOWN = '~';
+export const HIDDEN_FIELD = '~';
 
-/** Whether readers are not shown a field: its name is `UNSHOWN`, alone or as the first word. */
-export const isUnshown = (name: string): boolean =>
-  name === UNSHOWN || name.startsWith(`${UNSHOWN} `);
+/** Whether readers are not shown a field: its name is `HIDDEN_FIELD`, alone or as the first word. */
+export const isHiddenField = (name: string): boolean =>
+  name === HIDDEN_FIELD || name.startsWith(`${HIDDEN_FIELD} `);
 
 /** The name of a field in a canonical form. Tags start with `#`, so a name that does gets a second one. */
-export const escapedName = (name: string): string => (name.startsWith('#') ? `#${name}` : name);
+export const escapeFieldName = (name: string): string => (name.startsWith('#') ? `#${name}` : name);
 
-export const unescapedName = (name: string): string =>
+export const unescapeFieldName = (name: string): string =>
   name.startsWith('##') ? name.slice(1) : name;
 
 const withoutTag = (form: JsonObject): JsonObject =>
   Object.fromEntries(
     Object.entries(form).flatMap(([name, field]) =>
-      name === '#record' || isUnshown(name) ? [] : [[unescapedName(name), field]],
+      name === '#record' || isHiddenField(name) ? [] : [[unescapeFieldName(name), field]],
     ),
   );

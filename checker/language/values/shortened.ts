@@ -1,5 +1,5 @@
 import type { Json } from './canonical.ts';
-import { readable } from './readable.ts';
+import { formatForm } from './readable.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The least room for a part, in characters. */
@@ -12,8 +12,8 @@ const SIGN = 22;
  * A value in one line of about `room` characters, with a sign for everything that is left out:
  * `{log [4 entries, the last {term 1, command set}], commit 0}`.
  */
-export function shortened(form: Json, room: number): string {
-  const whole = readable(form);
+export function formatAbbreviated(form: Json, room: number): string {
+  const whole = formatForm(form);
   const most = Math.max(room, LEAST);
   if (whole.length <= most) return whole;
   const shape = shapeOf(form);
@@ -21,14 +21,15 @@ export function shortened(form: Json, room: number): string {
     case 'atom':
       return `${whole.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
     case 'list':
-      return `[${lastOf(shape.items, 'entries, the last', (item) => shortened(item, most - SIGN))}]`;
+      return `[${lastOf(shape.items, 'entries, the last', (item) => formatAbbreviated(item, most - SIGN))}]`;
     case 'set':
-      return `{${lastOf(shape.items, 'members, such as', (item) => shortened(item, most - SIGN))}}`;
+      return `{${lastOf(shape.items, 'members, such as', (item) => formatAbbreviated(item, most - SIGN))}}`;
     case 'map':
       return `{${lastOf(
         shape.entries,
         'entries, such as',
-        ([key, value]) => `${shortened(key, most / 3)}: ${shortened(value, most / 2)}`,
+        ([key, value]) =>
+          `${formatAbbreviated(key, most / 3)}: ${formatAbbreviated(value, most / 2)}`,
       )}}`;
     case 'record':
       return `{${shortenedFields(shape.fields, most)}}`;
@@ -50,12 +51,16 @@ function lastOf<Member>(
 
 /** The fields of a record. The long ones share the room that the short ones leave. */
 function shortenedFields(fields: JsonObject, room: number): string {
-  const all = Object.entries(fields).map(([name, form]) => ({ name, form, text: readable(form) }));
+  const all = Object.entries(fields).map(([name, form]) => ({
+    name,
+    form,
+    text: formatForm(form),
+  }));
   const isLong = ({ text }: { readonly text: string }) => text.length > LEAST;
   const taken = all.reduce(
     (sum, one) => sum + one.name.length + 3 + (isLong(one) ? 0 : one.text.length),
     0,
   );
   const each = (room - taken) / all.filter(isLong).length;
-  return all.map(({ name, form }) => `${name} ${shortened(form, each)}`).join(', ');
+  return all.map(({ name, form }) => `${name} ${formatAbbreviated(form, each)}`).join(', ');
 }

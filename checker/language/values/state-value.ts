@@ -4,10 +4,10 @@ import { isLiteral } from './flaws.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
-import { withParts } from './with-parts.ts';
+import { mapParts } from './with-parts.ts';
 
 /** The property by which a tracked object (see `engine/fast/memo/`) returns the value that it stands for. */
-export const REAL: unique symbol = Symbol('real');
+export const PROXY_TARGET: unique symbol = Symbol('real');
 
 /**
  * Converts a value to the form in which states contain it, so that functions cannot distinguish values with the same canonical key: `-0`
@@ -15,7 +15,7 @@ export const REAL: unique symbol = Symbol('real');
  * is deeply frozen, also inside Immutable.js collections. A value that needs no change is returned itself.
  * @throws ModelError if a value that needs a change has no canonical key
  */
-export function stateValue<Value>(value: Value): Value {
+export function toStateValue<Value>(value: Value): Value {
   if (isAsInStates(value)) return value;
   canonicalKey(value);
   // The copy has the type of the original: only what is named above differs.
@@ -27,7 +27,7 @@ function isAsInStates(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;
   if (!markFrozen(value)) return true;
-  if (Reflect.get(value, REAL) === undefined && hasPartsAsInStates(value)) return true;
+  if (Reflect.get(value, PROXY_TARGET) === undefined && hasPartsAsInStates(value)) return true;
   unmarkFrozen(value);
   return false;
 }
@@ -55,9 +55,9 @@ function hasFieldsAsInStates(value: object): boolean {
 function copied(value: unknown): unknown {
   if (isAsInStates(value)) return value;
   if (typeof value !== 'object' || value === null) return 0;
-  const real: unknown = Reflect.get(value, REAL);
+  const real: unknown = Reflect.get(value, PROXY_TARGET);
   if (real !== undefined) return copied(real);
-  const copy = withParts(value, copied);
+  const copy = mapParts(value, copied);
   // Freezes the copy.
   isAsInStates(copy);
   return copy;

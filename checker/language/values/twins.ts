@@ -2,10 +2,10 @@ import { Map as ImmutableMap, Set as ImmutableSet, Record } from 'immutable';
 import type { Impurity } from '../errors.ts';
 import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
-import { withoutVainSearches } from './refused-calls.ts';
+import { withLookupCheck } from './refused-calls.ts';
 import { isRising } from './rising.ts';
-import { ownFieldsOf } from './value.ts';
-import { type Reorder, withParts } from './with-parts.ts';
+import { ownFieldCount } from './value.ts';
+import { mapParts, type Reorder } from './with-parts.ts';
 
 const asGiven: Reorder = (items) => items;
 
@@ -13,19 +13,19 @@ const asGiven: Reorder = (items) => items;
 const MOST_MEMBERS = 8;
 
 /** Objects that a model keeps outside of its functions, by their keys. */
-export type Constants = ReadonlyMap<string, readonly object[]>;
+export type ModelConstants = ReadonlyMap<string, readonly object[]>;
 
 /** Makes deeply frozen equal copies of values, in which no two parts are the same object. */
-export class Copier {
+export class Cloner {
   readonly order: Reorder;
   /** The most members of a copied set or map whose order depends on that of adding them. */
   members = 0;
   /** The greatest number of constants that equal a copied part. */
   constants = 0;
-  protected readonly allConstants: Constants | undefined;
+  protected readonly allConstants: ModelConstants | undefined;
 
   /** @param order the order of items whose order has no meaning */
-  constructor(order = asGiven, constants?: Constants) {
+  constructor(order = asGiven, constants?: ModelConstants) {
     this.order = order;
     this.allConstants = constants;
   }
@@ -54,21 +54,23 @@ export class Copier {
   }
 
   #copied(value: object): object {
-    // `withParts` returns a record itself if none of its fields change. The new one lacks private fields of its class, which no key
+    // `mapParts` returns a record itself if none of its fields change. The new one lacks private fields of its class, which no key
     // shows: a function that reads them fails.
     const own =
-      Record.isRecord(value) && ownFieldsOf(value) === 0 ? value.asMutable().asImmutable() : value;
-    const copy = withParts(own, this.copyOf, this.reordered);
+      Record.isRecord(value) && ownFieldCount(value) === 0
+        ? value.asMutable().asImmutable()
+        : value;
+    const copy = mapParts(own, this.copyOf, this.reordered);
     if (Array.isArray(copy) || isPlain(copy)) Object.freeze(copy);
-    // All parts are already frozen; `stateValue` would visit them once more.
+    // All parts are already frozen; `toStateValue` would visit them once more.
     if (copy !== value) markFrozenAs(copy, value);
     return copy;
   }
 }
 
 /** Copies in which no two parts are the same object. That of a value is kept for later calls. */
-class KeptCopies extends Copier {
-  readonly #kept = new WeakMap<object, readonly [copy: unknown, by: Copier]>();
+class KeptCopies extends Cloner {
+  readonly #kept = new WeakMap<object, readonly [copy: unknown, by: Cloner]>();
 
   override readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
@@ -79,8 +81,8 @@ class KeptCopies extends Copier {
     return copy as Value;
   };
 
-  #copied(value: object): readonly [copy: unknown, by: Copier] {
-    const by = new Copier(this.order, this.allConstants);
+  #copied(value: object): readonly [copy: unknown, by: Cloner] {
+    const by = new Cloner(this.order, this.allConstants);
     const copied = [by.copyOf(value), by] as const;
     // Others may still change.
     if (isMarkedFrozen(value)) this.#kept.set(value, copied);
@@ -89,16 +91,16 @@ class KeptCopies extends Copier {
 }
 
 /** The twin of each value: an equal copy, made once, in which all equal parts are one object. A pure function cannot tell it from the value. */
-export class Twins extends Copier {
+export class CloneCache extends Cloner {
   readonly #choice: number | undefined;
   readonly #byKey = new Map<string, object>();
   readonly #known = new WeakMap<object, object>();
-  readonly #withConstants: Twins[] = [];
-  readonly #rotated: Twins[] = [];
+  readonly #withConstants: CloneCache[] = [];
+  readonly #rotated: CloneCache[] = [];
   readonly #apart: KeptCopies;
 
   /** @param choice if it is given, this one of several constants takes the place of an equal part */
-  constructor(constants?: Constants, order = reversed, choice?: number) {
+  constructor(constants?: ModelConstants, order = reversed, choice?: number) {
     super(order, constants);
     this.#choice = choice;
     this.#apart = new KeptCopies(reversed, constants);
@@ -110,21 +112,21 @@ export class Twins extends Copier {
   }
 
   /** Copies in the reverse order, in which all parts are different objects. */
-  get apart(): Copier {
+  get apart(): Cloner {
     this.#apart.members = 0;
     this.#apart.constants = 0;
     return this.#apart;
   }
 
   /** Twins with constants in place of equal parts. */
-  withConstants(choice: number): Twins {
-    this.#withConstants[choice] ??= new Twins(this.allConstants, asGiven, choice);
+  withConstants(choice: number): CloneCache {
+    this.#withConstants[choice] ??= new CloneCache(this.allConstants, asGiven, choice);
     return this.#withConstants[choice];
   }
 
   /** Twins in which other members come first. */
-  rotated(by: number): Twins {
-    this.#rotated[by] ??= new Twins(undefined, (items) => rotated(items, by));
+  rotated(by: number): CloneCache {
+    this.#rotated[by] ??= new CloneCache(undefined, (items) => rotated(items, by));
     return this.#rotated[by];
   }
 
@@ -190,30 +192,30 @@ const MOST_CONSTANTS = 8;
  * @param call how often the function was called before, or only how often it gave such an answer
  * @param run runs the function on copies, or without a copier on the input itself
  * @returns the first answer that differs, and why; undefined if all are equal
- * @throws ModelError as of `withoutVainSearches`
+ * @throws ModelError as of `withLookupCheck`
  */
-export function differentAnswer<Answer>(
+export function findImpurity<Answer>(
   answer: Answer,
   call: number,
   keyOf: (answer: Answer) => string,
-  run: (copier?: Copier) => Answer,
-  twins: Twins,
+  run: (copier?: Cloner) => Answer,
+  twins: CloneCache,
 ): { readonly another: Answer; readonly impurity: Impurity } | undefined {
   const key = keyOf(answer);
   const differs = (other: Answer) => keyOf(other) !== key;
   for (const copier of copiersFor(call, twins)) {
-    const another = withoutVainSearches(() => run(copier));
+    const another = withLookupCheck(() => run(copier));
     if (!differs(another)) continue;
     if (differs(run()) || differs(run())) return { another, impurity: 'memory' };
     const isOfIdentity =
       copier.order === asGiven ||
-      [new Copier(), new Twins(undefined, asGiven)].map(run).some(differs);
+      [new Cloner(), new CloneCache(undefined, asGiven)].map(run).some(differs);
     return { another, impurity: isOfIdentity ? 'identity' : 'order' };
   }
   return undefined;
 }
 
-function* copiersFor(call: number, twins: Twins): Generator<Copier> {
+function* copiersFor(call: number, twins: CloneCache): Generator<Cloner> {
   const { apart } = twins;
   yield apart;
   // The reverse and all rotations: any member may come first, and any two in either order.
@@ -225,5 +227,5 @@ function* copiersFor(call: number, twins: Twins): Generator<Copier> {
   yield twins;
   const orders = members > 3 ? ORDERS : 1;
   for (let other = 0; other < orders; other++)
-    yield new Copier((items) => inOrder(items, (call + other) % ORDERS));
+    yield new Cloner((items) => inOrder(items, (call + other) % ORDERS));
 }

@@ -37,11 +37,11 @@ export function value<Given extends object>(fields: Given): Given {
 }
 
 /** The number of fields that a record has as own properties: 0, unless `value` made it. */
-export const ownFieldsOf = (record: object): number =>
+export const ownFieldCount = (record: object): number =>
   ownFields.get(Object.getPrototypeOf(record))?.length ?? 0;
 
 /** A new record with a replacement for each field; undefined unless `value` made this one. */
-export function valueWithParts(
+export function mapValueFields(
   record: object,
   change: (part: unknown) => unknown,
 ): object | undefined {
@@ -103,7 +103,7 @@ function makerOf(names: readonly string[]): Maker {
       const fields: Fields = Object(other);
       // The records of another maker have other fields.
       if (Object.getPrototypeOf(fields) !== prototype)
-        return ownFieldsOf(fields) === 0 && equalsOther.call(this, other);
+        return ownFieldCount(fields) === 0 && equalsOther.call(this, other);
       return this === other || names.every((name) => is(this[name], fields[name]));
     },
     wasAltered: () => true,

@@ -11,7 +11,7 @@ const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t'
  * A name or value of a model for a line of text: what cannot be seen becomes an escape, such as `\u202e`. The escapes are those of JSON, so a
  * line of JSON keeps its value.
  */
-export const visible = (text: string): string =>
+export const escapeInvisible = (text: string): string =>
   text.replaceAll(
     UNSEEN,
     (character) => SHORT[character] ?? character.split('').map(escape).join(''),
@@ -19,15 +19,16 @@ export const visible = (text: string): string =>
 
 const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** A text of several lines, each `visible`. */
-export const visibleLines = (text: string): string => text.split('\n').map(visible).join('\n');
+/** A text of several lines, each `escapeInvisible`. */
+export const escapeInvisibleInLines = (text: string): string =>
+  text.split('\n').map(escapeInvisible).join('\n');
 
 /** Data as JSON of several lines, without unseen characters: they are escaped, and so keep their value. */
-export const jsonText = (data: unknown): string =>
-  `${visibleLines(JSON.stringify(data, null, 2))}\n`;
+export const formatJsonFile = (data: unknown): string =>
+  `${escapeInvisibleInLines(JSON.stringify(data, null, 2))}\n`;
 
 /**
  * A text for the output of a job on GitHub, without commands: `::` at the start of a line, and `##[` anywhere. Values in JSON stay equal.
  */
-export const withoutCommands = (text: string): string =>
+export const escapeWorkflowCommands = (text: string): string =>
   text.replaceAll(/^([^\S\n]*):(?=:)/gm, '$1\\u003a').replaceAll('##[', '#\\u0023[');

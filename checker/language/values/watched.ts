@@ -1,11 +1,11 @@
 import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
-import { inWords } from '../errors.ts';
+import { describeValue } from '../errors.ts';
 import { isCalledByUser } from '../findings/stack.ts';
-import { MUST_BE_CALLED, mistakeInCall } from './misused-methods.ts';
+import { describeMisuse, MUST_BE_CALLED } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
-import { REAL } from './state-value.ts';
-import { withParts } from './with-parts.ts';
+import { PROXY_TARGET } from './state-value.ts';
+import { mapParts } from './with-parts.ts';
 
 /** A name that a function reads of an object that has no such field, which gives undefined. */
 export interface UnknownField {
@@ -32,7 +32,7 @@ const ASKED_OF_FIELDS = /^(size|length)$/;
  * Makes equal values that call `note` for each unknown field that is read of them or of their parts. What `note` returns is the field's value.
  * @param read is called for all others
  */
-export function watching(
+export function createFieldWatcher(
   note: (field: UnknownField) => unknown,
   read?: (of: object, name: string | symbol) => void,
 ): (value: unknown) => unknown {
@@ -48,7 +48,7 @@ export function watching(
 }
 
 /** The same for the fields of the value alone. */
-export const watchingFields = <Value extends object>(
+export const watchOwnFields = <Value extends object>(
   value: Value,
   note: (field: UnknownField) => void,
 ): Value =>
@@ -65,14 +65,14 @@ function watchedObject<Value extends object>(
   read?: (of: object, name: string | symbol) => void,
 ): Value {
   const get = (target: Value, name: string | symbol): unknown => {
-    if (name in target || name === REAL) read?.(value, name);
-    if (name === REAL) return value;
+    if (name in target || name === PROXY_TARGET) read?.(value, name);
+    if (name === PROXY_TARGET) return value;
     if (name in target)
       return memberOf(target, name, watched, (field) => note({ ...field, of: value }));
     // Lists may be compared by their text, as `sort` does.
     if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
       return function convert(hint: string) {
-        const misuse = () => `${inWords(value)} as a number. Use its size instead.`;
+        const misuse = () => `${describeValue(value)} as a number. Use its size instead.`;
         if (hint === 'number')
           note({ name: hint, of: value, misuse, isByUser: isCalledByUser(convert) });
         return String(value);
@@ -87,7 +87,7 @@ function watchedObject<Value extends object>(
     return false;
   };
   // With parts that equal its own a value keeps its type.
-  return new Proxy(withParts(value, watched) as Value, { get, has });
+  return new Proxy(mapParts(value, watched) as Value, { get, has });
 }
 
 /** A field or a method. Methods run on the object itself, since those of Immutable.js read hidden fields. */
@@ -115,7 +115,7 @@ function memberOf(
   }
   return function call(...given: readonly unknown[]) {
     isCalled = true;
-    const mistake = mistakeInCall(target, name, given[0]);
+    const mistake = describeMisuse(target, name, given[0]);
     if (mistake !== undefined)
       note({ name, misuse: () => mistake, isByUser: isCalledByUser(call) });
     const result: unknown = Reflect.apply(member, target, given);

@@ -1,6 +1,6 @@
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
-import { valueWithParts } from './value.ts';
+import { mapValueFields } from './value.ts';
 
 /**
  * Puts items whose order has no meaning into another order.
@@ -13,7 +13,7 @@ export type Reorder = <Item>(items: readonly Item[], areFields?: boolean) => rea
  * built anew in the same order, because Immutable.js keeps a `-0` that is set to `0`.
  * @param value an object or a collection, neither a process id nor a rising number
  */
-export function withParts(
+export function mapParts(
   value: object,
   change: (part: unknown) => unknown,
   reordered = asGiven,
@@ -23,7 +23,7 @@ export function withParts(
   if (Object.getPrototypeOf(value) === Object.prototype)
     return objectWithParts(value, change, reordered);
   if (Record.isRecord(value))
-    return valueWithParts(value, change) ?? recordWithParts(value, change);
+    return mapValueFields(value, change) ?? recordWithParts(value, change);
   if (List.isList(value)) return List(value.toArray().map(change));
   if (OrderedMap.isOrderedMap(value)) return OrderedMap(changedEntries(value.toArray(), change));
   if (Map.isMap(value)) return Map(changedEntries(reordered(value.toArray()), change));

@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import type { PageData } from './page-data.ts';
 
 /** The explorer's program for the browser, which contains the models, and its style sheet. */
@@ -20,7 +20,7 @@ export const pageOf = ({ script, style }: Bundle, data: PageData): string => `<!
 <link rel="icon" href="data:,">
 <style>${style}</style>
 <main>${data.report === undefined ? '' : shownText(data.report.text)}</main>
-<script type="application/json">${visible(JSON.stringify(data)).replaceAll('<', '\\u003c')}</script>
+<script type="application/json">${escapeInvisible(JSON.stringify(data)).replaceAll('<', '\\u003c')}</script>
 <script>${script.replaceAll('<!--', '\\x3c!--')}</script>
 </html>
 `;
@@ -39,4 +39,4 @@ const shownText = (text: string): string =>
   `<pre class="report">${text.split('\n').map(escaped).join('\n')}</pre>`;
 
 const escaped = (text: string): string =>
-  visible(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  escapeInvisible(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;');

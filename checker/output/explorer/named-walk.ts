@@ -1,4 +1,4 @@
-import { textOf } from '../../language/values/canonical.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import type { Position } from './position.ts';
 import type { WalkReplayer } from './replayed-walk.ts';
@@ -19,7 +19,7 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
     const name = step === undefined ? 'the initial state' : descriptionOf(step.transition);
     const { previous, form } = position;
     const all = previous ? outcomes(previous, name).map(([, one]) => one) : replayed.starts;
-    return { name, state: textOf(form), rank: all.indexOf(position), among: all.length };
+    return { name, state: stringifyForm(form), rank: all.indexOf(position), among: all.length };
   });
   return { walk, steps };
 }
@@ -32,7 +32,7 @@ export function renumbered(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
   let position: Position | undefined;
   for (const { name, state, rank, among } of steps) {
     const all = position ? outcomes(position, name) : [...model.starts.entries()];
-    const same = all.find(([, { form }]) => textOf(form) === state);
+    const same = all.find(([, { form }]) => stringifyForm(form) === state);
     const found = same ?? (all.length === among ? all[rank] : undefined);
     if (found === undefined) break;
     numbers.push(found[0]);

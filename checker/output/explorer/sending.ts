@@ -1,4 +1,4 @@
-import { textOf } from '../../language/values/canonical.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
 import type { MessageForm } from '../../search/semantics/transition.ts';
 import type { Journey } from '../../search/trace/journeys.ts';
 
@@ -12,7 +12,7 @@ export interface Sending {
 export function gathered(sends: readonly Pick<Journey, 'message' | 'to'>[]): readonly Sending[] {
   const byText = new Map<string, { readonly message: MessageForm; readonly to: string[] }>();
   for (const { message, to } of sends) {
-    const text = textOf(message);
+    const text = stringifyForm(message);
     const sending = byText.get(text) ?? { message, to: [] };
     byText.set(text, sending);
     sending.to.push(to);

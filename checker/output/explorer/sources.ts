@@ -1,8 +1,8 @@
 import type { SourceLocation } from '../../language/findings/source-location.ts';
-import { parameterOf, wordsOf } from '../../language/model/parameters.ts';
+import { choicesOf, parameterOf } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { Settings } from '../../language/spec/variant.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
 import { functionLocation } from '../../search/diagnostics/function-location.ts';
 import type { Read } from '../render/formats/places.ts';
 import type { Sources } from './page-data.ts';
@@ -13,7 +13,7 @@ export function sourcesOf(specs: readonly Spec[], read: Read): Sources {
   const handlers: Record<string, SourceLocation | null> = {};
   for (const spec of specs) {
     const menus = Object.entries(spec.model.parameters).flatMap(([name, declared]) =>
-      wordsOf(parameterOf(declared)).map((word) => ({ [name]: word })),
+      choicesOf(parameterOf(declared)).map((word) => ({ [name]: word })),
     );
     for (const [name, run] of [{}, ...menus].flatMap((set) => handlersOf(spec, set))) {
       const key = `${spec.name} ${name}`;
@@ -27,7 +27,7 @@ export function sourcesOf(specs: readonly Spec[], read: Read): Sources {
 
 type Handler = readonly [name: string, run: object | undefined];
 
-function handlersOf(spec: Spec, set: Settings): readonly Handler[] {
+function handlersOf(spec: Spec, set: SpecSettings): readonly Handler[] {
   const model = unlessThrown(() => configure(spec, { set }).model);
   if (typeof model === 'string') return [];
   const named = (prefix: string, all: Readonly<Record<string, object | undefined>> = {}) =>

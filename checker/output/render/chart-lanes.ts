@@ -1,6 +1,6 @@
 import type { Json } from '../../language/values/canonical.ts';
-import { shapeOf, UNSHOWN } from '../../language/values/shape.ts';
-import { shortened } from '../../language/values/shortened.ts';
+import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
+import { formatAbbreviated } from '../../language/values/shortened.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
@@ -74,7 +74,7 @@ function beginning(trace: Trace, lane: string, width: number, used: number): rea
   }
   const { initial, starts } = trace;
   // A task of async code begins with nothing but Holds's own bookkeeping.
-  if (lane !== whole && Object.hasOwn(initial, UNSHOWN)) return [];
+  if (lane !== whole && Object.hasOwn(initial, HIDDEN_FIELD)) return [];
   const members = membersOf(trace);
   const fields =
     lane === whole ? sharedFields(initial, members) : ownFields(initial, lane, members);
@@ -92,8 +92,10 @@ function initialTexts(form: Json | undefined, width: number): readonly Paragraph
   const shape = shapeOf(local);
   const parts =
     shape.is === 'record'
-      ? Object.entries(shape.fields).map(([name, value]) => `${name} = ${shortened(value, 60)}`)
-      : [shortened(local, 90)];
+      ? Object.entries(shape.fields).map(
+          ([name, value]) => `${name} = ${formatAbbreviated(value, 60)}`,
+        )
+      : [formatAbbreviated(local, 90)];
   const lines: string[] = [];
   for (const part of [...parts, ...timerTexts(timers)]) {
     const isFitting = lines.length > 0 && widthOf(`${lines.at(-1)}, ${part}`, CHANGE) <= width;
@@ -113,5 +115,5 @@ const fieldTexts = (fields: StateForm, width: number): readonly Paragraph[] =>
         : parts.map(([part, value]) => [`${name}.${part}`, value] as const);
     })
     .map(([name, form]) =>
-      paragraph(`${name} = ${shortened(form, Math.max(90, width / 2))}`, CHANGE, width),
+      paragraph(`${name} = ${formatAbbreviated(form, Math.max(90, width / 2))}`, CHANGE, width),
     );

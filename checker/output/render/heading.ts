@@ -1,7 +1,7 @@
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { settingsToShow } from '../../language/spec/settings-to-show.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { headingSettings } from '../../language/spec/settings-to-show.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import type { Scene } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { brokenRules, lengthText } from '../../search/trace/wording.ts';
@@ -31,7 +31,7 @@ export const verdictLine = ({ property: { shows, name, label } }: Trace): string
 
 /** The parameters worth showing, then the fault budgets. A plain system has no network. */
 export const settings = ({ parameters, processes }: Trace): readonly string[] => [
-  ...settingsToShow(parameters)
+  ...headingSettings(parameters)
     .filter(([name]) => name !== 'network' || processes.length > 0)
     .filter(([name, value]) => !isBudget(name, value))
     .map(([name, value]) => `${name} = ${value}`),
@@ -50,7 +50,7 @@ export function variantChanges({ parameters, instead = {}, steps }: Trace): read
   for (const [at, step] of steps.entries())
     for (const rule of brokenRules(step)) if (!firstSteps.has(rule)) firstSteps.set(rule, at + 1);
   return [
-    ...(set.length === 0 ? [] : [`This variant sets ${allOf(set)}.`]),
+    ...(set.length === 0 ? [] : [`This variant sets ${joinNames(set)}.`]),
     ...Array.from(
       firstSteps,
       ([rule, step]) => `This variant breaks the rule ${rule} in step ${step}.`,
@@ -73,5 +73,5 @@ export function omittedText(story: readonly Scene[]): string | undefined {
   if (idle.length === 0) return undefined;
   return idle.length === 1
     ? `Step ${idle[0]} has no effect and is omitted.`
-    : `Steps ${allOf(idle)} have no effect and are omitted.`;
+    : `Steps ${joinNames(idle)} have no effect and are omitted.`;
 }

@@ -1,6 +1,6 @@
 import type { Json } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 
 const WIDTH = 100;
 
@@ -37,4 +37,4 @@ function oneLine(json: Json): string {
 }
 
 /** A value that is neither a list nor an object. */
-const literal = (json: Json): string => visible(JSON.stringify(json));
+const literal = (json: Json): string => escapeInvisible(JSON.stringify(json));

@@ -1,8 +1,8 @@
 import type { Json } from '../../language/values/canonical.ts';
-import { varyingIn } from '../../language/values/differences.ts';
-import { readable } from '../../language/values/readable.ts';
+import { varyingFields } from '../../language/values/differences.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { isList } from '../../language/values/shape.ts';
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/journeys.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
@@ -13,10 +13,10 @@ const LONGEST = 48;
 
 /** A state graph as Graphviz text, from the top down. Each state shows the parts that are not the same in all states. */
 export function stateGraphToDot({ states, initial, steps }: StateGraph): string {
-  const varying = varyingIn(states);
+  const varying = varyingFields(states);
   const nodes = states.map((state, number) => {
     const lines = varying.flatMap((name) => partText(name, state[name] ?? null));
-    const all = Object.entries(state).map(([name, value]) => `${name} ${readable(value)}`);
+    const all = Object.entries(state).map(([name, value]) => `${name} ${formatForm(value)}`);
     const look = number < initial ? ', penwidth=2.5' : '';
     return `  s${number} [label="${labelOf(lines)}", tooltip="${labelOf(all)}"${look}];`;
   });
@@ -45,9 +45,9 @@ function partText(name: string, value: Json): readonly string[] {
   const isNetwork = name === 'network' && isList(value);
   const messages = messagesIn(value).map(({ to, message }) => `${message.kind} to ${to}`);
   if (isNetwork && messages.length === 0) return [];
-  const line = isNetwork ? `→ ${messages.join(', ')}` : `${name} ${readable(value)}`;
+  const line = isNetwork ? `→ ${messages.join(', ')}` : `${name} ${formatForm(value)}`;
   return [line.length > LONGEST ? `${line.slice(0, LONGEST - 1)}…` : line];
 }
 
 const labelOf = (lines: readonly string[]): string =>
-  lines.map((line) => `${escaped(visible(line))}\\l`).join('');
+  lines.map((line) => `${escaped(escapeInvisible(line))}\\l`).join('');

@@ -1,4 +1,4 @@
-import type { Part } from '../../language/spec/storyboard.ts';
+import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import { type Scene, storyOf } from '../../search/trace/story.ts';
 import type { Frame, Trace } from '../../search/trace/trace.ts';
 import {
@@ -132,7 +132,7 @@ const rowsOf = (
 
 const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + BESIDE;
 
-const partsWidth = (parts: readonly Part[]): number =>
+const partsWidth = (parts: readonly StoryboardPart[]): number =>
   parts.reduce((sum, part) => sum + partWidth(part) + BESIDE, 0);
 
 /** The drawing of a part: words, and a row of cells. */
@@ -141,7 +141,7 @@ interface Look {
   readonly cells: readonly { readonly text: string; readonly look: BoxLook }[];
 }
 
-function lookOf(part: Part): Look {
+function lookOf(part: StoryboardPart): Look {
   if ('badge' in part) {
     const isOut = part.badge === 'down' || part.badge === 'paused';
     return { words: '', cells: [{ text: part.badge, look: isOut ? OUT : BADGE }] };
@@ -164,13 +164,13 @@ const wordsWidth = (words: string): number => (words === '' ? 0 : widthOf(words,
 
 const cellWidth = (text: string): number => Math.max(6, widthOf(text, BADGE_NAME)) + 8;
 
-const partWidth = (part: Part): number => {
+const partWidth = (part: StoryboardPart): number => {
   const { words, cells } = lookOf(part);
   return cells.reduce((sum, { text }) => sum + cellWidth(text), wordsWidth(words));
 };
 
 function partBoxes(
-  part: Part,
+  part: StoryboardPart,
   name: string,
   { left, top, scale }: Pick<Place, 'left' | 'top' | 'scale'>,
 ): readonly Box[] {

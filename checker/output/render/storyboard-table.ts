@@ -1,5 +1,5 @@
 import { differences } from '../../language/values/differences.ts';
-import { readable } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { isFault } from '../../search/semantics/system-of.ts';
 import {
   type Column,
@@ -166,7 +166,7 @@ const headerOf = ({ field, isRead }: Column): readonly Paragraph[] =>
 
 function cellOf({ values, changes, isRead }: Column, step: number): readonly Paragraph[] {
   const [before = null, value] = [values[step - 1], values[step]];
-  const text = value === undefined ? '–' : readable(value);
+  const text = value === undefined ? '–' : formatForm(value);
   const isDecisive = isRead && step === values.length - 1;
   if (!changes.has(step) && !isDecisive)
     return [paragraph(clip(text, LONGEST), UNCHANGED, Infinity)];

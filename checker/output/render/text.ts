@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 
 /** The font of a text. The size is in points. */
 export interface TextStyle {
@@ -32,7 +32,7 @@ const MOST_CHARACTERS = 10_000;
 export function paragraph(text: string, style: TextStyle, width: number): Paragraph {
   const lines: string[] = [];
   let line = '';
-  for (const word of visible(text.slice(0, MOST_CHARACTERS))
+  for (const word of escapeInvisible(text.slice(0, MOST_CHARACTERS))
     .split(' ')
     .flatMap((one) => pieces(one, style, width))) {
     const longer = line === '' ? word : `${line} ${word}`;

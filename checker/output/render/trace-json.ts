@@ -5,10 +5,10 @@ import {
   aNumber,
   aString,
   either,
-  having,
+  havingFields,
   listOf,
-  named,
   optional,
+  recordOf,
   type Validator,
 } from '../../language/expected.ts';
 import type { Json } from '../../language/values/canonical.ts';
@@ -42,7 +42,7 @@ const ordered = (value: object, names: readonly string[]): object => {
  */
 export function traceFromJson(text: string): Trace {
   const json = parse(text);
-  const wrong = having(TRACE)(json, 'trace');
+  const wrong = havingFields(TRACE)(json, 'trace');
   if (wrong !== undefined) throw malformed(wrong);
   // The line above has checked the type of every member.
   return json as unknown as Trace;
@@ -73,13 +73,13 @@ const malformed = (what: string): UsageError =>
 
 const aWholeNumber = a('a whole number', Number.isInteger);
 const isPresent = a('a value', (value) => value !== undefined);
-const anObject = named(() => undefined);
+const anObject = recordOf(() => undefined);
 const texts = listOf(aString);
-const settings = named(either('a number, a string or a boolean', aNumber, aString, aBoolean));
+const settings = recordOf(either('a number, a string or a boolean', aNumber, aString, aBoolean));
 const oneOf = (...words: readonly unknown[]): Validator =>
   a(words.join(' or '), (value) => words.includes(value));
 
-const aMessage = having({ kind: aString });
+const aMessage = havingFields({ kind: aString });
 const ofProcess = { process: aString };
 const ofMessage = { ...ofProcess, from: aString, message: aMessage };
 const ofClock = { ...ofProcess, by: aWholeNumber };
@@ -114,7 +114,8 @@ const aTransition: Validator = (value, place) => {
   );
   const kind: unknown = Reflect.get(Object(value), 'kind');
   return (
-    oneOf(...kinds.keys())(kind, `${place}.kind`) ?? having(kinds.get(kind) ?? {})(value, place)
+    oneOf(...kinds.keys())(kind, `${place}.kind`) ??
+    havingFields(kinds.get(kind) ?? {})(value, place)
   );
 };
 
@@ -122,37 +123,39 @@ const aTransition: Validator = (value, place) => {
 const STEP: Readonly<Record<keyof TraceStep, Validator>> = {
   transition: aTransition,
   choice: () => undefined,
-  overruled: optional(listOf(having({ rule: aString, answer: isPresent, instead: isPresent }))),
+  overruled: optional(
+    listOf(havingFields({ rule: aString, answer: isPresent, instead: isPresent })),
+  ),
   sentAt: optional(aWholeNumber),
   lost: optional(
-    listOf(having({ from: aString, to: aString, message: aMessage, sentAt: aWholeNumber })),
+    listOf(havingFields({ from: aString, to: aString, message: aMessage, sentAt: aWholeNumber })),
   ),
   changed: anObject,
-  sent: listOf(having({ to: aString, message: aMessage })),
+  sent: listOf(havingFields({ to: aString, message: aMessage })),
   rewritten: optional(texts),
   reads: optional(aString),
   abstract: optional(
     either(
       '"stutters" or a change of an abstract system',
       oneOf('stutters'),
-      having({ changed: anObject, transition: optional(having({ action: aString })) }),
+      havingFields({ changed: anObject, transition: optional(havingFields({ action: aString })) }),
     ),
   ),
   meanwhile: optional(anObject),
   mark: optional(aString),
-  source: optional(having({ file: aString, line: aWholeNumber })),
+  source: optional(havingFields({ file: aString, line: aWholeNumber })),
 };
 
 /** A part of a process in a frame. */
 const aPart = either(
   'a badge, a value, cells or ticks',
-  having({ badge: aString }),
-  having({ name: aString, value: aString }),
-  having({ name: aString, cells: texts, framed: aWholeNumber }),
-  having({ name: aString, left: aWholeNumber }),
+  havingFields({ badge: aString }),
+  havingFields({ name: aString, value: aString }),
+  havingFields({ name: aString, cells: texts, framed: aWholeNumber }),
+  havingFields({ name: aString, left: aWholeNumber }),
 );
 
-const aCall = having({
+const aCall = havingFields({
   client: aString,
   text: aString,
   from: aWholeNumber,
@@ -171,7 +174,7 @@ const TRACE: Readonly<Record<keyof Trace, Validator>> = {
   parameters: settings,
   instead: optional(settings),
   rules: optional(texts),
-  property: having({
+  property: havingFields({
     name: aString,
     label: optional(aString),
     kind: aString,
@@ -182,17 +185,19 @@ const TRACE: Readonly<Record<keyof Trace, Validator>> = {
   outline: optional(oneOf(true)),
   fairness: optional(texts),
   loop: optional(aWholeNumber),
-  rises: optional(named(aWholeNumber)),
-  calls: optional(having({ keeps: oneOf('real-time', 'program'), calls: listOf(aCall) })),
+  rises: optional(recordOf(aWholeNumber)),
+  calls: optional(havingFields({ keeps: oneOf('real-time', 'program'), calls: listOf(aCall) })),
   processes: texts,
   initial: anObject,
   starts: optional(texts),
-  abstract: optional(having({ system: aString, initial: anObject })),
+  abstract: optional(havingFields({ system: aString, initial: anObject })),
   frames: optional(
-    listOf(having({ step: aWholeNumber, text: optional(aString), shows: named(listOf(aPart)) })),
+    listOf(
+      havingFields({ step: aWholeNumber, text: optional(aString), shows: recordOf(listOf(aPart)) }),
+    ),
   ),
   schedule: optional(texts),
-  primaryKeys: optional(named(texts)),
+  primaryKeys: optional(recordOf(texts)),
   focus: optional(texts),
-  steps: listOf(having(STEP)),
+  steps: listOf(havingFields(STEP)),
 };

@@ -1,6 +1,6 @@
-import { frameText } from '../../language/findings/source-location.ts';
-import { readableFields } from '../../language/values/readable.ts';
-import { visible } from '../../language/values/visible.ts';
+import { formatFrame } from '../../language/findings/source-location.ts';
+import { formatRecordFields } from '../../language/values/readable.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { eventText } from '../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
 import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/frames-to-draw.ts';
@@ -24,7 +24,7 @@ const WIDTH = 100;
 export const traceToText = (trace: Trace, options: { readonly isWhole?: boolean } = {}): string =>
   [
     executionToText(trace, options),
-    ...[verdictLine(trace), ...reasonLines(trace), ''].map(visible),
+    ...[verdictLine(trace), ...reasonLines(trace), ''].map(escapeInvisible),
   ].join('\n');
 
 /** The numbered steps of a trace with their changes. Steps without an effect are left out. */
@@ -50,7 +50,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
   ]
-    .map(visible)
+    .map(escapeInvisible)
     .join('\n');
 }
 
@@ -58,7 +58,7 @@ function reasonLines(trace: Trace): readonly string[] {
   const fairness = fairnessText(trace);
   return [
     ...trace.property.reason.split('\n').map((line) => (line === '' ? '' : `  ${line}`)),
-    ...(trace.property.stack ?? []).map((frame) => `    ${frameText(frame)}`),
+    ...(trace.property.stack ?? []).map((frame) => `    ${formatFrame(frame)}`),
     ...(trace.outline ? [OUTLINE] : []),
     ...(fairness === undefined ? [] : [`  ${fairness}`]),
   ];
@@ -87,7 +87,7 @@ export function causeToText(trace: Trace, lines: number): string {
       ),
     );
   return [...reasonLines(trace), ...(isLong ? ['', 'Key steps:', ...steps] : [])]
-    .map(visible)
+    .map(escapeInvisible)
     .join('\n');
 }
 
@@ -99,7 +99,7 @@ export function stepsToText(trace: Trace): string {
   const lane = laneWidth(trace);
   return storyOf(trace)
     .flatMap((scene) => sceneLines(trace, scene, lane))
-    .map(visible)
+    .map(escapeInvisible)
     .join('\n');
 }
 
@@ -137,7 +137,7 @@ const FOR_EVER = '   ⟳  repeats forever:';
 const abstractStart = (
   { system, initial }: NonNullable<Trace['abstract']>,
   isAstray: boolean,
-): string => `      ${isAstray ? '≠' : '='} ${system}: ${readableFields(initial)}`;
+): string => `      ${isAstray ? '≠' : '='} ${system}: ${formatRecordFields(initial)}`;
 
 /** The abstract system's step, on one line; none where it stutters. */
 function abstractStep({ abstract }: Trace, scene: Scene): readonly string[] {

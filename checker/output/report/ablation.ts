@@ -1,6 +1,6 @@
-import type { Ablation } from '../../language/spec/ablations.ts';
+import type { Mutant } from '../../language/spec/ablations.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { Widened } from '../../search/widening/widen.ts';
 import { scopeLine } from './beyond.ts';
@@ -29,7 +29,7 @@ export type Effect =
 
 /** A line of the table. */
 export interface AblationRow {
-  readonly ablation: Ablation;
+  readonly ablation: Mutant;
   readonly effect: Effect;
   /** The reason in the spec why nothing breaks. */
   readonly reason: string | undefined;
@@ -46,21 +46,17 @@ export const isCutShort = ({ effect, reason }: AblationRow): boolean =>
   effect.kind === 'not run' || (effect.kind === 'cut short' && reason === undefined);
 
 /** The heading of a spec's table. */
-export const ablationHeading = (
-  spec: string,
-  ablations: readonly Ablation[],
-  paint: Paint,
-): string =>
-  `\n${paint.bold(visible(spec))}  ${counted(ablations.length, 'mutation')} of rules and durable fields\n`;
+export const ablationHeading = (spec: string, ablations: readonly Mutant[], paint: Paint): string =>
+  `\n${paint.bold(escapeInvisible(spec))}  ${counted(ablations.length, 'mutation')} of rules and durable fields\n`;
 
-const subjectOf = ({ subject, within }: Ablation): string =>
+const subjectOf = ({ subject, within }: Mutant): string =>
   within === undefined ? subject : `  only in ${within}`;
 
 /** The effects of ablations that were not searched. */
 const UNTESTED: readonly Effect['kind'][] = ['refused', 'same answers'];
 
 /** One line of the table. @param all all ablations of the table, which determine the width of the columns */
-export function ablationLine(row: AblationRow, all: readonly Ablation[], paint: Paint): string {
+export function ablationLine(row: AblationRow, all: readonly Mutant[], paint: Paint): string {
   const { ablation, effect, reason } = row;
   const starts = table(all.map((one) => [subjectOf(one), one.by]));
   const text =
@@ -115,7 +111,7 @@ export const largerHeading = (paint: Paint): string =>
 /** What larger settings show of an ablation that breaks nothing in the scopes. */
 export function largerLine(
   spec: Spec,
-  { subject, within, by }: Ablation,
+  { subject, within, by }: Mutant,
   { situation, violated, failsAnyway }: Widened,
   paint: Paint,
 ): string {

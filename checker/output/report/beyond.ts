@@ -2,7 +2,7 @@ import type { ParameterValue, ParameterValues } from '../../language/model/param
 import { configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import { frontierOf, type Reach, unfinishedIn } from '../../search/widening/frontier.ts';
 import { changedFrom } from '../../search/widening/guided-targets.ts';
 import type { Searched } from '../../search/widening/results.ts';
@@ -69,7 +69,7 @@ function scopesText({ scopes: { complete, unfinished } }: Widened): string {
   if (first?.scope === undefined) return 'The exhaustive search did not finish.';
   const before = complete.length === 0 ? [] : [`finished ${counted(complete.length, 'scope')}`];
   const after = others.length === 0 ? [] : [`left ${counted(others.length, 'other')} unfinished`];
-  return `The exhaustive search ${allOf([...before, `stopped in scope '${first.scope}'`, ...after])}.`;
+  return `The exhaustive search ${joinNames([...before, `stopped in scope '${first.scope}'`, ...after])}.`;
 }
 
 function guidedTitle(widened: Widened): string {

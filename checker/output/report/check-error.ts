@@ -1,4 +1,4 @@
-import { visible, visibleLines } from '../../language/values/visible.ts';
+import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/visible.ts';
 import { folded } from './layout.ts';
 import type { Paint } from './paint.ts';
 
@@ -20,16 +20,16 @@ export const isFault = (result: object): result is CheckError => 'message' in re
 
 /** The message for standard error. It is wrapped only in a terminal, so that a log has it on one line. */
 export const errorText = ({ message }: CheckError, isTerminal: boolean): string =>
-  `${isTerminal ? folded(visibleLines(message)).join('\n') : visibleLines(message)}\n`;
+  `${isTerminal ? folded(escapeInvisibleInLines(message)).join('\n') : escapeInvisibleInLines(message)}\n`;
 
 /** The lines of the message, indented. */
 export const faultLines = ({ message }: CheckError): readonly string[] =>
-  folded(visibleLines(message)).map((line) => `    ${line}`);
+  folded(escapeInvisibleInLines(message)).map((line) => `    ${line}`);
 
 /** What the report of a check says in place of a result. */
 export const faultReport = (fault: CheckError, paint: Paint): string => {
   const name = fault.variant === undefined ? fault.spec : `${fault.spec}, variant ${fault.variant}`;
-  const heading = `  ${paint.bold(paint.red('NOT CHECKED'))}  ${paint.bold(visible(name))}`;
+  const heading = `  ${paint.bold(paint.red('NOT CHECKED'))}  ${paint.bold(escapeInvisible(name))}`;
   return ['', heading, '', ...faultLines(fault), '', ''].join('\n');
 };
 

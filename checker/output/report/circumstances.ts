@@ -1,7 +1,7 @@
 import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
@@ -106,7 +106,7 @@ function alternatives(values: readonly ParameterValue[]): string {
     .map(String)
     .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
   const isRange = sorted.length > 2 && sorted.every((one, at) => +one === Number(sorted[0]) + at);
-  return isRange ? `${sorted[0]}–${sorted.at(-1)}` : allOf(sorted, 'disjunction', Infinity);
+  return isRange ? `${sorted[0]}–${sorted.at(-1)}` : joinNames(sorted, 'disjunction', Infinity);
 }
 
 /** What a spec says of its environment, where it differs from what is usual. */

@@ -1,4 +1,4 @@
-import { distinct } from '../../language/model/rules.ts';
+import { uniqueForms } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { count, counted, perSecond } from './figures.ts';
@@ -114,7 +114,7 @@ export const answersOfRules = ({
 }: CheckResult): readonly { readonly name: string; readonly answers: number }[] =>
   Object.entries(rules).map(([name, callers]) => ({
     name,
-    answers: distinct(Object.values(callers).flatMap(({ answers }) => answers)).length,
+    answers: uniqueForms(Object.values(callers).flatMap(({ answers }) => answers)).length,
   }));
 
 /** How often each action and fault was taken. */

@@ -1,6 +1,6 @@
 import type { FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { type Diagnostic, warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { counted } from './figures.ts';
@@ -25,7 +25,7 @@ export function diagnosticLines(
   return [
     ...shown.flatMap((warning, at) => [
       // Not folded, so that the key can be copied.
-      paint.bold(paint.yellow(`  ! ${visible(headingOf(warning))}`)),
+      paint.bold(paint.yellow(`  ! ${escapeInvisible(headingOf(warning))}`)),
       // A run of similar warnings needs the explanation only once.
       ...hanging(
         '    ',

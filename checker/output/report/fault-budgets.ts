@@ -1,8 +1,8 @@
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
-import { FAULTS, type Fault } from '../../language/spec/faults.ts';
+import { FAULTS, type ProtocolFault } from '../../language/spec/faults.ts';
 import { counted } from './figures.ts';
 
-const FAULT_NOUNS: Readonly<Record<Fault, readonly [one: string, many: string]>> = {
+const FAULT_NOUNS: Readonly<Record<ProtocolFault, readonly [one: string, many: string]>> = {
   loss: ['lost message', 'lost messages'],
   duplication: ['duplicate delivery', 'duplicate deliveries'],
   crash: ['crash', 'crashes'],

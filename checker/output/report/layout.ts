@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import type { Paint } from './paint.ts';
 
 /** The widest line of a report, in columns. */
@@ -7,7 +7,7 @@ export const WIDTH = 100;
 /** Makes a text `visible`, and breaks it between words into lines of at most `width` columns. Longer words get a line of their own. */
 export function wrap(text: string, width: number): readonly string[] {
   const lines: string[] = [];
-  for (const word of visible(text).split(' ')) {
+  for (const word of escapeInvisible(text).split(' ')) {
     const line = lines.at(-1);
     if (line !== undefined && line.length + 1 + word.length <= width)
       lines[lines.length - 1] = `${line} ${word}`;
@@ -18,7 +18,7 @@ export function wrap(text: string, width: number): readonly string[] {
 
 /** Wraps a text behind a heading, both `visible`. Further lines are indented by the width of the heading. */
 export function hanging(heading: string, text: string, width: number = WIDTH): readonly string[] {
-  const start = visible(heading);
+  const start = escapeInvisible(heading);
   return wrap(text, width - start.length).map((line, index) =>
     index === 0 ? `${start}${line}` : `${' '.repeat(start.length)}${line}`,
   );
@@ -63,7 +63,7 @@ export function table(
   cells: readonly (readonly string[])[],
   right: readonly number[] = [],
 ): readonly string[] {
-  const rows = cells.map((row) => row.map(visible));
+  const rows = cells.map((row) => row.map(escapeInvisible));
   const widths = rows[0]?.map((_, at) => widest(rows.map((row) => row[at]!))) ?? [];
   return rows.map((row) =>
     row

@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 
 /** A table in Markdown, whose cells may have several lines. */
 export const markdownTable = (
@@ -13,7 +13,7 @@ export const markdownTable = (
 
 /** A text without anything that Markdown takes for a tag or the end of a table cell. */
 export const markdownText = (text: string): string =>
-  visible(text).replaceAll('|', '\\|').replaceAll('<', '&lt;');
+  escapeInvisible(text).replaceAll('|', '\\|').replaceAll('<', '&lt;');
 
 /** The text of a table cell with several lines. */
 const cell = (lines: readonly string[]): string => lines.map(markdownText).join('<br>');

@@ -1,5 +1,5 @@
 import type { Selection } from '../../language/spec/selection.ts';
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { type CheckError, faultLines, isFault, jsonFault } from './check-error.ts';
 import { diagnosticText } from './diagnostics.ts';
@@ -67,12 +67,12 @@ export function regressionLines(row: Row, width: number, paint: Paint): string {
     undecided: ['?', paint.yellow] as const,
   }[stateOf(row)];
   if (isFault(row)) {
-    const name = visible(subjectOf(row)).padEnd(width);
+    const name = escapeInvisible(subjectOf(row)).padEnd(width);
     return [`${colour(mark)} ${name}  ${colour('not checked')}`, ...faultLines(row), ''].join('\n');
   }
   const { result } = row.answer;
   const cells = [
-    `${colour(mark)} ${visible(subjectOf(result)).padEnd(width)}`,
+    `${colour(mark)} ${escapeInvisible(subjectOf(result)).padEnd(width)}`,
     colour(verdictOf(row.answer).padEnd(12)),
     sizeOf(result).padStart(18),
     duration(result.seconds).padStart(8),

@@ -1,6 +1,6 @@
 import { UNLIMITED } from '../../language/model/parameters.ts';
-import { settingsToShow, settingText } from '../../language/spec/settings-to-show.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { formatSetting, headingSettings } from '../../language/spec/settings-to-show.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
 import { count, counted, duration } from './figures.ts';
@@ -30,7 +30,7 @@ export function scopes(result: CheckResult, isDetailed: boolean): readonly strin
   const lines = table(all.map(rowOf), [1, 2]).map((line) => `  ${line}`.trimEnd());
   if (!isDetailed) return lines;
   return all.flatMap(({ parameters, limits }, at) => {
-    const settings = settingsToShow(parameters).filter(([name, value]) =>
+    const settings = headingSettings(parameters).filter(([name, value]) =>
       all.some((other) => other.parameters[name] !== value),
     );
     const cuts = limits
@@ -38,7 +38,7 @@ export function scopes(result: CheckResult, isDetailed: boolean): readonly strin
       .map(({ name, cut }) => `${count(cut)} by ${name}`);
     return [
       lines[at]!,
-      ...hanging('      ', settings.map(settingText).join(', ')),
+      ...hanging('      ', settings.map(formatSetting).join(', ')),
       ...(cuts.length === 0 ? [] : hanging('      transitions pruned: ', cuts.join(', '))),
     ];
   });
@@ -60,7 +60,7 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
   const isOpen = (name: string) =>
     result.properties.some((one) => one.name === name && one.isSkipped);
   const listed = (areOpen: boolean) =>
-    allOf(
+    joinNames(
       [...skipped.values()]
         // Where other scopes exist, only those count for the witnesses.
         .filter(({ name, kind }) => isOpen(name) === areOpen && (areOpen || !isWitness(kind)))
@@ -95,7 +95,7 @@ function proved(searches: readonly CheckResult[], areThereOthers: boolean): read
       ? ', and any number of crashes and restarts'
       : '';
   const where = areThereOthers
-    ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${allOf(searches.map(({ scope }) => `'${scope}'`))}, `
+    ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${joinNames(searches.map(({ scope }) => `'${scope}'`))}, `
     : '';
   const subject = `${counted(holding.length, 'safety property', 'safety properties')} ${holding.length === 1 ? 'holds' : 'hold'}`;
   return [`${where}${subject} for any number of lost, duplicated and delayed messages${crashes}.`];

@@ -1,4 +1,4 @@
-import { settingsToShow, settingText } from '../../language/spec/settings-to-show.ts';
+import { formatSetting, headingSettings } from '../../language/spec/settings-to-show.ts';
 import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import { count, counted } from './figures.ts';
 import { markdownTable, markdownText, withText } from './markdown.ts';
@@ -61,7 +61,7 @@ const linkTo = (spec: string): string => {
 function detailsOf(results: SpecResults, pictureOf: PictureOf): string {
   const { spec, picture, scopes, variants } = results;
   const searched = scopes.map(({ name, parameters }) =>
-    markdownText(name ?? settingsToShow(parameters).map(settingText).join(', ')),
+    markdownText(name ?? headingSettings(parameters).map(formatSetting).join(', ')),
   );
   const violated = [...new Set(variants.map(({ violates }) => violates))];
   const broken = violated.map((property) => {

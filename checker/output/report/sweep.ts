@@ -1,6 +1,6 @@
 import type { Selection } from '../../language/spec/selection.ts';
-import type { Settings } from '../../language/spec/variant.ts';
-import { visible } from '../../language/values/visible.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { type CheckError, isFault } from './check-error.ts';
 import { count } from './figures.ts';
 import { hanging, table } from './layout.ts';
@@ -11,7 +11,7 @@ import { colourOf, verdictOf } from './verdict.ts';
 /** The result of a check with one combination of settings, or why the model cannot be checked with them. */
 export interface SweepRow {
   /** The values of the settings that the sweep varies. */
-  readonly combination: Settings;
+  readonly combination: SpecSettings;
   readonly answer: CheckReport | CheckError;
 }
 
@@ -36,7 +36,7 @@ export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Pa
     const colour = isFault(answer) ? paint.red : colourOf(verdictOf(answer), paint);
     return text.replace(outcome, colour);
   });
-  const title = `  ${paint.bold(visible(subject))}`;
+  const title = `  ${paint.bold(escapeInvisible(subject))}`;
   return ['', title, '', `  ${top}`, ...lines, '', ''].join('\n');
 }
 

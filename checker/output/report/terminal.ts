@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { circumstances } from './circumstances.ts';
 import { checklist, coverage, cuts, figures, properties, rules } from './details.ts';
 import { diagnosticLines } from './diagnostics.ts';
@@ -86,7 +86,7 @@ function headline(answer: CheckReport, paint: Paint): string {
       ? ''
       : `  ${expectationOf(answer) === 'as expected' ? paint.green(notes) : paint.bold(paint.red(notes))}`;
   const title = [
-    paint.bold(visible(name)),
+    paint.bold(escapeInvisible(name)),
     ...withWarnings(answer).map((text) => paint.bold(paint.yellow(text))),
   ];
   return `  ${paint.bold(colourOf(verdict, paint)(WORDS[verdict]))}  ${title.join(', ')}${noted}`;
@@ -96,14 +96,16 @@ function headline(answer: CheckReport, paint: Paint): string {
 export const savedFiles = (files: readonly SavedFile[], paint: Paint): string =>
   [
     ...files.map(({ path, failure }) =>
-      failure === undefined ? visible(`  written  ${path}`) : notWritten(path, failure, paint),
+      failure === undefined
+        ? escapeInvisible(`  written  ${path}`)
+        : notWritten(path, failure, paint),
     ),
     '',
     '',
   ].join('\n');
 
 const notWritten = (path: string, failure: string, paint: Paint): string =>
-  paint.red(visible(`  not written  ${path}: ${failure}`));
+  paint.red(escapeInvisible(`  not written  ${path}: ${failure}`));
 
 /**
  * The last lines of a report with a trace: its diagram, and the commands that take its file.
@@ -121,10 +123,10 @@ export function savedTrace(
     ...files.flatMap(({ path, failure }) =>
       failure === undefined ? [] : notWritten(path, failure, paint),
     ),
-    ...(isThere('svg') ? [visible(`  diagram  ${path}.svg`)] : []),
+    ...(isThere('svg') ? [escapeInvisible(`  diagram  ${path}.svg`)] : []),
     ...(isThere('json')
       ? ['replay ', ...(canExplore ? ['explore'] : [])].map((command) =>
-          visible(`  ${command}  npm run ${command.trim()} ${path}.json`),
+          escapeInvisible(`  ${command}  npm run ${command.trim()} ${path}.json`),
         )
       : []),
     '',

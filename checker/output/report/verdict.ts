@@ -1,6 +1,6 @@
-import { frameText } from '../../language/findings/source-location.ts';
+import { formatFrame } from '../../language/findings/source-location.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
@@ -170,7 +170,7 @@ function withoutFaults({ parameters, reexecution, scopes = [] }: CheckResult): r
 /** A sentence on what remains within the model's own bounds, if they pruned anything. */
 function ownBounds(result: CheckResult): string {
   const words = wordsOfCuts(result);
-  return words.length === 0 ? '' : ` The search covered ${allOf(words)}.`;
+  return words.length === 0 ? '' : ` The search covered ${joinNames(words)}.`;
 }
 
 /** The failed properties. The one with the counterexample comes first. */
@@ -195,7 +195,7 @@ function failures(answer: CheckReport, isTold: boolean): readonly string[] {
 /** One sentence on all witnesses that the chosen scope does not reach. */
 function notInScope(witnesses: readonly PropertyResult[], { result }: CheckReport): string {
   const [are, them] = witnesses.length === 1 ? ['is', 'it'] : ['are', 'them'];
-  const names = allOf(witnesses.map(({ name }) => `"${name}"`));
+  const names = joinNames(witnesses.map(({ name }) => `"${name}"`));
   return `${names} ${are} not reached in scope '${result.scope}'. Other scopes or settings may reach ${them}.`;
 }
 
@@ -269,7 +269,7 @@ const isShortest = ({ strategy, reexecution, isCovering }: CheckResult): boolean
 /** The end of a sentence about a violation: its reason, and where an exception was thrown. */
 function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
   if (reason === undefined) return '.';
-  const thrown = frame === undefined ? '' : ` It was thrown ${frameText(frame)}.`;
+  const thrown = frame === undefined ? '' : ` It was thrown ${formatFrame(frame)}.`;
   return `: ${inShort(reason).replace(/\.?$/, '.')}${thrown}`;
 }
 
@@ -292,7 +292,7 @@ function notDecided({ result }: CheckReport): readonly string[] {
   }
   return Array.from(
     names,
-    ([why, all]) => `${allOf(all)} ${all.length === 1 ? 'is' : 'are'} ${why}`,
+    ([why, all]) => `${joinNames(all)} ${all.length === 1 ? 'is' : 'are'} ${why}`,
   );
 }
 

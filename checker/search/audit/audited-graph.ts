@@ -1,8 +1,8 @@
-import { FunctionFailed, named } from '../../language/errors.ts';
+import { callNamed, FunctionFailed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { areEqualForms, textOf } from '../../language/values/canonical.ts';
+import { areEqualForms, stringifyForm } from '../../language/values/canonical.ts';
 import type { SearchedState } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { DECIDED_BY, type DecidedBy } from '../engine/reference/search.ts';
@@ -148,7 +148,9 @@ export class AuditedGraph {
       const place = () => `property "${name}"`;
       // An exception on a step belongs to the state in which the step is taken.
       const source = by === 'step' ? (at.incoming?.from ?? at) : at;
-      const reason = this.catching(source, () => named(place, () => reasonOf(property, moment)));
+      const reason = this.catching(source, () =>
+        callNamed(place, () => reasonOf(property, moment)),
+      );
       if (reason === undefined) continue;
       if (isWitness(kind)) this.#disagree(at, `a witness of "${name}", which the engine missed`);
       else this.missed ??= { run: runTo(this.#system, at), cause: property };
@@ -183,7 +185,7 @@ class Counterparts {
   find(form: StateForm, position: number): SearchedState | undefined {
     const likely = this.#byText ? undefined : this.#states[position];
     if (likely && areEqualForms(likely.form(), form)) return likely;
-    this.#byText ??= new Map(this.#states.map((one) => [textOf(one.form()), one]));
-    return this.#byText.get(textOf(form));
+    this.#byText ??= new Map(this.#states.map((one) => [stringifyForm(one.form()), one]));
+    return this.#byText.get(stringifyForm(form));
   }
 }

@@ -1,4 +1,4 @@
-import { FunctionFailed, named } from '../../language/errors.ts';
+import { callNamed, FunctionFailed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -34,7 +34,7 @@ export function decidedByPrefix(
     const moment = momentAt(run, length);
     const decides = (property: Property<Subject>) =>
       (property.kind !== 'deadlock-free' || isDeadlock(run.system.successors(state))) &&
-      named(
+      callNamed(
         () => `${spec}: property "${property.name}"`,
         () => isDecidedAt(property, moment),
       );

@@ -1,7 +1,7 @@
-import { named } from '../../language/errors.ts';
+import { callNamed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
-import { calling } from '../../language/values/author.ts';
+import { markAsWrapper } from '../../language/values/author.ts';
 import { casesOf } from '../semantics/judge.ts';
 import type { StateView } from '../semantics/state-view.ts';
 
@@ -16,7 +16,7 @@ export function obligationAfter(
 ): Property<Subject> | undefined {
   const { kind, name, predicate: goal, trigger, fairness = [] } = property;
   if (kind !== 'eventually' && kind !== 'leads-to') return undefined;
-  const open = named(
+  const open = callNamed(
     () => `property "${name}"`,
     () => openSubjects(goal, trigger, states),
   );
@@ -52,12 +52,12 @@ function restricted(goal: Predicate, open: ReadonlySet<string>): Predicate {
   if (goal.over === 'each') {
     const holds: typeof goal.holds = (local, about) =>
       !open.has(`${about.self}`) || goal.holds(local, about);
-    return { ...goal, holds: calling(holds, goal.holds) };
+    return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
   if (goal.over === 'pair') {
     const holds: typeof goal.holds = (one, other, about) =>
       !open.has(`${about.first} and ${about.second}`) || goal.holds(one, other, about);
-    return { ...goal, holds: calling(holds, goal.holds) };
+    return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
   return goal;
 }

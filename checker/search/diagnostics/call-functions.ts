@@ -1,7 +1,7 @@
-import { type Wrap, wrapped } from '../../language/model/altered.ts';
+import { type Wrap, wrapModelFunctions } from '../../language/model/altered.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { type Predicate, predicatesOf } from '../../language/property/property.ts';
-import { withFunction } from '../../language/property/with-functions.ts';
+import { wrapPredicate } from '../../language/property/with-functions.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { casesOf, type Moment } from '../semantics/judge.ts';
@@ -20,11 +20,11 @@ export function callFunctions(
   wrapFor: (property?: string) => Wrap,
   seen: (view: StateView) => void = () => {},
 ): void {
-  const model = withHistory(wrapped(configuration.model, wrapFor()), wrapFor());
+  const model = withHistory(wrapModelFunctions(configuration.model, wrapFor()), wrapFor());
   const system = transitionSystemOf({ ...configuration, model });
   const predicates = configuration.properties.flatMap((property) =>
     predicatesOf(property).map((one) =>
-      withFunction(one, (run) => wrapFor(property.name)(`property "${property.name}"`, run)),
+      wrapPredicate(one, (run) => wrapFor(property.name)(`property "${property.name}"`, run)),
     ),
   );
   const ofSteps = predicates.filter(({ over }) => OF_STEPS.includes(over));

@@ -1,6 +1,6 @@
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { locationInBundle } from '../../language/findings/stack.ts';
-import { ofAuthor } from '../../language/values/author.ts';
+import { unwrapFunction } from '../../language/values/author.ts';
 import { positionOf } from './hidden-state/closure-inspection.ts';
 
 /**
@@ -8,6 +8,6 @@ import { positionOf } from './hidden-state/closure-inspection.ts';
  * @returns undefined for functions of Holds and of packages, and outside the command, where the inspector knows only transformed code
  */
 export function functionLocation(run: object): SourceLocation | undefined {
-  const position = positionOf(ofAuthor(run), functionLocation);
+  const position = positionOf(unwrapFunction(run), functionLocation);
   return position && locationInBundle(position.lineNumber + 1, position.columnNumber + 1);
 }

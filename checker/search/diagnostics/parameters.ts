@@ -1,9 +1,9 @@
-import { ofAuthor } from '../../language/values/author.ts';
+import { unwrapFunction } from '../../language/values/author.ts';
 import { syntaxOf } from '../engine/function-syntax.ts';
 
 /** Whether the user's function declares no parameters. Its `length` would not count rest parameters and those with defaults. */
 export function hasNoParameters(run: object): boolean {
-  const authored = ofAuthor(run);
+  const authored = unwrapFunction(run);
   if (typeof authored !== 'function' || authored.length > 0) return false;
   const node = syntaxOf(authored)?.node;
   return node !== undefined && 'params' in node && node.params.length === 0;

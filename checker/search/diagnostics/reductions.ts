@@ -1,5 +1,5 @@
 import type { Finding } from '../../language/findings/finding.ts';
-import { allOf } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import type { CheckResult } from '../engine/result.ts';
 
 /** The findings about what memoisation and symmetry reduction assume of a model. */
@@ -31,7 +31,7 @@ function sampledPurity(results: readonly CheckResult[]): readonly Finding[] {
     {
       code: 'sampled-purity',
       subject: 'purity',
-      seen: `Purity was tested only in a sample of the calls of ${allOf(names, 'conjunction', 1)}.`,
+      seen: `Purity was tested only in a sample of the calls of ${joinNames(names, 'conjunction', 1)}.`,
       why: 'A function that is impure only in rare states may have gone unnoticed.',
       remedy: 'A smaller scope is tested in full.',
     },

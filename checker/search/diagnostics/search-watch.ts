@@ -1,10 +1,10 @@
-import { wrapped } from '../../language/model/altered.ts';
+import { wrapModelFunctions } from '../../language/model/altered.ts';
 import type { Subject } from '../../language/model/subject.ts';
-import { notingKeys } from '../../language/property/predicates.ts';
+import { withOnePerListener } from '../../language/property/predicates.ts';
 import type { Property } from '../../language/property/property.ts';
-import { withFunctions } from '../../language/property/with-functions.ts';
+import { wrapProperty } from '../../language/property/with-functions.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { calling } from '../../language/values/author.ts';
+import { markAsWrapper } from '../../language/values/author.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type Evidence, joined, unless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
@@ -36,7 +36,7 @@ export class SearchWatch {
     if (model.kind === 'system') return configuration;
     return {
       ...configuration,
-      model: wrapped(model, (...given) => this.#watchedFunction(...given)),
+      model: wrapModelFunctions(model, (...given) => this.#watchedFunction(...given)),
       properties: properties.map((property) => this.#watchedProperty(property, configuration)),
     };
   }
@@ -81,7 +81,7 @@ export class SearchWatch {
     this.#onePers.set(name, onePer);
     const forKeys = <Run extends AnyFunction>(run: Run) =>
       inPlaceOf(run, (...given) =>
-        notingKeys(
+        withOnePerListener(
           (...call) => onePer.note(given.at(-1), ...call),
           () => run(...given),
         ),
@@ -91,12 +91,12 @@ export class SearchWatch {
       inPlaceOf(run, (...given) =>
         run(...given.slice(0, -1), this.#kept.watched(name, given.at(-1)) as never),
       );
-    const watched = model.history === undefined ? property : withFunctions(property, forKeys);
-    return environment.ignored === 'kept' ? withFunctions(watched, forMessages) : watched;
+    const watched = model.history === undefined ? property : wrapProperty(property, forKeys);
+    return environment.ignored === 'kept' ? wrapProperty(watched, forMessages) : watched;
   }
 }
 
 /** Gives a wrapper the type and the author of the function that it calls. */
 const inPlaceOf = <Run extends AnyFunction>(run: Run, wrapper: AnyFunction): Run =>
   // The wrapper takes and returns what the function does.
-  calling(wrapper, run) as Run;
+  markAsWrapper(wrapper, run) as Run;

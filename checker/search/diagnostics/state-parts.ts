@@ -1,4 +1,4 @@
-import { type Json, textOf } from '../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { shapeOf } from '../../language/values/shape.ts';
 import type { StateForm } from '../semantics/transition.ts';
 
@@ -25,7 +25,7 @@ export function statePartsOf(states: readonly StateForm[]): readonly StatePart[]
       for (const { name, form, size } of partsOf(slot.replace(/-\d+$/, ''), value)) {
         const { values, most } = seen.get(name) ?? { values: new Set(), most: [0, 0] };
         seen.set(name, { values, most });
-        values.add(textOf(form));
+        values.add(stringifyForm(form));
         if (index < states.length / 2) most[0] = Math.max(most[0], size);
         most[1] = Math.max(most[1], size);
       }

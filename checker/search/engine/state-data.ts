@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { exactForm, type Json } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { stateValue } from '../../language/values/state-value.ts';
+import { toStateValue } from '../../language/values/state-value.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { StoredForm } from './stored-form.ts';
 
@@ -23,7 +23,7 @@ export function stateFrom(data: Json): ModelState {
     key === '#record' ? 'Record' : value,
   );
   // `dataOf` wrote this form from a state.
-  return stateValue(form.read(untyped) as ModelState);
+  return toStateValue(form.read(untyped) as ModelState);
 }
 
 const form = new StoredForm((name) => {

@@ -4,9 +4,9 @@ import { isObject } from '../../language/expected.ts';
 import { exactForm, type Json } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising, Rising } from '../../language/values/rising.ts';
-import { unescapedName } from '../../language/values/shape.ts';
-import { value as comparable, ownFieldsOf } from '../../language/values/value.ts';
-import { withParts } from '../../language/values/with-parts.ts';
+import { unescapeFieldName } from '../../language/values/shape.ts';
+import { value as comparable, ownFieldCount } from '../../language/values/value.ts';
+import { mapParts } from '../../language/values/with-parts.ts';
 
 type AnyRecord = Record<{ [field: string]: unknown }>;
 
@@ -71,14 +71,14 @@ export class StoredForm {
     if (tag === '#undefined') return undefined;
     if (tag === '#number') return Number(content);
     if (tag === '#bigint') return BigInt(String(content));
-    if (tag.startsWith('#') && unescapedName(tag) === tag)
+    if (tag.startsWith('#') && unescapeFieldName(tag) === tag)
       throw new ModelError(`${JSON.stringify(form)} cannot be read.`);
     return this.#fields(form);
   };
 
   readonly #fields = (form: object) =>
     Object.fromEntries(
-      Object.entries(form).map(([name, one]) => [unescapedName(name), this.read(one)]),
+      Object.entries(form).map(([name, one]) => [unescapeFieldName(name), this.read(one)]),
     );
 
   #named(name: string): AnyRecord | undefined {
@@ -120,14 +120,14 @@ const unknownType = (name: string): ModelError =>
 
 /** Whether a value is a Record with a declared type, as opposed to one that `value` created. */
 export const isTyped = (value: object): value is AnyRecord =>
-  Record.isRecord(value) && ownFieldsOf(value) === 0;
+  Record.isRecord(value) && ownFieldCount(value) === 0;
 
 /** Visits every object in a value, starting with the value itself. */
 export function eachPart(value: unknown, visit: (part: object) => void): void {
   if (!isObject(value)) return;
   visit(value);
   if (value instanceof ProcessId || isRising(value)) return;
-  withParts(value, (part) => {
+  mapParts(value, (part) => {
     eachPart(part, visit);
     return part;
   });

@@ -1,4 +1,4 @@
-import { answersInAny } from '../../language/model/rules.ts';
+import { mergeRuleCoverage } from '../../language/model/rules.ts';
 import { joined } from '../diagnostics/evidence.ts';
 import { combineProperties, takenIn } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
@@ -29,7 +29,7 @@ export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
     depth: Math.max(...results.map(({ depth }) => depth)),
     modelRuns: sum(({ modelRuns = 0 }) => modelRuns),
     actions: takenIn(results),
-    rules: answersInAny(results.map(({ rules = {} }) => rules)),
+    rules: mergeRuleCoverage(results.map(({ rules = {} }) => rules)),
     limits: last.limits.map((bound, at) => ({
       ...bound,
       cut: sum(({ limits }) => limits[at]?.cut ?? 0),

@@ -4,8 +4,8 @@ import {
   aFunction,
   aString,
   fields,
-  named,
   optional,
+  recordOf,
   validateArguments,
 } from '../../language/expected.ts';
 import { withHistoryVariable } from '../../language/model/history.ts';
@@ -13,7 +13,7 @@ import type { HistoryVariable, ProtocolInstance } from '../../language/model/ins
 import { aModel } from '../../language/model/model.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
-import type { Past, ProcessStep } from '../../language/property/property.ts';
+import type { ProcessStep, ProcessTrace } from '../../language/property/property.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import {
   type CallEvent,
@@ -98,7 +98,7 @@ const OBSERVED = {
       key: optional(aFunction),
       okIsAnything: optional(aBoolean),
     }),
-    clients: named(optional(fields({ invoked: aFunction, answered: aFunction }))),
+    clients: recordOf(optional(fields({ invoked: aFunction, answered: aFunction }))),
     keep: optional(
       a("'history' or 'monitor'", (value) => value === 'history' || value === 'monitor'),
     ),
@@ -170,7 +170,7 @@ function eventOf(
 }
 
 /** The calls in a run, client by client. */
-export function callsOf(observation: Observation, past: Past): readonly TimedCall[] {
+export function callsOf(observation: Observation, past: ProcessTrace): readonly TimedCall[] {
   const { clients } = observation;
   const starts = clientsIn(observation, past);
   const events = past.steps
@@ -183,5 +183,7 @@ export function callsOf(observation: Observation, past: Past): readonly TimedCal
 }
 
 /** The clients in a run, with their initial states. */
-export const clientsIn = ({ clients }: Observation, { start }: Past): ReturnType<Past['start']> =>
-  Object.keys(clients).flatMap(start);
+export const clientsIn = (
+  { clients }: Observation,
+  { start }: ProcessTrace,
+): ReturnType<ProcessTrace['start']> => Object.keys(clients).flatMap(start);

@@ -1,4 +1,4 @@
-import { stateValue } from '../../language/values/state-value.ts';
+import { toStateValue } from '../../language/values/state-value.ts';
 import { keyOf } from './same.ts';
 
 /** Values with ids from 0 up: equal values have the same id. They are frozen. */
@@ -11,7 +11,7 @@ export class Interned<Value> {
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
     this.#ids.set(key, this.#values.length);
-    return this.#values.push(stateValue(value)) - 1;
+    return this.#values.push(toStateValue(value)) - 1;
   }
 
   get size(): number {

@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { aString, madeBy, validateArguments } from '../../language/expected.ts';
+import { aString, createdWith, validateArguments } from '../../language/expected.ts';
 import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { CallHistory } from './call-history.ts';
@@ -23,7 +23,7 @@ export const linearizable = <Locals, Parameters>(
   return ordered(name, protocol.observation, 'real-time');
 };
 
-const ARGUMENTS = { name: aString, protocol: madeBy('calls', 'observation') };
+const ARGUMENTS = { name: aString, protocol: createdWith('calls', 'observation') };
 
 /**
  * All calls appear to take effect in one order that keeps the order within each client (Lamport, "How to Make a

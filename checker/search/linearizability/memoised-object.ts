@@ -1,6 +1,6 @@
-import { DifferentAnswers, ModelError } from '../../language/errors.ts';
+import { ImpurityError, ModelError } from '../../language/errors.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { type Copier, differentAnswer, Twins } from '../../language/values/twins.ts';
+import { CloneCache, type Cloner, findImpurity } from '../../language/values/twins.ts';
 import { callText } from './call-text.ts';
 import { Interned } from './interned.ts';
 import { keyOf } from './same.ts';
@@ -36,7 +36,7 @@ export class MemoisedObject {
   readonly #object: SomeObject;
   /** Effects by state and operation; null where the operation must wait. */
   readonly #effects: (Effect | null | undefined)[][] = [];
-  readonly #twins = new Twins();
+  readonly #twins = new CloneCache();
   #runs = 0;
 
   constructor(object: SomeObject) {
@@ -76,16 +76,16 @@ export class MemoisedObject {
   #run(state: number, operation: Operation): Effect | null {
     const { client, call } = operation;
     const before = this.states.valueOf(state);
-    const run = ({ copyOf }: Pick<Copier, 'copyOf'> = { copyOf: (value) => value }) =>
+    const run = ({ copyOf }: Pick<Cloner, 'copyOf'> = { copyOf: (value) => value }) =>
       this.#object.apply(copyOf(before), copyOf(call), client);
     const result = run();
     const runs = this.#runs++;
     const isTested = runs < ALWAYS_TESTED || runs % SAMPLED === 0;
-    const different = isTested ? differentAnswer(result, runs, keyOf, run, this.#twins) : undefined;
+    const different = isTested ? findImpurity(result, runs, keyOf, run, this.#twins) : undefined;
     if (different !== undefined) {
       const { another, impurity } = different;
       const input = `${this.#object.name} ${keyOf(before)}, ${keyOf(call)} by ${client}`;
-      throw new DifferentAnswers(input, keyOf(result), keyOf(another), impurity);
+      throw new ImpurityError(input, keyOf(result), keyOf(another), impurity);
     }
     if (result === undefined) return null;
     const [next, answer] = result;

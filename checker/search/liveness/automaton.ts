@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { type Formula, formulaText, predicatesIn } from '../../language/property/formula.ts';
+import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
 import {
   joined,
   type Literal,
@@ -69,7 +69,7 @@ const NOTHING: Draft = {
 export function* automatonOf(formula: Formula, name: string): Generator<void, Automaton, void> {
   const predicates = predicatesIn(formula);
   const names: Names = {
-    keyOf: (one) => formulaText(one, (predicate) => `${predicates.indexOf(predicate)}`),
+    keyOf: (one) => formatFormula(one, (predicate) => `${predicates.indexOf(predicate)}`),
     literal: ({ predicate, wanted }) => ({ predicate: predicates.indexOf(predicate), wanted }),
   };
   const numbers = new Map<string, number>();

@@ -1,4 +1,4 @@
-import { type Formula, negated } from '../../language/property/formula.ts';
+import { type Formula, negate } from '../../language/property/formula.ts';
 import { type Automaton, automatonOf } from './automaton.ts';
 import { type Decision, type Lasso, nearestLasso } from './decide.ts';
 import { fairComponents } from './fair-components.ts';
@@ -19,7 +19,7 @@ export function* decideFormula(
   formula: Formula,
   letters: Letters,
 ): Generator<void, Decision, void> {
-  const automaton = yield* automatonOf(negated(formula), name);
+  const automaton = yield* automatonOf(negate(formula), name);
   const product = yield* productOf(graph, fairness, automaton, letters);
   const lasso = acceptedLasso(product);
   if (lasso !== undefined) return { verdict: 'violated', lasso };

@@ -1,7 +1,7 @@
 import { type Fairness, type FairTerm, termName } from '../../language/property/fairness.ts';
-import type { Formula, OverState, OverStates } from '../../language/property/formula.ts';
+import type { Formula, StateAtom, StepAtom } from '../../language/property/formula.ts';
 import type { Refinement } from '../../language/property/property.ts';
-import { textOf } from '../../language/values/canonical.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
 import { abstractForm, type MappingInput, possibleSteps } from '../semantics/abstract-step.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import { transitionOf } from '../semantics/plain-system.ts';
@@ -48,23 +48,23 @@ function fairTo(
 ): Formula {
   /** The abstract states to which the class leads from the one that a state is mapped to. */
   const targets = (state: MappingInput): readonly string[] => {
-    const here = textOf(abstractForm(refinement, state));
+    const here = stringifyForm(abstractForm(refinement, state));
     return possibleSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
-      .map(({ leadsTo }) => textOf(leadsTo))
+      .map(({ leadsTo }) => stringifyForm(leadsTo))
       .filter((target) => target !== here);
   };
-  const isPossible: OverState = {
+  const isPossible: StateAtom = {
     over: 'state',
     name: `${name} is possible`,
     holds: (view, world) => targets({ view, world }).length > 0,
   };
-  const happens: OverStates = {
+  const happens: StepAtom = {
     over: 'states',
     name,
     holds: (before, after, worldBefore, worldAfter) =>
       targets({ view: before, world: worldBefore }).includes(
-        textOf(abstractForm(refinement, { view: after, world: worldAfter })),
+        stringifyForm(abstractForm(refinement, { view: after, world: worldAfter })),
       ),
   };
   const [outer, inner] =

@@ -8,15 +8,19 @@ import {
 } from '../../language/expected.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
-import { type ParameterValue, parameterOf, readValue } from '../../language/model/parameters.ts';
+import {
+  type ParameterValue,
+  parameterOf,
+  parseParameter,
+} from '../../language/model/parameters.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Fairness } from '../../language/property/fairness.ts';
 import {
+  FAIRNESS_OPTION,
   fairnessOf,
-  type PropertyAt,
+  type ParameterisedProperty,
   type Refinement,
-  SOME_FAIRNESS,
 } from '../../language/property/property.ts';
 import { refuseUnknownTerms } from '../semantics/fairness-class.ts';
 import { keptFairness } from './kept-fairness.ts';
@@ -47,7 +51,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   name: string,
   abstract: System<State, AbstractParameters>,
   definition: RefinementDefinition<S, Parameters, State, AbstractParameters>,
-): PropertyAt<S, Parameters> => {
+): ParameterisedProperty<S, Parameters> => {
   validateArguments(`refines ${JSON.stringify(name)}`, REFINEMENT, { name, abstract, definition });
   const { parameters, map, keeps, fairness } = definition;
   const refinementAt = (values: Parameters): Refinement => ({
@@ -56,7 +60,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
     // A spec only accepts properties of its own model, so the types of the map's arguments can be erased.
     map: map as Refinement['map'],
   });
-  const steps: PropertyAt<S, Parameters> = {
+  const steps: ParameterisedProperty<S, Parameters> = {
     kind: 'refinement',
     name,
     at: (values) => ({ kind: 'refinement', name, predicate: refinementAt(values) }),
@@ -96,8 +100,8 @@ const REFINEMENT = {
   definition: fields({
     map: aFunction,
     parameters: optional(aFunction),
-    keeps: SOME_FAIRNESS,
-    fairness: SOME_FAIRNESS,
+    keeps: FAIRNESS_OPTION,
+    fairness: FAIRNESS_OPTION,
   }),
 };
 
@@ -110,7 +114,7 @@ function instanceOf<State, Parameters>(
   const chosen: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(given));
   const values = Object.entries(parameters).map(([name, declaration]) => {
     const parameter = parameterOf(declaration);
-    return [name, readValue(name, parameter, chosen.get(name) ?? parameter.default)] as const;
+    return [name, parseParameter(name, parameter, chosen.get(name) ?? parameter.default)] as const;
   });
   return instantiate(Object.fromEntries(values));
 }

@@ -1,6 +1,6 @@
 import type { Refinement } from '../../language/property/property.ts';
-import { textOf } from '../../language/values/canonical.ts';
-import { allOf, readable } from '../../language/values/readable.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
+import { formatForm, joinNames } from '../../language/values/readable.ts';
 import { alternativesIn, formOfSystemState, transitionOf } from './plain-system.ts';
 import type { StateForm, Transition } from './transition.ts';
 import { briefDescriptionOf } from './transition-text.ts';
@@ -38,8 +38,10 @@ export function abstractStep(
 ): AbstractStep {
   const from = abstractForm(refinement, before);
   const to = abstractForm(refinement, after);
-  if (textOf(from) === textOf(to)) return 'stutters';
-  const taken = possibleSteps(refinement, before).find((one) => textOf(one.leadsTo) === textOf(to));
+  if (stringifyForm(from) === stringifyForm(to)) return 'stutters';
+  const taken = possibleSteps(refinement, before).find(
+    (one) => stringifyForm(one.leadsTo) === stringifyForm(to),
+  );
   return {
     ...(taken === undefined ? {} : { transition: taken.transition }),
     changed: changedSlots(from, to),
@@ -51,7 +53,7 @@ export const changedSlots = (before: StateForm, after: StateForm): StateForm =>
   Object.fromEntries(
     Object.entries(after).filter(([slot, form]) => {
       const old = before[slot];
-      return old === undefined || textOf(old) !== textOf(form);
+      return old === undefined || stringifyForm(old) !== stringifyForm(form);
     }),
   );
 
@@ -60,8 +62,8 @@ export function startReason(refinement: Refinement, state: MappingInput): string
   const { name, initial } = refinement.abstract;
   const form = abstractForm(refinement, state);
   const starts = initial.map(formOfSystemState);
-  if (starts.some((start) => textOf(start) === textOf(form))) return undefined;
-  return `${name} does not start in ${readable(form)}, but in ${listed(starts.map(readable))}`;
+  if (starts.some((start) => stringifyForm(start) === stringifyForm(form))) return undefined;
+  return `${name} does not start in ${formatForm(form)}, but in ${listed(starts.map(formatForm))}`;
 }
 
 /** Why the abstract system cannot take a step; undefined if it can. */
@@ -73,7 +75,7 @@ export function stepReason(
   const step = abstractStep(refinement, before, after);
   if (step === 'stutters' || step.transition !== undefined) return undefined;
   const { name } = refinement.abstract;
-  const [from, to] = [before, after].map((one) => readable(abstractForm(refinement, one)));
+  const [from, to] = [before, after].map((one) => formatForm(abstractForm(refinement, one)));
   const actions = possibleSteps(refinement, before).map(({ transition }) =>
     briefDescriptionOf(transition),
   );
@@ -98,4 +100,4 @@ export const possibleSteps = (
 };
 
 const listed = (texts: readonly string[]): string =>
-  allOf([...new Set(texts)], 'disjunction', MOST_NAMED);
+  joinNames([...new Set(texts)], 'disjunction', MOST_NAMED);

@@ -1,7 +1,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { textOf } from '../../language/values/canonical.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { readable } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { type Moment, reasonOf } from './judge.ts';
 import { brokenBound, transitionSystemOf } from './system-of.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';
@@ -100,10 +100,10 @@ export function answersIn(
       // Words of an action may tell values, whose fields have another order after another start.
       const isTold = transition.kind === 'action' && transition.words !== undefined;
       const question = isTold ? transition.action : descriptionOf(transition);
-      note(question, textOf(form), () => readable(form));
+      note(question, stringifyForm(form), () => formatForm(form));
     }
   } catch (error) {
     note('an exception', String(error), () => String(error));
   }
-  return { state: () => readable(system.form(state)), answers, successors };
+  return { state: () => formatForm(system.form(state)), answers, successors };
 }

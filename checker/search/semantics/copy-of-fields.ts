@@ -1,13 +1,13 @@
 import { isOrdered, Map } from 'immutable';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import type { Copier } from '../../language/values/twins.ts';
+import type { Cloner } from '../../language/values/twins.ts';
 
 /**
  * A copy of the state of a plain system, or of a history. Its maps from processes keep their order as long as that is the initial one,
  * which a function may rely on.
  */
-export function copyOfFields(value: unknown, initial: unknown, copier: Copier): unknown {
+export function copyOfFields(value: unknown, initial: unknown, copier: Cloner): unknown {
   if (typeof value !== 'object' || value === null || !isPlain(value))
     return copyOfField(value, initial, copier);
   const entries = Object.entries(value).map(([name, item]) => [
@@ -17,7 +17,7 @@ export function copyOfFields(value: unknown, initial: unknown, copier: Copier): 
   return Object.fromEntries(entries);
 }
 
-const copyOfField = (value: unknown, initial: unknown, copier: Copier): unknown =>
+const copyOfField = (value: unknown, initial: unknown, copier: Cloner): unknown =>
   isFamily(value) && isFamily(initial) && value.keySeq().equals(initial.keySeq())
     ? copier.oneOf(value, () =>
         Map(value.toArray().map(([key, item]) => [key, copier.copyOf(item)])),

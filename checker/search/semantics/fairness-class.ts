@@ -7,8 +7,8 @@ import type { Fairness, FairTerm, Term } from '../../language/property/fairness.
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { canonicalForm, type Json, textOf } from '../../language/values/canonical.ts';
-import { readable } from '../../language/values/readable.ts';
+import { canonicalForm, type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { actionNames } from './action-names.ts';
 import { isFault } from './system-of.ts';
 import type { Transition } from './transition.ts';
@@ -48,7 +48,7 @@ export class FairTerms {
     if ('oneOf' in meaning || 'anyStep' in meaning) return WHOLE;
     if (transition.kind === 'action') {
       const { member } = transition;
-      return member === undefined ? WHOLE : { key: textOf(member), who: readable(member) };
+      return member === undefined ? WHOLE : { key: stringifyForm(member), who: formatForm(member) };
     }
     // Transitions of all processes at once are one class.
     if (!('process' in transition)) return WHOLE;
@@ -56,7 +56,7 @@ export class FairTerms {
     if ('role' in meaning || !('message' in transition)) return { key: process, who: process };
     const { from, message } = transition;
     return {
-      key: textOf([process, from, message]),
+      key: stringifyForm([process, from, message]),
       who: `${messageText(message)} from ${from} to ${process}`,
       isOfMessage: true,
     };
@@ -87,10 +87,14 @@ export class FairTerms {
   /** Whether `of` is the member of an action, or its process or the role of this. */
   #isOf(transition: Transition, of: Json): boolean {
     if (transition.kind === 'action')
-      return transition.member !== undefined && textOf(transition.member) === textOf(of);
+      return (
+        transition.member !== undefined && stringifyForm(transition.member) === stringifyForm(of)
+      );
     if (transition.kind !== 'act') return false;
     const { process } = transition;
-    return of === this.#roles.get(process) || textOf(of) === textOf({ '#id': process });
+    return (
+      of === this.#roles.get(process) || stringifyForm(of) === stringifyForm({ '#id': process })
+    );
   }
 }
 
@@ -150,7 +154,7 @@ export function refuseUnknownTerms(
       among('action', action, names) ??
       (of === undefined
         ? undefined
-        : among(`subject of action ${action}`, readable(of), subjects.map(readable)))
+        : among(`subject of action ${action}`, formatForm(of), subjects.map(formatForm)))
     );
   };
   for (const { name, fairness = [] } of properties) {

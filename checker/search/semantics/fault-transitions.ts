@@ -2,10 +2,10 @@ import { isImmutable, Record, Seq } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import { type Message, Step } from '../../language/model/effects.ts';
 import type { Durable } from '../../language/model/role.ts';
-import type { Overruled } from '../../language/model/rules.ts';
+import type { OverriddenCall } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { isAmong } from '../../language/spec/faults.ts';
-import { firstOfEach } from '../../language/values/by-text.ts';
+import { uniqueBy } from '../../language/values/by-text.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { inboxOf, isFull, isOverConnection } from './inbox.ts';
 import { aboutMessage, distinct } from './process-transitions.ts';
@@ -91,7 +91,7 @@ const withoutConnections = (
 });
 
 /** The fields that a crash changed although the unchanged model keeps them, with both values. */
-const forgottenBy = ({ own, process, protocol }: Turn, next: unknown): readonly Overruled[] =>
+const forgottenBy = ({ own, process, protocol }: Turn, next: unknown): readonly OverriddenCall[] =>
   (protocol.forgets?.[process.roleName] ?? []).flatMap((rule) => {
     const [answer, replacement] = [fieldOf(own.local, rule), fieldOf(next, rule)];
     return canonicalKey(answer) === canonicalKey(replacement)
@@ -200,7 +200,7 @@ export function lies(turn: Turn): Successors {
 function alphabetOf({ protocol }: Turn, liar: number): readonly Message[] {
   const alphabet =
     protocol.processes[liar]?.role.alphabet?.(contextOf(protocol, liar, NO_TIME)) ?? [];
-  return firstOfEach(alphabet, canonicalKey);
+  return uniqueBy(alphabet, canonicalKey);
 }
 
 /** Whether a process is neither down nor Byzantine. */

@@ -1,13 +1,13 @@
 import type { Subject } from '../../language/model/subject.ts';
 import { Because, because } from '../../language/property/because.ts';
-import type { OverStates } from '../../language/property/formula.ts';
+import type { StepAtom } from '../../language/property/formula.ts';
 import type {
   EachPair,
   EachProcess,
   EachStep,
-  Past,
   Predicate,
   ProcessStep,
+  ProcessTrace,
   Property,
   Refinement,
   Verdict,
@@ -31,7 +31,7 @@ export interface Moment {
   /** Only if the step changed the local state of a process. */
   readonly step?: ProcessStep | undefined;
   /** The whole run, where it is known. */
-  readonly past?: Past;
+  readonly past?: ProcessTrace;
 }
 
 /** Why a predicate does not hold, naming the processes; undefined if it does. */
@@ -165,7 +165,7 @@ function casesOfRefinement(
 const explained = (
   verdict: Verdict,
   { explain }: Extract<Predicate, { readonly over: 'state' }>,
-  past: Past | undefined,
+  past: ProcessTrace | undefined,
 ): Verdict =>
   verdict === false && explain !== undefined && past !== undefined
     ? new Because(explain(past))
@@ -225,7 +225,7 @@ function caseOfStep(
 }
 
 /** What a predicate reads of the states before and after a step: `served 3, then served 2`. */
-function stepRead(holds: OverStates['holds'], before: StateView, after: StateView): string {
+function stepRead(holds: StepAtom['holds'], before: StateView, after: StateView): string {
   const from = partsRead(before, (view, world) => holds(view, after.view, world, after.world));
   const to = partsRead(after, (view, world) => holds(before.view, view, before.world, world));
   return `${from.join(', ')}, then ${to.join(', ')}`;

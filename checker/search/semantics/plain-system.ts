@@ -1,11 +1,11 @@
-import { inWords, ModelError, named } from '../../language/errors.ts';
-import { alternativesAmong } from '../../language/model/effects.ts';
-import type { Choice, SystemAction, SystemInstance } from '../../language/model/instance.ts';
-import { type Overruled, withOverruled } from '../../language/model/rules.ts';
+import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
+import { toAlternatives } from '../../language/model/effects.ts';
+import type { MemberChanges, SystemAction, SystemInstance } from '../../language/model/instance.ts';
+import { collectOverriddenCalls, type OverriddenCall } from '../../language/model/rules.ts';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
-import { readableValue } from '../../language/values/readable.ts';
-import { stateValue } from '../../language/values/state-value.ts';
+import { formatModelValue } from '../../language/values/readable.ts';
+import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { copyOfFields } from './copy-of-fields.ts';
 import type { StateForm, Transition } from './transition.ts';
@@ -14,7 +14,7 @@ import { descriptionOf } from './transition-text.ts';
 
 /** A plain system as a transition system: each alternative of each action is a transition. */
 export const plainSystem = (system: SystemInstance): TransitionSystem<SystemState> => ({
-  initial: system.initial.map(stateValue),
+  initial: system.initial.map(toStateValue),
   successors: (state) => successorsOf(system, state),
   key: canonicalKey,
   view: (state) => ({
@@ -27,7 +27,7 @@ export const plainSystem = (system: SystemInstance): TransitionSystem<SystemStat
   form: formOfSystemState,
   // A copy of a plain object is one with the same fields.
   copy: (state, copier) =>
-    stateValue(copyOfFields(state, system.initial[0], copier) as SystemState),
+    toStateValue(copyOfFields(state, system.initial[0], copier) as SystemState),
 });
 
 /** Each alternative gives the fields that change; the others stay. */
@@ -42,7 +42,7 @@ export const successorsOf = (
         ...(choice !== undefined && { choice }),
         ...(words !== undefined && { words }),
       },
-      target: stateValue({ ...state, ...changes }),
+      target: toStateValue({ ...state, ...changes }),
       written: changes,
       ...(reads !== undefined && { reads }),
       ...(overruled.length > 0 && { overruled }),
@@ -59,7 +59,7 @@ interface Alternative {
   readonly choice: Json | undefined;
   readonly words: string | undefined;
   readonly reads: string | undefined;
-  readonly overruled: readonly Overruled[];
+  readonly overruled: readonly OverriddenCall[];
 }
 
 function alternativesOf(
@@ -70,11 +70,11 @@ function alternativesOf(
   checkDeadline();
   // The parameter type of an action is the state type of its own system.
   const own = state as never;
-  const [choices, overruled] = named(
+  const [choices, overruled] = callNamed(
     () => descriptionOf(transitionOf(action)),
     () =>
-      withOverruled(
-        (): readonly Choice[] =>
+      collectOverriddenCalls(
+        (): readonly MemberChanges[] =>
           action.choices?.(own) ?? [{ member: undefined, changes: action.act(own) }],
       ),
   );
@@ -95,10 +95,10 @@ function alternativesOf(
  * @throws ModelError if it returned anything else
  */
 export function alternativesIn(place: string, changes: unknown): readonly object[] {
-  const all = alternativesAmong(changes);
+  const all = toAlternatives(changes);
   if (all.every(isChange)) return all;
   throw new ModelError(
-    `${place} returned ${inWords(all.find((one) => !isChange(one)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
+    `${place} returned ${describeValue(all.find((one) => !isChange(one)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
   );
 }
 
@@ -109,7 +109,7 @@ const isChange = (value: unknown): value is object =>
 /** An action in messages: `door: action "open" for {lamp 1}`. In async code, an action that is named after its member is a task. */
 export function placeOf(system: string, { name, member, checksItself }: SystemAction): string {
   if (checksItself && name === member) return `${system}: task "${name}"`;
-  return `${system}: action "${name}"${member === undefined ? '' : ` for ${readableValue(member)}`}`;
+  return `${system}: action "${name}"${member === undefined ? '' : ` for ${formatModelValue(member)}`}`;
 }
 
 export const transitionOf = ({

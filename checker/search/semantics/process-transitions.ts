@@ -1,5 +1,5 @@
 import type { Envelope } from '../../language/model/subject.ts';
-import { firstOfEach } from '../../language/values/by-text.ts';
+import { uniqueBy } from '../../language/values/by-text.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { formOfMessage, isLinkCut, type ProtocolState } from './protocol-state.ts';
 import type { Transition } from './transition.ts';
@@ -69,7 +69,7 @@ export function deliverable({ own, environment, state }: Turn): readonly Envelop
 
 /** The oldest of each set of equal messages. */
 export const distinct = (inbox: readonly Envelope[]): readonly Envelope[] =>
-  firstOfEach(inbox, ({ from, message }) => canonicalKey([from, message]));
+  uniqueBy(inbox, ({ from, message }) => canonicalKey([from, message]));
 
 /** A transition that is about a message in flight. */
 export const aboutMessage = (

@@ -1,12 +1,16 @@
 import { List, Map } from 'immutable';
-import { inWords, ModelError } from '../../language/errors.ts';
+import { describeValue, ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { ticksOf } from '../../language/model/found-by-name.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
-import { type Environment, type FaultBudget, shownCounts } from '../../language/spec/faults.ts';
+import {
+  type Environment,
+  type FaultBudget,
+  reportedFaultCounts,
+} from '../../language/spec/faults.ts';
 import { sortedBy } from '../../language/values/by-text.ts';
-import { canonicalForm, type Json, textOf } from '../../language/values/canonical.ts';
+import { canonicalForm, type Json, stringifyForm } from '../../language/values/canonical.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { Rising } from '../../language/values/rising.ts';
 import type { Listener, StateView } from './state-view.ts';
@@ -56,7 +60,7 @@ export function numberOfProcess(processes: ProtocolInstance['processes'], asked:
   const number = processes.findIndex(({ id }) => id === asked);
   if (number >= 0 || asked === null || asked === undefined) return number;
   throw new ModelError(
-    `isUp, isCut, remaining or a similar function was called with ${inWords(asked)}, which is not a process of this protocol. Pass a process id, such as a key of a role's map.`,
+    `isUp, isCut, remaining or a similar function was called with ${describeValue(asked)}, which is not a process of this protocol. Pass a process id, such as a key of a role's map.`,
   );
 }
 
@@ -111,9 +115,9 @@ export function formOfProtocolState(
   const { partition } = state;
   return {
     ...Object.fromEntries(locals),
-    network: sortedBy(textOf, network),
+    network: sortedBy(stringifyForm, network),
     // A record of numbers is JSON, but TypeScript does not see it of an interface with optional members.
-    faults: shownCounts(state.faults, budget) as Json,
+    faults: reportedFaultCounts(state.faults, budget) as Json,
     ...(budget.partition > 0 && {
       partition: partition && { away: partition.away, links: partition.links },
     }),

@@ -2,8 +2,8 @@ import type { Step } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Environment, FAULTS, NO_FAULTS } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { stateValue } from '../../language/values/state-value.ts';
-import type { Copier } from '../../language/values/twins.ts';
+import { toStateValue } from '../../language/values/state-value.ts';
+import type { Cloner } from '../../language/values/twins.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { copyOfFields } from './copy-of-fields.ts';
 import { clockTicks, partitions, ticks } from './environment-transitions.ts';
@@ -44,22 +44,22 @@ export function protocolSystem(
   environment: Environment,
 ): TransitionSystem<ProtocolState> {
   const initial = startsOfAll(protocol).map((starts) =>
-    stateValue(initialState(protocol, environment, starts)),
+    toStateValue(initialState(protocol, environment, starts)),
   );
   return {
     initial,
     successors(state) {
-      // `stateValue` freezes values: functions of the model cannot change them, and their keys are cached.
+      // `toStateValue` freezes values: functions of the model cannot change them, and their keys are cached.
       const successors = successorsOf(protocol, environment, state);
       return successors.map((one) => {
         checkDeadline();
-        return { ...one, target: stateValue(counted(one, environment)) };
+        return { ...one, target: toStateValue(counted(one, environment)) };
       });
     },
     key: canonicalKey,
     view: (state) => viewOfProtocolState(protocol, state),
     form: (state) => formOfProtocolState(protocol, environment, state),
-    copy: (state, copier) => stateValue(copyOfState(state, initial[0]?.history, copier)),
+    copy: (state, copier) => toStateValue(copyOfState(state, initial[0]?.history, copier)),
   };
 }
 
@@ -74,7 +74,7 @@ function counted(
 }
 
 /** Each message in flight stays an object of its own, also among equal ones. */
-const copyOfState = (state: ProtocolState, history: unknown, copier: Copier): ProtocolState => ({
+const copyOfState = (state: ProtocolState, history: unknown, copier: Cloner): ProtocolState => ({
   faults: copier.copyOf(state.faults),
   partition: copier.copyOf(state.partition),
   processes: state.processes.map((one) => ({

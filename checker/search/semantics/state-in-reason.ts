@@ -1,9 +1,9 @@
 import { Map as ImmutableMap, List, Record } from 'immutable';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { readable } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { isObject } from '../../language/values/shape.ts';
-import { shortened } from '../../language/values/shortened.ts';
+import { formatAbbreviated } from '../../language/values/shortened.ts';
 import type { StateView } from './state-view.ts';
 
 /** The most characters of all parts together, before they are shortened. */
@@ -88,11 +88,11 @@ export function partsRead(
     name,
     form: onlyRead(canonicalForm(value), read),
   }));
-  const whole = forms.map(({ name, form }) => `${name} ${readable(form)}`);
+  const whole = forms.map(({ name, form }) => `${name} ${formatForm(form)}`);
   if (whole.join(', ').length <= LONGEST) return whole;
   const room = Math.max(LEAST, LONGEST / forms.length);
   return Array.from(
-    List(forms).groupBy(({ form }) => shortened(form, room)),
+    List(forms).groupBy(({ form }) => formatAbbreviated(form, room)),
     ([text, all]) => `${all.map(({ name }) => name).join(', ')} ${text}`,
   );
 }

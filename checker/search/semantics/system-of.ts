@@ -1,8 +1,8 @@
-import { ModelError, named, UsageError } from '../../language/errors.ts';
+import { callNamed, ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration, Limit } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { readable } from '../../language/values/readable.ts';
-import { spansIn } from '../../language/values/risen.ts';
+import { formatForm } from '../../language/values/readable.ts';
+import { risingSpans } from '../../language/values/risen.ts';
 import { plainSystem } from './plain-system.ts';
 import { protocolSystem } from './protocol-system.ts';
 import type { StateView } from './state-view.ts';
@@ -32,7 +32,7 @@ export function refuseInitialBeyond(configuration: Configuration): void {
     if (bound === undefined) continue;
     const { name, limit } = bound;
     throw new ModelError(
-      `${configuration.spec}: an initial state exceeds the bound ${name}=${limit}: ${readable(system.form(state))}. Raise the bound with --set ${name}=…, or change the initial state.`,
+      `${configuration.spec}: an initial state exceeds the bound ${name}=${limit}: ${formatForm(system.form(state))}. Raise the bound with --set ${name}=…, or change the initial state.`,
     );
   }
 }
@@ -46,7 +46,7 @@ export const brokenBound = (
   (['each', 'in-flight', 'state', 'spread'] as const)
     .flatMap((over) => bounds.filter(({ measure }) => measure.over === over))
     .find((bound) =>
-      named(
+      callNamed(
         () => `${spec}: bound "${bound.name}"`,
         () => isBeyond(bound, state, view),
       ),
@@ -61,7 +61,7 @@ function isBeyond({ limit, measure }: Limit, state: ModelState, view: StateView)
     case 'state':
       return measure.of(view.view, view.world) > limit;
     case 'spread': {
-      const span = spansIn(state).get(measure.family);
+      const span = risingSpans(state).get(measure.family);
       return span !== undefined && span.greatest - (measure.fromFirst ? 0 : span.least) > limit;
     }
   }

@@ -1,7 +1,7 @@
-import type { Overruled } from '../../language/model/rules.ts';
+import type { OverriddenCall } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import type { ProcessStep } from '../../language/property/property.ts';
-import type { Copier } from '../../language/values/twins.ts';
+import type { Cloner } from '../../language/values/twins.ts';
 import type { ProtocolState } from './protocol-state.ts';
 import type { StateView } from './state-view.ts';
 import type { StateForm, Transition } from './transition.ts';
@@ -21,7 +21,7 @@ export interface TransitionSystem<State = ModelState> {
   /** The state as traces write it. */
   form(state: State): StateForm;
   /** An equal state made of copies. */
-  copy(state: State, copier: Copier): State;
+  copy(state: State, copier: Cloner): State;
 }
 
 /** A transition and the state that it leads to. */
@@ -41,7 +41,7 @@ export interface Successor<State = ModelState> {
   /** What the model says that it chose among several steps. */
   readonly choice?: unknown;
   /** The rules that a variant replaces, if the original would have given another answer. */
-  readonly overruled?: readonly Overruled[];
+  readonly overruled?: readonly OverriddenCall[];
 }
 
 /** The state of a plain system: its fields. */

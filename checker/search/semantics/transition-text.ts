@@ -1,20 +1,20 @@
 import { FAULTS } from '../../language/spec/faults.ts';
-import { textOf } from '../../language/values/canonical.ts';
-import { readable, readableFields } from '../../language/values/readable.ts';
+import { stringifyForm } from '../../language/values/canonical.ts';
+import { formatForm, formatRecordFields } from '../../language/values/readable.ts';
 import type { Cut, MessageForm, Transition } from './transition.ts';
 
 /** Equal for equal transitions, whatever the order of their fields. */
 export function textOfTransition(transition: Transition): string {
-  if (transition.kind !== 'action') return textOf({ ...transition });
+  if (transition.kind !== 'action') return stringifyForm({ ...transition });
   const { choice: _, words: __, ...rest } = transition;
-  return textOf(rest);
+  return stringifyForm(rest);
 }
 
 /** A transition in a line: `server-1: receives vote {term 1} from server-2`. */
 export function descriptionOf(transition: Transition): string {
   // Words of an action do not name its member, such as the process that runs some code.
   const isTold = transition.kind === 'action' && transition.words !== undefined;
-  const where = isTold ? readable(transition.member ?? '') : laneOf(transition);
+  const where = isTold ? formatForm(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';
   return `${where === undefined ? '' : `${where}: `}${eventText(transition)}${from}`;
 }
@@ -98,7 +98,7 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
     case 'action': {
       const { action, member, choice = member, words } = transition;
       if (words !== undefined) return words;
-      return choice === undefined ? action : `${action} ${readable(choice)}`;
+      return choice === undefined ? action : `${action} ${formatForm(choice)}`;
     }
   }
 }
@@ -122,5 +122,5 @@ export const messageText = (message: MessageForm, fields = fieldsText(message)):
 
 /** The fields of a message besides its kind: `term 1, granted true`. */
 export function fieldsText({ kind: _, ...fields }: MessageForm): string {
-  return readableFields(fields);
+  return formatRecordFields(fields);
 }

@@ -1,15 +1,20 @@
-import { inWords, ModelError, named } from '../../language/errors.ts';
-import { alternativesAmong, Step } from '../../language/model/effects.ts';
+import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
+import { Step, toAlternatives } from '../../language/model/effects.ts';
 import { idsOfRole, ticksOf } from '../../language/model/found-by-name.ts';
-import type { Process, ProtocolInstance, StepKind } from '../../language/model/instance.ts';
-import { type AnyContext, type Context, startsOf, withClock } from '../../language/model/role.ts';
-import { withOverruled } from '../../language/model/rules.ts';
+import type { ProtocolInstance, ProtocolProcess, StepKind } from '../../language/model/instance.ts';
+import {
+  type AnyContext,
+  type Context,
+  initialStepsOf,
+  withClock,
+} from '../../language/model/role.ts';
+import { collectOverriddenCalls } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import type { ProcessStep } from '../../language/property/property.ts';
 import { type Environment, FAULTS } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
-import { stateValue } from '../../language/values/state-value.ts';
+import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { withSent } from './inbox.ts';
 import type { ProcessState, ProtocolState, Timers } from './protocol-state.ts';
@@ -24,7 +29,7 @@ export interface Turn {
   readonly state: ProtocolState;
   /** The number of the process. */
   readonly at: number;
-  readonly process: Process;
+  readonly process: ProtocolProcess;
   /** The state of the process. */
   readonly own: ProcessState;
 }
@@ -59,9 +64,9 @@ export function contextOf(
 /** The initial steps of a process: each local state with its first messages and timers. */
 export function startsOfProcess(protocol: ProtocolInstance, at: number): readonly Step<unknown>[] {
   const { role, roleName } = protocol.processes[at]!;
-  return named(
+  return callNamed(
     () => `${protocol.name}: initial of role ${roleName}`,
-    () => startsOf(role, contextOf(protocol, at, NO_TIME)).map(withStateValues),
+    () => initialStepsOf(role, contextOf(protocol, at, NO_TIME)).map(withStateValues),
   );
 }
 
@@ -91,10 +96,10 @@ export const takeSteps = (
   from: ProtocolState,
   run: () => unknown,
 ): readonly Successor<ProtocolState>[] =>
-  named(
+  callNamed(
     () => descriptionOf(transition),
     () => {
-      const [returned, overruled] = withOverruled(run);
+      const [returned, overruled] = collectOverriddenCalls(run);
       return stepsOf(turn, returned).map((step) => ({
         transition,
         ...takeStep(turn, kind, from, step),
@@ -153,7 +158,7 @@ export function historyAfter(
   step: ProcessStep,
 ): unknown {
   const event = history?.note[step.role]?.(step.before, step.after, step.self, step.kind);
-  return event === undefined ? before : history?.record(before, stateValue(event));
+  return event === undefined ? before : history?.record(before, toStateValue(event));
 }
 
 /** The timers after some were started and stopped. */
@@ -166,7 +171,7 @@ export const afterTimerChanges = (timers: Timers, changes: Step<unknown>['timers
 /** The messages of a step, as they are in flight. */
 export function sentBy(
   { processes }: ProtocolInstance,
-  { id: from }: Process,
+  { id: from }: ProtocolProcess,
   { sends }: Step<unknown>,
 ): readonly Envelope[] {
   const stray = sends.find(({ to }) => !processes.some(({ id }) => id === to));
@@ -180,8 +185,8 @@ export function sentBy(
 /** A step whose local state and messages are frozen state values. */
 const withStateValues = ({ next, sends, timers, choice }: Step<unknown>): Step<unknown> =>
   new Step(
-    stateValue(next),
-    sends.map(({ to, message }) => ({ to, message: stateValue(message) })),
+    toStateValue(next),
+    sends.map(({ to, message }) => ({ to, message: toStateValue(message) })),
     timers,
     choice,
   );
@@ -194,11 +199,11 @@ export function stepsOf(
   { protocol, process }: Pick<Turn, 'protocol' | 'process'>,
   returned: unknown,
 ): readonly Step<unknown>[] {
-  return alternativesAmong(returned).map((step) => {
+  return toAlternatives(returned).map((step) => {
     checkDeadline();
     if (step instanceof Step) return withStateValues(step);
     throw new ModelError(
-      `${protocol.name}: a function of role ${process.roleName} returned ${inWords(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
+      `${protocol.name}: a function of role ${process.roleName} returned ${describeValue(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
     );
   });
 }

@@ -1,5 +1,5 @@
 import { List } from 'immutable';
-import { allOf } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/readable.ts';
 import type { Listener, StateView } from './state-view.ts';
 
 /** What each process waits for in a deadlock: `client-1, client-2: waiting for granted`, `server: down`. */
@@ -13,5 +13,5 @@ function waitOf({ condition, kinds }: Listener): string {
   if (condition !== 'up') return condition;
   return kinds.length === 0
     ? 'nothing left to do'
-    : `waiting for ${allOf(kinds, 'disjunction', Infinity)}`;
+    : `waiting for ${joinNames(kinds, 'disjunction', Infinity)}`;
 }

@@ -1,5 +1,5 @@
-import { varyingIn } from '../../language/values/differences.ts';
-import { shortened } from '../../language/values/shortened.ts';
+import { varyingFields } from '../../language/values/differences.ts';
+import { formatAbbreviated } from '../../language/values/shortened.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
 import { messageText } from '../semantics/transition-text.ts';
 import { journeysOf } from './journeys.ts';
@@ -16,7 +16,9 @@ const VARIED = new WeakMap<TransitionSystem, readonly string[]>();
 export function variedStarts(system: TransitionSystem): readonly string[] {
   const known = VARIED.get(system);
   if (known !== undefined) return known;
-  const varied = varyingIn(system.initial.map(system.form)).filter((slot) => slot !== 'history');
+  const varied = varyingFields(system.initial.map(system.form)).filter(
+    (slot) => slot !== 'history',
+  );
   VARIED.set(system, varied);
   return varied;
 }
@@ -34,7 +36,7 @@ export function beginningsOf(trace: Trace): readonly Beginning[] {
   const texts = common.map((slot) =>
     slot === 'network' && processes.length > 0
       ? inFlight(trace)
-      : `${slot} ${shortened(initial[slot] ?? null, ROOM)}`,
+      : `${slot} ${formatAbbreviated(initial[slot] ?? null, ROOM)}`,
   );
   return [
     ...(texts.length === 0 ? [] : [{ process: undefined, text: texts.join(', ') }]),
@@ -42,7 +44,10 @@ export function beginningsOf(trace: Trace): readonly Beginning[] {
       .filter((name) => starts.includes(name))
       .map((process) => {
         const { local, timers } = processOf(initial[process]);
-        return { process, text: [shortened(local, ROOM), ...timerTexts(timers)].join(', ') };
+        return {
+          process,
+          text: [formatAbbreviated(local, ROOM), ...timerTexts(timers)].join(', '),
+        };
       }),
   ];
 }

@@ -1,6 +1,6 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { isList, isObject, UNSHOWN } from '../../language/values/shape.ts';
+import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
 import { brokenBound } from '../semantics/system-of.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
@@ -96,7 +96,7 @@ function resembles(saved: Json, current: Json | undefined): boolean {
   if (!isObject(current)) return false;
   return Object.entries(saved).every(
     ([name, value]) =>
-      name === UNSHOWN ||
+      name === HIDDEN_FIELD ||
       (name === 'error' && saved['at'] === 'failed') ||
       Object.entries(current).some(
         ([other, now]) => masked(other) === masked(name) && resembles(value, now),

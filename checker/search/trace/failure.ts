@@ -1,4 +1,4 @@
-import { FunctionFailed, named, stackOf } from '../../language/errors.ts';
+import { callNamed, FunctionFailed, stackOf } from '../../language/errors.ts';
 import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { type Predicate, type Property, predicatesOf } from '../../language/property/property.ts';
@@ -50,7 +50,7 @@ function evaluateAll(configuration: Configuration, run: Run): void {
   for (const property of configuration.properties) {
     if (property.kind === 'deadlock-free' && !isDeadlock(successors)) continue;
     const moments = OF_STATES.includes(property.predicate.over) ? [] : steps;
-    named(
+    callNamed(
       () => `property "${property.name}"`,
       () => evaluateCases(property, [{ state, isStart: run.steps.length === 0 }, ...moments]),
     );

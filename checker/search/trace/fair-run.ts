@@ -5,8 +5,8 @@ import {
   termName,
 } from '../../language/property/fairness.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { allOf } from '../../language/values/readable.ts';
-import { spansIn } from '../../language/values/risen.ts';
+import { joinNames } from '../../language/values/readable.ts';
+import { risingSpans } from '../../language/values/risen.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
@@ -62,7 +62,9 @@ export function checkFairness(
       const temporary = new Set(
         enabled.flat().flatMap(({ transition, taken }) => {
           const found = meaning.classOf(term, transition);
-          const hasRisen = [...spansIn(taken?.message).keys()].some((family) => risen.has(family));
+          const hasRisen = [...risingSpans(taken?.message).keys()].some((family) =>
+            risen.has(family),
+          );
           return found?.isOfMessage && hasRisen ? [found.key] : [];
         }),
       );
@@ -104,7 +106,7 @@ function checkTerm(
   const isUnfair = ({ isTaken, isTemporary, enabled }: ClassInCycle) =>
     !isTaken && !isTemporary && (strength === 'strong' || enabled === states);
   const namesOf = (some: readonly ClassInCycle[]) =>
-    allOf(some.map(({ who }) => who).filter((who) => who !== ''));
+    joinNames(some.map(({ who }) => who).filter((who) => who !== ''));
   const unfair = classes.filter(isUnfair);
   if (unfair.length === 0)
     return {

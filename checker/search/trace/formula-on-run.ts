@@ -1,8 +1,8 @@
 import { Because } from '../../language/property/because.ts';
 import {
   type Formula,
-  formulaText,
-  negated,
+  formatFormula,
+  negate,
   predicatesIn,
 } from '../../language/property/formula.ts';
 import { type Case, casesOf } from '../semantics/judge.ts';
@@ -72,7 +72,7 @@ class Reading {
   failure(part: Formula, at: number): string {
     switch (part.is) {
       case 'now':
-        return `${this.#textOf(negated(part))}${this.#detail(part, at)}`;
+        return `${this.#textOf(negate(part))}${this.#detail(part, at)}`;
       case 'every step':
         return `${this.#nameOf(part.predicate)} is ${!part.wanted} for step ${(this.#firstDecisive(part, at) ?? at) + 1}`;
       case 'some step':
@@ -92,7 +92,7 @@ class Reading {
         const last = part.of.at(-1);
         if (last === undefined) return 'an empty disjunction is always false';
         // Of an implication the premise is true, and the conclusion fails.
-        const others = part.of.slice(0, -1).map((one) => this.#textOf(negated(one)));
+        const others = part.of.slice(0, -1).map((one) => this.#textOf(negate(one)));
         const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
         return `${though}${this.failure(last, at)}`;
       }
@@ -149,7 +149,7 @@ class Reading {
   }
 
   #textOf(part: Formula): string {
-    return formulaText(part, (one) => this.#nameOf(one));
+    return formatFormula(part, (one) => this.#nameOf(one));
   }
 
   /** The name of a predicate; `P1`, `P2` and so on, by its place in the formula, if it has none of its own. */

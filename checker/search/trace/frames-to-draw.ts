@@ -1,5 +1,5 @@
 /** The content of the default storyboard: a table with a column for each field that matters, and a row for each key step. */
-import { type Json, textOf } from '../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/system-of.ts';
@@ -47,7 +47,7 @@ export function columnsOf(trace: Trace): readonly Column[] {
 }
 
 const isSame = (one: Json = null, other: Json = null): boolean =>
-  one === other || textOf(one) === textOf(other);
+  one === other || stringifyForm(one) === stringifyForm(other);
 
 /** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
 export const changesIn = (columns: readonly Column[], { number, lane }: Scene): readonly string[] =>

@@ -2,7 +2,11 @@ import type { ModelInstance } from '../../language/model/instance.ts';
 import type { World } from '../../language/model/subject.ts';
 import type { Predicate } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { type Part, partsOf, type Storyboard } from '../../language/spec/storyboard.ts';
+import {
+  type Storyboard,
+  type StoryboardPart,
+  toStoryboardParts,
+} from '../../language/spec/storyboard.ts';
 import { casesOf, type Moment } from '../semantics/judge.ts';
 import { isLong, keySteps } from './key-steps.ts';
 import { type Run, statesOf } from './run.ts';
@@ -74,13 +78,13 @@ function shownAfter(
   // Of a protocol; a plain system has no processes.
   const world = view.world as World<unknown>;
   return Object.fromEntries(
-    processes.flatMap(({ id, roleName }): [string, readonly Part[]][] => {
+    processes.flatMap(({ id, roleName }): [string, readonly StoryboardPart[]][] => {
       const show = shows[roleName];
       const own = view.locals(roleName).find(([one]) => one === id);
       if (show === undefined || own === undefined) return [];
       const condition = !world.isUp(id) ? 'down' : world.isPaused(id) ? 'paused' : undefined;
       const badge = condition === undefined ? [] : [{ badge: condition }];
-      return [[String(id), [...badge, ...partsOf(show(own[1], { self: id, world }))]]];
+      return [[String(id), [...badge, ...toStoryboardParts(show(own[1], { self: id, world }))]]];
     }),
   );
 }

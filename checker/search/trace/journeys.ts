@@ -1,4 +1,4 @@
-import { type Json, textOf } from '../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
 import type { MessageForm } from '../semantics/transition.ts';
 import type { Lost, Trace, TraceStep } from './trace.ts';
@@ -93,7 +93,7 @@ const inFlight = (
       one.lostAt === undefined &&
       one.from === from &&
       one.to === to &&
-      textOf(one.message) === textOf(message),
+      stringifyForm(one.message) === stringifyForm(message),
   );
 
 const begin = (

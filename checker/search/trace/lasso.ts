@@ -1,7 +1,7 @@
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { shifted, spansIn } from '../../language/values/risen.ts';
+import { risingSpans, shiftRising } from '../../language/values/risen.ts';
 import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { checkFairness } from './fair-run.ts';
@@ -44,7 +44,7 @@ export function examineLasso(
   const isStop = loop === run.steps.length;
   const rises = risesBetween(configuration, back, endOf(run));
   const lowered = new Map([...rises].map(([family, by]) => [family, -by]));
-  if (system.key(back) !== system.key(shifted(endOf(run), lowered)))
+  if (system.key(back) !== system.key(shiftRising(endOf(run), lowered)))
     return `the last step does not lead back to the state after step ${loop}`;
   const bound = isStop ? boundAt(configuration, run, back) : undefined;
   if (bound !== undefined)
@@ -88,7 +88,7 @@ function risesBetween(
   after: ModelState,
 ): ReadonlyMap<string, number> {
   if (!rising) return new Map();
-  const [old, now] = [spansIn(before), spansIn(after)];
+  const [old, now] = [risingSpans(before), risingSpans(after)];
   return new Map(
     bounds.flatMap(({ measure }): [string, number][] => {
       if (measure.over !== 'spread') return [];

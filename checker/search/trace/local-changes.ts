@@ -1,4 +1,4 @@
-import { type Json, textOf } from '../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
 
@@ -9,7 +9,7 @@ import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
 export function localChanges(before: Json, after: Json): readonly string[] {
   if (!isObject(before) || !isObject(after)) return differences(before, after);
   const changed = Object.keys(after).filter(
-    (name) => textOf(before[name] ?? null) !== textOf(after[name] ?? null),
+    (name) => stringifyForm(before[name] ?? null) !== stringifyForm(after[name] ?? null),
   );
   const isCleared = (name: string) => isNothing(shapeOf(after[name] ?? null));
   const isOfPhase = (name: string) =>

@@ -1,6 +1,6 @@
 import type { Json } from '../../language/values/canonical.ts';
-import { readable } from '../../language/values/readable.ts';
-import { isObject, isUnshown, type JsonObject, shapeOf } from '../../language/values/shape.ts';
+import { formatForm } from '../../language/values/readable.ts';
+import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
 
@@ -74,7 +74,7 @@ export function ownFields(state: StateForm, member: string, { fields }: Members)
 export const sharedFields = (state: StateForm, { names, fields }: Members): StateForm =>
   Object.fromEntries(
     Object.entries(state).filter(
-      ([field]) => !fields.has(field) && !names.includes(field) && !isUnshown(field),
+      ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
     ),
   );
 
@@ -102,6 +102,6 @@ function partsOf(form: Json): ReadonlyMap<string, Json> {
 }
 
 /** The name of a member, or of the key of its part. */
-export const nameOf = (form: Json): string => (typeof form === 'string' ? form : readable(form));
+export const nameOf = (form: Json): string => (typeof form === 'string' ? form : formatForm(form));
 
 const isId = (form: Json): boolean => isObject(form) && '#id' in form;

@@ -1,5 +1,5 @@
-import { type Json, textOf } from '../../language/values/canonical.ts';
-import { readable } from '../../language/values/readable.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
 
 /** A place where a trace and the model differ, with the value of each. */
@@ -11,13 +11,13 @@ export interface Mismatch {
 
 /** The innermost places where two JSON values differ. */
 export function mismatches(trace: Json, model: Json, place: string): readonly Mismatch[] {
-  if (textOf(trace) === textOf(model)) return [];
+  if (stringifyForm(trace) === stringifyForm(model)) return [];
   if (isObject(trace) && isObject(model)) return inObjects(trace, model, place);
   if (isList(trace) && isList(model) && trace.length === model.length)
     return trace.flatMap((item, index) =>
       mismatches(item, model[index] ?? null, `${place}[${index}]`),
     );
-  return [{ place, trace: readable(trace), model: readable(model) }];
+  return [{ place, trace: formatForm(trace), model: formatForm(model) }];
 }
 
 /** The shortest of some lists, which belongs to the most similar value; undefined if there are none. */
@@ -35,4 +35,4 @@ function inObjects(trace: JsonObject, model: JsonObject, place: string): readonl
 }
 
 const textOrMissing = (form: Json | undefined): string =>
-  form === undefined ? 'missing' : readable(form);
+  form === undefined ? 'missing' : formatForm(form);

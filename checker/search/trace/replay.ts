@@ -2,7 +2,7 @@ import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { type Json, textOf } from '../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { prunedFinding } from '../liveness/pruned-execution.ts';
 import { type Moment, reasonOf } from '../semantics/judge.ts';
 import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
@@ -97,7 +97,7 @@ export function runsOfTrace(
   const all = startsOf(configuration);
   const initial = without(ignored, trace.initial);
   const forms = all.map(({ system, start }) => without(ignored, system.form(start)));
-  const starts = all.filter((_, index) => textOf(forms[index]!) === textOf(initial));
+  const starts = all.filter((_, index) => stringifyForm(forms[index]!) === stringifyForm(initial));
   if (starts.length === 0)
     return differs('start', fewest(forms.map((form) => mismatches(initial, form, 'initial'))));
   const refinement = refinementOf(configuration, trace.property.name);
@@ -105,7 +105,7 @@ export function runsOfTrace(
     const changed = without(ignored, step.changed);
     return trace.outline ? changed : effectOf({ ...step, changed });
   };
-  const textOfStep = (step: TraceStep) => textOf(compared(step));
+  const textOfStep = (step: TraceStep) => stringifyForm(compared(step));
   const texts = trace.steps.map(textOfStep);
   const runs = follow(
     configuration,

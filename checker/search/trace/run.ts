@@ -1,6 +1,6 @@
-import type { Past } from '../../language/property/property.ts';
+import type { ProcessTrace } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { firstOfEach } from '../../language/values/by-text.ts';
+import { uniqueBy } from '../../language/values/by-text.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
@@ -52,7 +52,7 @@ export const statesOf = ({ start, steps }: Run): readonly ModelState[] => [
 export const endOf = ({ start, steps }: Run): ModelState => steps.at(-1)?.target ?? start;
 
 /** A run as predicates with a history see it: the initial local states, and the steps of processes. */
-export const pastOf = ({ system, start, steps }: Run): Past => ({
+export const pastOf = ({ system, start, steps }: Run): ProcessTrace => ({
   start: system.view(start).locals,
   steps: steps.flatMap(({ step }, index) =>
     step === undefined ? [] : [{ ...step, number: index + 1 }],
@@ -116,7 +116,7 @@ export function follow(
     runs = extended(
       fitting.length === 1
         ? fitting
-        : firstOfEach(fitting, ({ run, step }) => run.system.key(step.target)),
+        : uniqueBy(fitting, ({ run, step }) => run.system.key(step.target)),
     );
   }
   return runs;

@@ -1,8 +1,8 @@
 import { List } from 'immutable';
 import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
-import { readable } from '../../language/values/readable.ts';
-import { isUnshown } from '../../language/values/shape.ts';
+import { formatForm } from '../../language/values/readable.ts';
+import { isHiddenField } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { type Journey, journeysOf } from './journeys.ts';
@@ -114,12 +114,12 @@ export function storyOf(trace: Trace): readonly Scene[] {
 /** An action of a process with what it chose in its name: `add b`. */
 const withChoice = ({ transition, choice }: TraceStep): Transition =>
   transition.kind === 'act' && choice !== undefined
-    ? { ...transition, action: `${transition.action} ${readable(choice)}` }
+    ? { ...transition, action: `${transition.action} ${formatForm(choice)}` }
     : transition;
 
 /** What a step chose, unless its name says it. */
 const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
-  transition.kind === 'act' || choice === undefined ? [] : [`chooses ${readable(choice)}`];
+  transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatForm(choice)}`];
 
 /** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
 function idleSteps(
@@ -223,7 +223,7 @@ function changesOfProcess(
 
 function hasSameHiddenFields(one: Json | undefined, other: Json | undefined): boolean {
   const hiddenIn = (form: Json | undefined): Json =>
-    Object.fromEntries(Object.entries(form ?? {}).filter(([name]) => isUnshown(name)));
+    Object.fromEntries(Object.entries(form ?? {}).filter(([name]) => isHiddenField(name)));
   return areEqualForms(hiddenIn(one), hiddenIn(other));
 }
 

@@ -1,5 +1,5 @@
 import { differences } from '../../language/values/differences.ts';
-import { readable } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
 import { type Members, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
@@ -22,7 +22,7 @@ export function systemStep(
   members: Members,
 ): SystemStep {
   const after = { ...before, ...changed };
-  const again = rewritten.map((field) => `${field} stays ${readable(before[field] ?? null)}`);
+  const again = rewritten.map((field) => `${field} stays ${formatForm(before[field] ?? null)}`);
   const lane = memberIn(transition, members);
   if (lane === undefined)
     return { lane, transition, changes: [...differences(before, after), ...again], shared: [] };

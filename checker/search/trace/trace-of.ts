@@ -3,14 +3,14 @@ import type { Envelope, Subject } from '../../language/model/subject.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
 import type { Predicate, Property, Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { firstOfEach } from '../../language/values/by-text.ts';
+import { uniqueBy } from '../../language/values/by-text.ts';
 import {
   areEqualForms,
   canonicalForm,
   formOfAnything,
-  textOf,
+  stringifyForm,
 } from '../../language/values/canonical.ts';
-import { readable } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import { shapeOf } from '../../language/values/shape.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { abstractForm, abstractStep, changedSlots } from '../semantics/abstract-step.ts';
@@ -80,9 +80,9 @@ export function startsOfPaths(
   configuration: Configuration,
   paths: readonly Path[],
 ): readonly Run[] {
-  const wanted = new Set(paths.map(({ initial }) => textOf(initial)));
+  const wanted = new Set(paths.map(({ initial }) => stringifyForm(initial)));
   return startsOf(configuration).filter(({ system, start }) =>
-    wanted.has(textOf(system.form(start))),
+    wanted.has(stringifyForm(system.form(start))),
   );
 }
 
@@ -232,7 +232,8 @@ function writtenAgain(written: object, before: StateForm): readonly string[] {
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
-    const isSame = shapeOf(old).is === 'atom' && textOf(canonicalForm(value)) === textOf(old);
+    const isSame =
+      shapeOf(old).is === 'atom' && stringifyForm(canonicalForm(value)) === stringifyForm(old);
     return isSame && old !== null ? [name] : [];
   });
   return same.length > 1 && fields.length === Object.keys(before).length ? [] : same;
@@ -267,12 +268,12 @@ function overruledForms(all: NonNullable<Successor['overruled']>): readonly Over
       input.every((one) => one !== undefined) &&
       given.every((form) => shapeOf(form).is === 'atom');
     return {
-      rule: isShort ? `${rule}(${given.map(readable).join(', ')})` : rule,
+      rule: isShort ? `${rule}(${given.map(formatForm).join(', ')})` : rule,
       answer: formOfAnything(answer),
       instead: formOfAnything(replacement),
     };
   });
-  return firstOfEach(forms, (form) => textOf(form));
+  return uniqueBy(forms, (form) => stringifyForm(form));
 }
 
 function unconfirmed(
@@ -286,9 +287,9 @@ function unconfirmed(
     choice === undefined || found === undefined
       ? `it is not possible, because ${obstacle}.`
       : `the model now produces a different state than it did during the search.\n${[
-          `  from: ${readable(choice.system.form(choice.steps.at(-2)?.target ?? choice.start))}`,
-          `  found: ${readable(found.state)}`,
-          `  now: ${readable(choice.system.form(endOf(choice)))}`,
+          `  from: ${formatForm(choice.system.form(choice.steps.at(-2)?.target ?? choice.start))}`,
+          `  found: ${formatForm(found.state)}`,
+          `  now: ${formatForm(choice.system.form(endOf(choice)))}`,
         ].join('\n')}`;
   return new ModelError(
     `${spec}: step ${number}${step} of a trace could not be replayed: ${why}\n${IMPURE_OR_BUG}`,

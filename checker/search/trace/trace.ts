@@ -1,7 +1,7 @@
 import type { SourceLocation, StackFrame } from '../../language/findings/source-location.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
-import type { Part } from '../../language/spec/storyboard.ts';
+import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { AbstractStep } from '../semantics/abstract-step.ts';
 import type { MessageForm, StateForm, Transition } from '../semantics/transition.ts';
@@ -64,7 +64,7 @@ export interface Frame {
   /** The milestone that it reaches: `server-1 becomes leader`. */
   readonly text?: string;
   /** The displayed parts of each process. */
-  readonly shows: Readonly<Record<string, readonly Part[]>>;
+  readonly shows: Readonly<Record<string, readonly StoryboardPart[]>>;
 }
 
 /** A run that violates a property or is a witness of one, with all that is needed to replay it. */

@@ -1,6 +1,6 @@
 import { differences } from '../../language/values/differences.ts';
-import { allOf, readable } from '../../language/values/readable.ts';
-import { isObject, isUnshown } from '../../language/values/shape.ts';
+import { formatForm, joinNames } from '../../language/values/readable.ts';
+import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageForm, Transition } from '../semantics/transition.ts';
 import { messageText } from '../semantics/transition-text.ts';
 import { processOf } from './process-form.ts';
@@ -49,7 +49,7 @@ export function fairnessText(trace: Trace): string | undefined {
   for (const { changed } of steps) Object.assign(end, changed);
   const down = processes.filter((name) => processOf(end[name]).condition === 'down');
   const stays =
-    down.length === 0 ? '' : `${allOf(down)} ${down.length === 1 ? 'stays' : 'stay'} down. `;
+    down.length === 0 ? '' : `${joinNames(down)} ${down.length === 1 ? 'stays' : 'stay'} down. `;
   return fairness.length === 0
     ? `${stays}Fairness requires no further step.`
     : `${stays}The execution is fair: ${fairness.join('; ')}.`;
@@ -64,7 +64,7 @@ export function overruledText(
   { rule, answer, instead: replacement }: OverruledForm,
   { kind }: Pick<Transition, 'kind'>,
 ): string {
-  const [old, now] = [answer, replacement].map(readable);
+  const [old, now] = [answer, replacement].map(formatForm);
   const isLong = Math.max(old!.length, now!.length) > LONGEST_ANSWER;
   if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
   return isLong
@@ -77,9 +77,9 @@ const LONGEST_ANSWER = 30;
 /** The fields of a message besides its kind, without the contents of long ones. */
 export const briefFields = ({ kind: _, ...fields }: MessageForm): string =>
   Object.entries(fields)
-    .filter(([name]) => !isUnshown(name))
+    .filter(([name]) => !isHiddenField(name))
     .map(([name, value]) => {
-      const text = readable(value);
+      const text = formatForm(value);
       if (text.length <= LONGEST_FIELD) return `${name} ${text}`;
       return `${name} ${isObject(value) ? '{…}' : '[…]'}`;
     })

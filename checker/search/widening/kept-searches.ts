@@ -1,4 +1,4 @@
-import { saidBy, UsageError } from '../../language/errors.ts';
+import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import { readingsSoFar } from '../diagnostics/hidden-state/outside-world.ts';
@@ -100,7 +100,7 @@ export class KeptSearches {
       this.#files.write(this.#path, `${JSON.stringify(content)}\n`);
       this.failure = undefined;
     } catch (error) {
-      this.failure = `--keep ${this.#path} cannot be written: ${saidBy(error)}.`;
+      this.failure = `--keep ${this.#path} cannot be written: ${thrownMessage(error)}.`;
     }
   }
 }

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { Settings } from '../../language/spec/variant.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
 import { check } from '../../search/check.ts';
 import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
@@ -17,7 +17,7 @@ export interface CoverOptions {
   /** The only scope. Default: all but `deep`; a later scope adds only what earlier ones cannot do. */
   readonly scope?: string | undefined;
   /** Values of parameters, bounds and faults that differ from the spec's: `{ crash: 0 }`. */
-  readonly set?: Settings | undefined;
+  readonly set?: SpecSettings | undefined;
   /**
    * A small part of the local state of a role, each of whose changes is to happen in a run: `{ replica: ({ tags }) => tags.size }`.
    * Changes of text and boolean fields always do.

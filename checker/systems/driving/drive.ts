@@ -1,5 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
-import type { Process, ProtocolInstance } from '../../language/model/instance.ts';
+import type { ProtocolInstance, ProtocolProcess } from '../../language/model/instance.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/nearest.ts';
 import { stepsToText } from '../../output/render/trace-text.ts';
@@ -52,7 +52,7 @@ class Driving {
   readonly #steps: readonly Successor[];
   readonly #views: readonly StateView[];
   readonly #driver: Driver;
-  readonly #driven: readonly Process[];
+  readonly #driven: readonly ProtocolProcess[];
   /** What travels with each message. */
   readonly #carried = new Map<Envelope, unknown>();
   /** The messages of driven processes since the last comparison. */
@@ -106,7 +106,7 @@ class Driving {
 
 type Handler = () => unknown;
 
-const isTimerDue = (driven: readonly Process[], world: World<unknown>): boolean =>
+const isTimerDue = (driven: readonly ProtocolProcess[], world: World<unknown>): boolean =>
   driven.some(
     ({ id, role }) =>
       world.isUp(id) &&
@@ -138,7 +138,7 @@ function handlerAt(
 
 function placeOf(
   { transition, taken, choice }: Successor,
-  { id, role }: Process,
+  { id, role }: ProtocolProcess,
   carried: ReadonlyMap<Envelope, unknown>,
 ): Place | undefined {
   const message = taken && { ...taken.message, from: taken.from };

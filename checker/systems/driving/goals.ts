@@ -4,7 +4,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { canonicalForm } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { readable } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/readable.ts';
 import type { Covers, Taken } from '../../search/engine/covers.ts';
 
 /** A part of the local state of each role whose changes are to be covered. */
@@ -98,7 +98,7 @@ export class Goals {
   }
 
   #text(value: unknown): string {
-    return this.#withoutIds(readable(canonicalForm(value ?? null)));
+    return this.#withoutIds(formatForm(canonicalForm(value ?? null)));
   }
 
   #withoutIds(text: string): string {

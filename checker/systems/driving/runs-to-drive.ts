@@ -6,8 +6,8 @@ import {
   aNumber,
   aString,
   fields,
-  named,
   optional,
+  recordOf,
   validateArguments,
 } from '../../language/expected.ts';
 import type { Message } from '../../language/model/effects.ts';
@@ -51,8 +51,8 @@ const EXPECTED = {
   spec: a('created with spec', isSpec),
   options: fields({
     scope: optional(aString),
-    set: optional(named(() => undefined)),
-    cover: optional(named(optional(aFunction))),
+    set: optional(recordOf(() => undefined)),
+    cover: optional(recordOf(optional(aFunction))),
     pairs: optional(aBoolean),
     states: optional(aNumber),
     file: optional(aString),

@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { madeBy } from '../../language/expected.ts';
+import { createdWith } from '../../language/expected.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { answeredText } from '../../search/linearizability/call-text.ts';
 import { isSame, keyOf } from '../../search/linearizability/same.ts';
@@ -20,7 +20,7 @@ export interface RecordedCall<C extends Call = Call, Answer = unknown>
 /** An object without its types. It is only called with calls that were recorded for it. */
 export type SomeObject = SequentialObject<Call, unknown>;
 
-export const anObject = madeBy('a function such as register', 'name', 'initial', 'apply');
+export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 
 /** The id of a client, by its name. */
 export const idOf = (client: string): ProcessId => ProcessId.family(`client "${client}"`, 1)[0]!;

@@ -1,4 +1,4 @@
-import { named } from '../../language/errors.ts';
+import { callNamed } from '../../language/errors.ts';
 import {
   a,
   aNumber,
@@ -8,7 +8,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/expected.ts';
-import { readableValue } from '../../language/values/readable.ts';
+import { formatModelValue } from '../../language/values/readable.ts';
 import { guardBuiltIns } from '../../language/values/refused-calls.ts';
 import { count, counted } from '../../output/report/figures.ts';
 import { clip, table } from '../../output/report/layout.ts';
@@ -70,7 +70,7 @@ export function checkHistory<C extends Call, Answer, State>(
   const some = withRealAnswers(object as unknown as SomeObject);
   const endGuard = guardBuiltIns();
   try {
-    return named(
+    return callNamed(
       () => `object "${object.name}"`,
       () =>
         checked(
@@ -125,7 +125,7 @@ function otherTypes(
     );
     if (typeof answer !== 'object' && answer !== OK && other !== undefined)
       return [
-        `  The response ${readableValue(answer)} is a ${typeof answer}, but an operation has the ${typeof other} ${readableValue(other)}. Convert the values that the store returns.`,
+        `  The response ${formatModelValue(answer)} is a ${typeof answer}, but an operation has the ${typeof other} ${formatModelValue(other)}. Convert the values that the store returns.`,
       ];
   }
   return [];

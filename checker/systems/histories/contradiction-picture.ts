@@ -1,4 +1,4 @@
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import {
   CHANGE,
   callLook,
@@ -39,7 +39,7 @@ export function picture(
     .filter((one) => contradiction.some((call) => during([call], [one]).length > 0))
     .toSorted((one, other) => one.from - other.from);
   const clients = [...new Set(all.map(({ client }) => client))];
-  const names = Math.max(...clients.map((client) => widthOf(visible(client), LANE_NAME)));
+  const names = Math.max(...clients.map((client) => widthOf(escapeInvisible(client), LANE_NAME)));
   const columns = columnsOf(all, start, end, names + 3 * PADDING);
   const x = (time: number) => columns.get(Math.min(Math.max(time, start), end))!;
   const bottom = TOP + clients.length * LANE;
@@ -101,4 +101,7 @@ function columnsOf(
 }
 
 const textOf = ({ call, to, answer }: RecordedCall): string =>
-  clip(visible(to === undefined ? `${callText(call)} …` : answeredText(call, answer)), LONGEST);
+  clip(
+    escapeInvisible(to === undefined ? `${callText(call)} …` : answeredText(call, answer)),
+    LONGEST,
+  );

@@ -1,4 +1,4 @@
-import { saidBy, UsageError } from '../../language/errors.ts';
+import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
 import { clip } from '../../output/report/layout.ts';
 import { exactJson, exactNumber, jsonLine } from '../log/exact-json.ts';
@@ -63,7 +63,7 @@ export const readingOf =
     try {
       return read();
     } catch (error) {
-      const reason = error instanceof RangeError ? 'it is nested too deeply' : saidBy(error);
+      const reason = error instanceof RangeError ? 'it is nested too deeply' : thrownMessage(error);
       throw new UsageError(
         `${file}:${line} cannot be read: ${reason}.\n  ${clip(lines[line - 1] ?? '', 200)}`,
       );

@@ -1,10 +1,10 @@
 import { types } from 'node:util';
 import { isImmutable } from 'immutable';
-import { inWords, ModelError } from '../../language/errors.ts';
+import { describeValue, ModelError } from '../../language/errors.ts';
 import { isLiteral } from '../../language/values/flaws.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { readableValue } from '../../language/values/readable.ts';
-import { withParts } from '../../language/values/with-parts.ts';
+import { formatModelValue } from '../../language/values/readable.ts';
+import { mapParts } from '../../language/values/with-parts.ts';
 import { callText } from '../../search/linearizability/call-text.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
@@ -26,7 +26,7 @@ export function meaningOf(object: SomeObject, call: Call, answer: unknown): unkn
     return asData(answer, `${callText(call)} returned`);
   if (call.kind === 'acquire' && !answer)
     throw new ModelError(
-      `acquire returned ${readableValue(answer)}, so the client did not get the lock. Record the operation as tryAcquire, which returns whether it succeeded.`,
+      `acquire returned ${formatModelValue(answer)}, so the client did not get the lock. Record the operation as tryAcquire, which returns whether it succeeded.`,
     );
   return undefined;
 }
@@ -62,11 +62,11 @@ export function asData<Value>(value: Value, subject: string): Value {
     if (types.isDate(part)) return { date: String(part.toJSON()) };
     if (types.isUint8Array(part)) return { bytes: Buffer.from(part).toString('hex') };
     if (!Array.isArray(part) && !isLiteral(part) && !isImmutable(part)) throw refused(part);
-    return withParts(part, dataOf);
+    return mapParts(part, dataOf);
   };
   const refused = (part: unknown) =>
     new ModelError(
-      `${subject} ${inWords(part)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
+      `${subject} ${describeValue(part)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
     );
   // Objects only hand on the parts whose types change.
   return dataOf(value) as Value;

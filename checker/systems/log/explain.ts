@@ -1,4 +1,4 @@
-import { failureOf, ModelError } from '../../language/errors.ts';
+import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/nearest.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -301,7 +301,7 @@ export class Replay {
       const place = this.#placeOf(line);
       throw error instanceof ModelError
         ? new ModelError(`${place}: ${error.message}`)
-        : failureOf(`${place}: the mapping`, error, hint && `.${hint}`);
+        : wrapFailure(`${place}: the mapping`, error, hint && `.${hint}`);
     }
   }
 

@@ -1,4 +1,4 @@
-import { ModelError, saidBy, UsageError } from '../../language/errors.ts';
+import { ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { jsonLine } from './exact-json.ts';
 import type { LogMapping } from './mapping.ts';
@@ -79,7 +79,7 @@ export class LogLines implements Iterable<unknown> {
         return undefined;
       }
       throw new UsageError(
-        `${this.placeOf(number)} cannot be read: ${saidBy(error)}. If the lines are not JSON, give logOf a parser: parse: (text) => ….`,
+        `${this.placeOf(number)} cannot be read: ${thrownMessage(error)}. If the lines are not JSON, give logOf a parser: parse: (text) => ….`,
       );
     }
   }

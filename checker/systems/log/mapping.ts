@@ -8,8 +8,8 @@ import {
   fields,
   isObject,
   listOf,
-  named,
   optional,
+  recordOf,
   validateArguments,
 } from '../../language/expected.ts';
 import type { Message } from '../../language/model/effects.ts';
@@ -18,7 +18,7 @@ import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { isSpec } from '../../language/spec/specs-in.ts';
-import type { Settings } from '../../language/spec/variant.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { jsonLine } from './exact-json.ts';
 
@@ -52,7 +52,7 @@ export interface Written extends Shown {
 /** How the lines of a log are read as steps of a model. The names of processes, `state` and `message` go from the model to the log. */
 export interface LogDefinition<Locals, M extends Message, Line> {
   /** Settings of the spec, such as the number of processes. With `duplication: 1` messages may arrive more than once. */
-  readonly set?: Settings;
+  readonly set?: SpecSettings;
   /** The names of the processes in the log, by role. Default: their ids, `server-1`. */
   readonly names?: { readonly [Role in keyof Locals]?: readonly (string | number)[] };
   /** What the log can show of a local state. Ids become names, and rising numbers become numbers. */
@@ -101,9 +101,9 @@ export interface LogMapping
 }
 
 const DEFINITION = fields({
-  set: optional(named(() => undefined)),
-  names: optional(named(optional(listOf(either('a string or a number', aString, aNumber))))),
-  state: named(optional(aFunction)),
+  set: optional(recordOf(() => undefined)),
+  names: optional(recordOf(optional(listOf(either('a string or a number', aString, aNumber))))),
+  state: recordOf(optional(aFunction)),
   message: aFunction,
   line: optional(aFunction),
   parse: optional(aFunction),

@@ -1,14 +1,14 @@
-import { ModelError, named } from '../../language/errors.ts';
+import { callNamed, ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
 import { Step, type TimerChange } from '../../language/model/effects.ts';
-import { type Given, withInput } from '../../language/model/input.ts';
+import { type InputProvider, withInput } from '../../language/model/input.ts';
 import type { ProtocolInstance, StepKind } from '../../language/model/instance.ts';
 import type { AnyContext } from '../../language/model/role.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/nearest.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { withParts } from '../../language/values/with-parts.ts';
+import { mapParts } from '../../language/values/with-parts.ts';
 import { afterCrash } from '../../search/semantics/fault-transitions.ts';
 import type { Timers } from '../../search/semantics/protocol-state.ts';
 import { initialTimers } from '../../search/semantics/protocol-system.ts';
@@ -117,7 +117,7 @@ export class ProcessSteps {
    * @param given what the action gets from outside, with processes as `{ '#id': 'node-2' }`. Default: any of the values in the model
    * @throws ModelError if there is neither
    */
-  act(from: Reached, name: string, line: number, given?: Given): readonly Reached[] {
+  act(from: Reached, name: string, line: number, given?: InputProvider): readonly Reached[] {
     const { role, roleName } = this.#protocol.processes[from.at]!;
     const { actions = {}, timers = {} } = role;
     if (Object.hasOwn(actions, name))
@@ -170,13 +170,13 @@ export class ProcessSteps {
     const isData = isObject(given) && (Array.isArray(given) || isPlain(given));
     if (!isData) return structuredClone(given);
     const id: unknown = Reflect.get(given, '#id');
-    return id === undefined ? withParts(given, this.#withIds) : this.idOf(String(id));
+    return id === undefined ? mapParts(given, this.#withIds) : this.idOf(String(id));
   };
 
   /** The states after a function of the process has run. */
   #run(from: Reached, cause: Cause, run: (context: AnyContext) => unknown): readonly Reached[] {
     const process = this.#protocol.processes[from.at]!;
-    const returned = named(
+    const returned = callNamed(
       () => `${process.id}: ${cause.action ?? cause.received?.message.kind ?? cause.kind}`,
       () => run(contextOf(this.#protocol, from.at, from)),
     );

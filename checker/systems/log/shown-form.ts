@@ -1,5 +1,5 @@
 import { Map as ImmutableMap, List, Record, Set } from 'immutable';
-import { type Json, textOf } from '../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
 
@@ -27,7 +27,8 @@ export function shownForm(value: unknown, names: Names): Json {
 const itemsOf = (value: object): readonly unknown[] | undefined =>
   Array.isArray(value) ? value : List.isList(value) ? value.toArray() : undefined;
 
-const wordOf = (form: Json): string => (typeof form === 'object' ? textOf(form) : String(form));
+const wordOf = (form: Json): string =>
+  typeof form === 'object' ? stringifyForm(form) : String(form);
 
 const byText = (one: Json, other: Json): number =>
   wordOf(one).localeCompare(wordOf(other), 'en', { numeric: true });

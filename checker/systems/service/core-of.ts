@@ -1,7 +1,7 @@
 import { isImmutable } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/expected.ts';
-import { wrapped } from '../../language/model/altered.ts';
+import { wrapModelFunctions } from '../../language/model/altered.ts';
 import type { Message, TimerChange } from '../../language/model/effects.ts';
 import type { ModelInstance, ProtocolInstance } from '../../language/model/instance.ts';
 import { caller } from '../../language/model/mutable/pure-role.ts';
@@ -9,10 +9,10 @@ import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
 import { configure, withoutRanges } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { Settings } from '../../language/spec/variant.ts';
-import { calling } from '../../language/values/author.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
+import { markAsWrapper } from '../../language/values/author.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { isUnshown } from '../../language/values/shape.ts';
+import { isHiddenField } from '../../language/values/shape.ts';
 import { StoredForm } from '../../search/engine/stored-form.ts';
 import type { LogMapping } from '../log/mapping.ts';
 import { type LogStep, ProcessSteps, type Reached } from '../log/process-steps.ts';
@@ -50,7 +50,7 @@ export interface CoreOptions {
   /** The id of the process. Default: the first of its role. */
   readonly self?: string;
   /** Parameters of the model. Their ranges limit searches, not a service. */
-  readonly set?: Settings;
+  readonly set?: SpecSettings;
   /** How steps are written for `holds log`. */
   readonly log?: LogMapping;
   /** The types of Records in states, if the first state has none: `[Entry]`. */
@@ -166,7 +166,7 @@ export function coreOf<
 
 /** The model with the real clock and real random numbers in its mutable roles. */
 const serving = (model: ModelInstance): ModelInstance =>
-  wrapped(model, (_, run) => {
+  wrapModelFunctions(model, (_, run) => {
     const served = (...given: never[]) => {
       caller.isService = true;
       try {
@@ -176,7 +176,7 @@ const serving = (model: ModelInstance): ModelInstance =>
       }
     };
     // The wrapper takes and returns what the function does.
-    return calling(served, run) as typeof run;
+    return markAsWrapper(served, run) as typeof run;
   });
 
 /** The form of what a role stores and sends, the types in it, and the fields that each of its states has. */
@@ -206,5 +206,5 @@ function formsOf(
 /** The names of the fields of a plain object. A Record has defaults for those that are missing. */
 const fieldsOf = (state: unknown): readonly string[] =>
   isObject(state) && !isImmutable(state)
-    ? Object.keys(state).filter((name) => !isUnshown(name))
+    ? Object.keys(state).filter((name) => !isHiddenField(name))
     : [];

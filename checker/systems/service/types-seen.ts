@@ -3,7 +3,7 @@ import { ModelError } from '../../language/errors.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
-import { isUnshown } from '../../language/values/shape.ts';
+import { isHiddenField } from '../../language/values/shape.ts';
 
 /**
  * The types that values had in some runs of a model, each at its place, such as `message pay.amount`. Runs are a sample, not a list of all
@@ -46,7 +46,7 @@ export function* typesIn(
   if (Record.isRecord(value) || isPlain(value)) {
     const fields = Record.isRecord(value) ? value.toObject() : value;
     for (const [name, part] of Object.entries(fields))
-      if (!isUnshown(name)) yield* typesIn(part, `${place}.${name}`);
+      if (!isHiddenField(name)) yield* typesIn(part, `${place}.${name}`);
     return;
   }
   const inside = `${place}[]`;

@@ -1,5 +1,5 @@
 import { a, isObject, listOf, validateArguments } from '../../language/expected.ts';
-import { visible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/visible.ts';
 import { counted } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
@@ -86,7 +86,7 @@ function explained(
   const { alias, hint } = ANOMALIES[name];
   const title = `${name.charAt(0).toUpperCase()}${name.slice(1)}${alias ? ` (${alias})` : ''}:`;
   const rows = transactions.map((at, index) => `T${index + 1}  ${clip(rowOf(history[at]!), 200)}`);
-  return [title, ...rows, ...why.map(visible), hint];
+  return [title, ...rows, ...why.map(escapeInvisible), hint];
 }
 
 function rowOf(one: RecordedTransaction): string {
@@ -96,7 +96,7 @@ function rowOf(one: RecordedTransaction): string {
     return answers?.[at] ? `read ${key}: ${listText(answers[at])}` : `read ${key}`;
   });
   const end = isRefused(one) ? ' (aborted)' : to === undefined ? ' (no response)' : '';
-  return visible(`${client}${end}: ${steps.join(', ')}`);
+  return escapeInvisible(`${client}${end}: ${steps.join(', ')}`);
 }
 
 /** A list, or its end if it is long. */

@@ -1,4 +1,4 @@
-import { inWords, ModelError } from '../../language/errors.ts';
+import { describeValue, ModelError } from '../../language/errors.ts';
 import {
   a,
   aFunction,
@@ -143,7 +143,7 @@ async function repeated<Result>(run: () => Promise<Result>, until: number): Prom
 /** @throws ModelError if `run` did not return an answer for each operation, and a list for each `read` */
 function answersIn(given: unknown, operations: readonly Operation[]): readonly Answer[] {
   if (!Array.isArray(given) || given.length !== operations.length) {
-    const what = Array.isArray(given) ? counted(given.length, 'result') : inWords(given);
+    const what = Array.isArray(given) ? counted(given.length, 'result') : describeValue(given);
     throw new ModelError(
       `transactions: run returned ${what}; it must return an array with one result for each of the ${operations.length} operations. The result of an append is ignored.`,
     );
@@ -155,7 +155,7 @@ function answersIn(given: unknown, operations: readonly Operation[]): readonly A
     if (Array.isArray(list) && list.every((one) => /^-?\d+$/.test(String(one))))
       return list.map(Number);
     throw new ModelError(
-      `transactions: run returned ${inWords(list)} for a read; it must return a list of numbers, such as [1, 2], or undefined if the list does not exist.`,
+      `transactions: run returned ${describeValue(list)} for a read; it must return a list of numbers, such as [1, 2], or undefined if the list does not exist.`,
     );
   });
 }

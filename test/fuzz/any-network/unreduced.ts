@@ -3,7 +3,7 @@ import type { ProtocolInstance } from '../../../checker/language/model/instance.
 import type { Envelope } from '../../../checker/language/model/subject.ts';
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { stateValue } from '../../../checker/language/values/state-value.ts';
+import { toStateValue } from '../../../checker/language/values/state-value.ts';
 import { casesOf, isWitness, type Moment } from '../../../checker/search/semantics/judge.ts';
 import type { ProtocolState } from '../../../checker/search/semantics/protocol-state.ts';
 import { protocolSystem } from '../../../checker/search/semantics/protocol-system.ts';
@@ -78,7 +78,7 @@ export function unreducedSearch(
         if ((verdict === true) === isWitness(kind)) decided.add(name);
   };
   const coreOf = (whole: ProtocolState): Core => {
-    const state = stateValue(withMessage(whole, -1));
+    const state = toStateValue(withMessage(whole, -1));
     const key = canonicalKey(state);
     if (!cores.has(key)) {
       cores.set(key, { id: cores.size, state, steps: new Map() });

@@ -1,6 +1,6 @@
 import { List } from 'immutable';
 import { expect, test } from 'vitest';
-import { named } from '../../../checker/language/errors.ts';
+import { callNamed } from '../../../checker/language/errors.ts';
 import { callerLocation, userFrames } from '../../../checker/language/findings/stack.ts';
 
 const file = 'test/language/findings/stack.test.ts';
@@ -15,7 +15,7 @@ function errorFor({ id }: Order): Error {
 }
 
 test('the frames of an error are those in user files, without Holds, packages and quoted stacks', () => {
-  const error = named(String, () =>
+  const error = callNamed(String, () =>
     List([{ id: 1 }])
       .toSeq()
       .map(errorFor)
@@ -29,7 +29,7 @@ test('the frames of an error are those in user files, without Holds, packages an
 });
 
 test('the location of a caller is the innermost call in a user file', () => {
-  expect(named(String, callerLocation)()).toEqual({ file, line: 32 });
+  expect(callNamed(String, callerLocation)()).toEqual({ file, line: 32 });
 });
 
 test.each([undefined, 'a string', {}])('%s has no frames', (thrown) => {

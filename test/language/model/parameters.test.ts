@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../checker/language/errors.ts';
 import {
   choice,
+  describeRange,
   integer,
   type Parameter,
   type ParameterValue,
   parameterOf,
-  rangeOf,
-  readValue,
+  parseParameter,
 } from '../../../checker/language/model/parameters.ts';
 
 const servers = integer(3, { from: 1, to: 5 });
@@ -20,7 +20,7 @@ test('a declaration has a default and a range', () => {
   expect(order).toEqual({ type: 'choice', default: 'unordered', words: ['unordered', 'fifo'] });
   expect(flag).toEqual({ type: 'flag', default: true });
   expect(parameterOf(servers)).toBe(servers);
-  expect([servers, order, flag].map(rangeOf)).toEqual([
+  expect([servers, order, flag].map(describeRange)).toEqual([
     'an integer from 1 to 5',
     'one of unordered, fifo',
     'true or false',
@@ -30,7 +30,7 @@ test('a declaration has a default and a range', () => {
 test('a whole number is read just if it is in the range', () => {
   fc.assert(
     fc.property(fc.integer({ min: -20, max: 20 }), fc.boolean(), (value, asText) => {
-      const read = () => readValue('servers', servers, asText ? String(value) : value);
+      const read = () => parseParameter('servers', servers, asText ? String(value) : value);
       if (value >= 1 && value <= 5) expect(read()).toBe(value);
       else expect(read).toThrow(UsageError);
     }),
@@ -38,15 +38,15 @@ test('a whole number is read just if it is in the range', () => {
 });
 
 test('words and switches are read as text or as what they are', () => {
-  expect(readValue('network', order, 'fifo')).toBe('fifo');
-  expect(readValue('broken', flag, 'false')).toBe(false);
-  expect(readValue('broken', flag, true)).toBe(true);
+  expect(parseParameter('network', order, 'fifo')).toBe('fifo');
+  expect(parseParameter('broken', flag, 'false')).toBe(false);
+  expect(parseParameter('broken', flag, true)).toBe(true);
 });
 
 describe('what is refused, and how', () => {
   const refusal = (name: string, parameter: Parameter, given: ParameterValue) => {
     try {
-      return `read as ${readValue(name, parameter, given)}`;
+      return `read as ${parseParameter(name, parameter, given)}`;
     } catch (error) {
       return error instanceof UsageError ? error.message : error;
     }

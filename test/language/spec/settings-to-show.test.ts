@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { settingsToShow, settingText } from '../../../checker/language/spec/settings-to-show.ts';
+import { formatSetting, headingSettings } from '../../../checker/language/spec/settings-to-show.ts';
 
 const shown = (parameters: Record<string, number | boolean | string>) =>
-  settingsToShow(parameters).map(settingText);
+  headingSettings(parameters).map(formatSetting);
 
 test('numbers, words and switches that are on are shown', () => {
   expect(shown({ servers: 0, network: 'fifo', broken: false, synchronous: true })).toEqual([

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { specsIn } from '../../../checker/language/spec/specs-in.ts';
+import { exportedSpecs } from '../../../checker/language/spec/specs-in.ts';
 import { mildSpec, roomSpec } from '../../commands/cli/small-specs.ts';
 
 test('specs are found alone and in lists, each once, with the module that exports it alone', () => {
-  const found = specsIn({
+  const found = exportedSpecs({
     'specs/index.ts': { specs: [mildSpec, roomSpec], names: ['room'], count: 2 },
     'specs/room.ts': { roomSpec },
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refuseStray } from '../../../checker/language/spec/stray-fields.ts';
+import { validateSpecFields } from '../../../checker/language/spec/stray-fields.ts';
 
 test.each([
   [{ bound: {} }, 'There is no spec field named "bound". Did you mean bounds?'],
@@ -9,7 +9,7 @@ test.each([
     'There is no option for equalMessages named "merge". Did you mean merged?',
   ],
 ])('%o, which the compiler refuses, is refused at run time as well', (stray, said) => {
-  expect(() => refuseStray('clocks', { kind: 'protocol', parameters: {} }, stray as never)).toThrow(
-    `clocks: ${said}`,
-  );
+  expect(() =>
+    validateSpecFields('clocks', { kind: 'protocol', parameters: {} }, stray as never),
+  ).toThrow(`clocks: ${said}`);
 });

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { is, List, Map, OrderedMap, OrderedSet, Seq, Set, Stack } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { ModelError } from '../../../checker/language/errors.ts';
-import { canonicalForm, textOf } from '../../../checker/language/values/canonical.ts';
+import { canonicalForm, stringifyForm } from '../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { stateValue } from '../../../checker/language/values/state-value.ts';
+import { toStateValue } from '../../../checker/language/values/state-value.ts';
 import { collections, ids, Pair, plain } from '../../reference/random-values.ts';
 import { runs } from '../../reference/runs.ts';
 
@@ -114,7 +114,9 @@ test('fields with any name give different keys, also beside values that need `ex
     { beside },
   ]);
   expect(new globalThis.Set(all.map(canonicalKey)).size).toBe(all.length);
-  expect(new globalThis.Set(all.map((one) => textOf(canonicalForm(one)))).size).toBe(all.length);
+  expect(new globalThis.Set(all.map((one) => stringifyForm(canonicalForm(one)))).size).toBe(
+    all.length,
+  );
 });
 
 test('the form of a state is readable plain data', () => {
@@ -244,9 +246,9 @@ test('the key of a value is the text of its canonical form, also if the keys of 
   fc.assert(
     fc.property(fc.oneof(collections, plain), fc.oneof(collections, plain), (one, other) => {
       const pair = Pair({ left: one, right: other });
-      const text = (value: unknown) => textOf(canonicalForm(value));
+      const text = (value: unknown) => stringifyForm(canonicalForm(value));
       expect(canonicalKey(pair)).toBe(text(pair));
-      stateValue(one);
+      toStateValue(one);
       expect(canonicalKey(one)).toBe(text(one));
       expect(canonicalKey(pair)).toBe(text(pair));
       expect(canonicalKey(List([one, pair]))).toBe(text(List([one, pair])));

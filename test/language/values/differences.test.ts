@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
 import { canonicalForm } from '../../../checker/language/values/canonical.ts';
 import { differences } from '../../../checker/language/values/differences.ts';
-import { readable } from '../../../checker/language/values/readable.ts';
+import { formatForm } from '../../../checker/language/values/readable.ts';
 
 const [one, two, three] = processes('server', 3);
 
@@ -84,10 +84,10 @@ test.each([
   [Map([['k', List([true])]]), '{k: [true]}'],
   [Server(), '{role follower, term 0, votedFor none}'],
 ] as const)('%s reads %s', (value, text) => {
-  expect(readable(canonicalForm(value))).toBe(text);
+  expect(formatForm(canonicalForm(value))).toBe(text);
 });
 
 test('malformed tags are shown unchanged', () => {
-  expect(readable({ '#map': 3 })).toBe('{#map 3}');
-  expect(readable({ '#map': [[1]] })).toBe('{#map [[1]]}');
+  expect(formatForm({ '#map': 3 })).toBe('{#map 3}');
+  expect(formatForm({ '#map': [[1]] })).toBe('{#map [[1]]}');
 });

@@ -5,7 +5,7 @@ import { checkHistory } from '../../../checker/commands/library/check.ts';
 import { register } from '../../../checker/index.ts';
 import { ModelError } from '../../../checker/language/errors.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { stateValue } from '../../../checker/language/values/state-value.ts';
+import { toStateValue } from '../../../checker/language/values/state-value.ts';
 import { recorder } from '../../../checker/systems/histories/recorder.ts';
 
 /** As Node.js makes the answer of `response.json()` for a test in Jest, which has globals of its own. */
@@ -15,7 +15,7 @@ const OWN = { rows: [{ n: 1 }, [2]], none: null };
 test('literals of another context are the same data, and become literals of this one', () => {
   expect(canonicalKey(made())).toBe(canonicalKey(OWN));
   expect(canonicalKey(List([made()]))).toBe(canonicalKey(List([OWN])));
-  const value = stateValue(Map({ made: made() })).get('made');
+  const value = toStateValue(Map({ made: made() })).get('made');
   // toStrictEqual compares prototypes, too.
   expect(value).toStrictEqual(OWN);
 });

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import fc from 'fast-check';
 import * as immutable from 'immutable';
 import { expect, test } from 'vitest';
-import { quickenRecordsLike } from '../../../checker/language/values/quick-records.ts';
+import { speedUpRecords } from '../../../checker/language/values/quick-records.ts';
 
 type Copy = typeof immutable;
 
@@ -62,7 +62,7 @@ const { record: records } = fc.letrec<{ value: Made; record: Made }>((tie) => {
 test('records are equal, and have the same hashes, as with the methods of Immutable.js', () => {
   const record = immutable.Record({})();
   const { equals, hashCode } = record;
-  quickenRecordsLike(record);
+  speedUpRecords(record);
   expect([equals, hashCode]).not.toContain(record.equals);
   expect([equals, hashCode]).not.toContain(record.hashCode);
   let equal = 0;
@@ -82,7 +82,7 @@ test('a record gives a default for a field without a value, and what the caller 
   const record = immutable.Record<{ a: number; b: number | undefined }>({ a: 1, b: undefined })({
     b: 2,
   });
-  quickenRecordsLike(record);
+  speedUpRecords(record);
   const names = ['a', 'b', 'c', 'constructor', '__proto__', '0'];
   expect(names.map((name) => record.get(name as 'a', 7))).toEqual([1, 2, 7, 7, 7, 7]);
 });

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
-import { guardBuiltIns, refusingCalls } from '../../../checker/language/values/refused-calls.ts';
+import {
+  guardBuiltIns,
+  withCallsForbidden,
+} from '../../../checker/language/values/refused-calls.ts';
 
 test('the clock is refused until the last of several searches has ended', () => {
-  const ask = () => refusingCalls('a function', () => Date.now());
+  const ask = () => withCallsForbidden('a function', () => Date.now());
   const clock = Date;
   const [first, second] = [guardBuiltIns(), guardBuiltIns()];
   first();

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { rising } from '../../../checker/index.ts';
 import { canonicalForm } from '../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { stateValue } from '../../../checker/language/values/state-value.ts';
-import { Twins } from '../../../checker/language/values/twins.ts';
+import { toStateValue } from '../../../checker/language/values/state-value.ts';
+import { CloneCache } from '../../../checker/language/values/twins.ts';
 import { Interner } from '../../../checker/search/engine/fast/memo/interner.ts';
 
 const Term = rising('term');
@@ -75,9 +75,9 @@ describe('a rising number', () => {
     expect(is(Set([first]), Set([second]))).toBe(false);
     const values = new Interner();
     const id = values.idOf({ term: second });
-    expect(values.idOf(stateValue({ term: Term.at(1) }))).toBe(id);
+    expect(values.idOf(toStateValue({ term: Term.at(1) }))).toBe(id);
     expect(values.idOf({ term: 1 })).not.toBe(id);
-    expect(new Twins().copyOf({ term: second })).toEqual({ term: second });
+    expect(new CloneCache().copyOf({ term: second })).toEqual({ term: second });
     expect({ term: second }).not.toEqual({ term: first });
   });
 });

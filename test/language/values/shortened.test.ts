@@ -1,7 +1,7 @@
 import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { canonicalForm } from '../../../checker/language/values/canonical.ts';
-import { shortened } from '../../../checker/language/values/shortened.ts';
+import { formatAbbreviated } from '../../../checker/language/values/shortened.ts';
 
 const entry = (index: number) => ({ term: 1, command: `set ${index}` });
 const ten = Array.from({ length: 10 }, (_, index) => entry(index));
@@ -27,9 +27,9 @@ test.each([
   ['a text', 'x'.repeat(100), `${'x'.repeat(59)}…`],
   ['a list with one long text', List(['x'.repeat(100)]), `[${'x'.repeat(37)}…]`],
 ])('%s', (_, value, text) => {
-  expect(shortened(canonicalForm(value), 60)).toBe(text);
+  expect(formatAbbreviated(canonicalForm(value), 60)).toBe(text);
 });
 
 test('a character of two code units is not cut in half', () => {
-  expect(shortened('😀'.repeat(60), 60)).toBe(`"${'😀'.repeat(29)}…`);
+  expect(formatAbbreviated('😀'.repeat(60), 60)).toBe(`"${'😀'.repeat(29)}…`);
 });

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { is, List, Map, OrderedMap, Record, Set, Stack } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { stateValue } from '../../../checker/language/values/state-value.ts';
-import { Copier, differentAnswer, Twins } from '../../../checker/language/values/twins.ts';
+import { toStateValue } from '../../../checker/language/values/state-value.ts';
+import { CloneCache, Cloner, findImpurity } from '../../../checker/language/values/twins.ts';
 
 const Pair = Record<{ left: Set<number>; right: List<Map<string, number>> }>({
   left: Set(),
@@ -11,10 +11,10 @@ const Pair = Record<{ left: Set<number>; right: List<Map<string, number>> }>({
 });
 
 /** A value as states hold it. */
-const frozen = <Value>(value: Value): Value => stateValue(value);
+const frozen = <Value>(value: Value): Value => toStateValue(value);
 
 test('a twin is equal, and unordered parts are reordered', () => {
-  const { copyOf } = new Twins();
+  const { copyOf } = new CloneCache();
   const value = frozen(Pair({ left: Set([1, 2, 3]), right: List([Map({ a: 1, b: 2 })]) }));
   const copy = copyOf(value);
   expect(is(copy, value)).toBe(true);
@@ -26,7 +26,7 @@ test('a twin is equal, and unordered parts are reordered', () => {
   expect(copyOf([1, [2, 3]])).toEqual([1, [2, 3]]);
 });
 
-test.each([new Copier(), new Twins()])('no copy is the original', ({ copyOf }) => {
+test.each([new Cloner(), new CloneCache()])('no copy is the original', ({ copyOf }) => {
   const [One, array] = [Record({ a: 1 }), [1]];
   for (const value of [
     List(array),
@@ -43,12 +43,12 @@ test.each([new Copier(), new Twins()])('no copy is the original', ({ copyOf }) =
 test('equal parts are one object in all twins', () => {
   const part = { a: 1, b: Set([1, 2]) };
   const value = frozen(List([part, part, { ...part }]));
-  const { copyOf } = new Twins();
+  const { copyOf } = new CloneCache();
   const twin = copyOf(value);
   const [one, same, equal] = twin;
   expect([same, equal, copyOf(part)].every((other) => other === one)).toBe(true);
   expect(copyOf(value)).toBe(twin);
-  const [first, second] = new Copier().copyOf(value);
+  const [first, second] = new Cloner().copyOf(value);
   expect(first).not.toBe(second);
   expect([canonicalKey(twin), canonicalKey(one)]).toEqual([
     canonicalKey(value),
@@ -59,7 +59,7 @@ test('equal parts are one object in all twins', () => {
 test('a constant takes the place of an equal part, but not where its order would be that of a twin', () => {
   const [first, second] = [{ at: 'idle' }, { at: 'idle' }];
   const value = frozen({ mode: { at: 'idle' }, names: Set(['a', 'b']) });
-  const twins = new Twins(new globalThis.Map([[canonicalKey(first), [first, second]]]));
+  const twins = new CloneCache(new globalThis.Map([[canonicalKey(first), [first, second]]]));
   const { apart } = twins;
   expect(apart.copyOf(value).mode).not.toBe(first);
   expect(apart.constants).toBe(2);
@@ -72,10 +72,10 @@ test('a constant takes the place of an equal part, but not where its order would
 
 describe('a function that depends on the order of a set is found', () => {
   /** Why a function is refused in the first call that shows it. */
-  const found = (run: (copier?: Copier) => unknown) => {
-    const twins = new Twins();
+  const found = (run: (copier?: Cloner) => unknown) => {
+    const twins = new CloneCache();
     const calls = Array.from({ length: 24 }, (_, call) =>
-      differentAnswer(run(), call, String, run, twins),
+      findImpurity(run(), call, String, run, twins),
     );
     return calls.find((one) => one !== undefined)?.impurity;
   };
@@ -86,20 +86,20 @@ describe('a function that depends on the order of a set is found', () => {
 
   test.each(places)('if it reads member %i of %i', (place, size) => {
     const members = Set(Array.from({ length: size }, (_, member) => member));
-    const read = (copier?: Copier) => [...(copier?.copyOf(members) ?? members)][place];
+    const read = (copier?: Cloner) => [...(copier?.copyOf(members) ?? members)][place];
     expect(found(read)).toBe('order');
   });
 
   const orders = ['abcd', 'abdc', 'bdac', 'cadb', 'dbca', 'dcba'];
   test.each(orders)('if it only compares the order with %s', (order) => {
     const members = Set(['a', 'b', 'c', 'd']);
-    const isInOrder = (copier?: Copier) => (copier?.copyOf(members) ?? members).join('') === order;
+    const isInOrder = (copier?: Cloner) => (copier?.copyOf(members) ?? members).join('') === order;
     expect(found(isInOrder)).toBe('order');
   });
 
   test.each([5, 6, 7, 8])('if it only asks which of %i members is in the middle', (size) => {
     const members = Set(Array.from({ length: size }, (_, member) => member));
-    const isLast = (copier?: Copier) =>
+    const isLast = (copier?: Cloner) =>
       [...(copier?.copyOf(members) ?? members)][size >> 1] === size - 1;
     expect(found(isLast)).toBe('order');
   });
@@ -108,16 +108,16 @@ describe('a function that depends on the order of a set is found', () => {
     'in its only call with four members, if it asks whether %s come first',
     (two) => {
       const members = Set(['a', 'b', 'c', 'd']);
-      const areFirst = (copier?: Copier) =>
+      const areFirst = (copier?: Cloner) =>
         (copier?.copyOf(members) ?? members).take(2).every((one) => two.includes(one));
-      const different = differentAnswer(areFirst(), 50, String, areFirst, new Twins());
+      const different = findImpurity(areFirst(), 50, String, areFirst, new CloneCache());
       expect(different?.impurity).toBe('order');
     },
   );
 
   test('if it reads the next member of a ring', () => {
     const members = Set(['a', 'b', 'c']);
-    const next = (copier?: Copier) => {
+    const next = (copier?: Cloner) => {
       const ring = [...(copier?.copyOf(members) ?? members)];
       return ring[(ring.indexOf('a') + 1) % ring.length];
     };
@@ -135,12 +135,12 @@ const ordersOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
 
 type Use = (members: Set<number>) => unknown;
 
-/** Whether the answer for a set changes with its order: tried with all orders, and by `differentAnswer` in a call that comes late. */
+/** Whether the answer for a set changes with its order: tried with all orders, and by `findImpurity` in a call that comes late. */
 function judged(members: readonly number[], use: Use) {
-  const run = (copier?: Copier) => use((copier ?? new Copier()).copyOf(frozen(Set(members))));
+  const run = (copier?: Cloner) => use((copier ?? new Cloner()).copyOf(frozen(Set(members))));
   return {
     depends: ordersOf(members).some((order) => String(use(Set(order))) !== String(run())),
-    isRefused: differentAnswer(run(), 1000, String, run, new Twins()) !== undefined,
+    isRefused: findImpurity(run(), 1000, String, run, new CloneCache()) !== undefined,
   };
 }
 
@@ -210,6 +210,6 @@ test('of the sums of tenths that depend on the order, most are refused', () => {
 
 test('freezing reaches plain data inside collections', () => {
   const value = List([{ inner: [1, { deep: true }] }]);
-  stateValue(value);
+  toStateValue(value);
   expect(() => value.get(0)?.inner.push(2)).toThrow(TypeError);
 });

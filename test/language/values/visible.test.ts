@@ -1,13 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { jsonText, visible, withoutCommands } from '../../../checker/language/values/visible.ts';
+import {
+  escapeInvisible,
+  escapeWorkflowCommands,
+  formatJsonFile,
+} from '../../../checker/language/values/visible.ts';
 
 test('what cannot be seen becomes an escape, and other texts stay as they are', () => {
-  expect(visible('a\u001b[31m\n\u202eb\ud800\u{1ffff}\u200b')).toBe(
+  expect(escapeInvisible('a\u001b[31m\n\u202eb\ud800\u{1ffff}\u200b')).toBe(
     'a\\u001b[31m\\n\\u202eb\\ud800\\ud83f\\udfff\\u200b',
   );
   const text = 'naïve → 日本語 👩‍👩‍👧 ❤️ \\u202e {"a": 1}';
-  expect(visible(text)).toBe(text);
+  expect(escapeInvisible(text)).toBe(text);
 });
 
 test('JSON keeps its value', () => {
@@ -15,7 +19,7 @@ test('JSON keeps its value', () => {
   fc.assert(
     fc.property(texts, fc.constantFrom('\u202e', '\ufffe', '::a', '##[b'), (some, more) => {
       const data = { [more]: [...some, more] };
-      expect(JSON.parse(withoutCommands(jsonText(data)))).toEqual(data);
+      expect(JSON.parse(escapeWorkflowCommands(formatJsonFile(data)))).toEqual(data);
     }),
   );
 });
@@ -27,8 +31,10 @@ test('no line of an output is a command of GitHub', () => {
   const parts = fc.constantFrom(':', '::', '#', '##[', ' ', '\n', '\u00a0', 'error', ']');
   fc.assert(
     fc.property(fc.array(parts), (some) => {
-      expect(withoutCommands(some.join('')).split('\n').filter(isCommand)).toEqual([]);
+      expect(escapeWorkflowCommands(some.join('')).split('\n').filter(isCommand)).toEqual([]);
     }),
   );
-  expect(withoutCommands('a::b\n  ::error::c ##[d]')).toBe('a::b\n  \\u003a:error::c #\\u0023[d]');
+  expect(escapeWorkflowCommands('a::b\n  ::error::c ##[d]')).toBe(
+    'a::b\n  \\u003a:error::c #\\u0023[d]',
+  );
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { jsonText } from '../../../checker/language/values/visible.ts';
+import { formatJsonFile } from '../../../checker/language/values/visible.ts';
 import { jsonReport } from '../../../checker/output/report/json.ts';
 import { stopped, surprising } from './results.ts';
 
@@ -19,7 +19,7 @@ test('a violation', () => {
     ...surprising,
     traceOf: ({ path }) => (path === undefined ? undefined : trace),
   });
-  expect(JSON.parse(jsonText(report))).toMatchInlineSnapshot(`
+  expect(JSON.parse(formatJsonFile(report))).toMatchInlineSnapshot(`
     {
       "actions": [
         {

@@ -15,7 +15,7 @@ import {
   system,
 } from '../../../checker/index.ts';
 import type { SubjectOf } from '../../../checker/language/model/model.ts';
-import type { PropertyAt } from '../../../checker/language/property/property.ts';
+import type { ParameterisedProperty } from '../../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
 import { check } from '../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
@@ -38,7 +38,7 @@ const road = system({
 });
 
 type Road = SubjectOf<typeof road>;
-type RoadProperty = Property<Road> | PropertyAt<Road, unknown>;
+type RoadProperty = Property<Road> | ParameterisedProperty<Road, unknown>;
 
 /** The path that always takes the first step. */
 function firstSteps(configuration: Configuration, length: number): Path {

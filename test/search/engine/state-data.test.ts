@@ -1,7 +1,7 @@
 import { Record } from 'immutable';
 import { expect, test } from 'vitest';
 import { configureScopes } from '../../../checker/language/spec/configuration.ts';
-import { textOf } from '../../../checker/language/values/canonical.ts';
+import { stringifyForm } from '../../../checker/language/values/canonical.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
 import { dataOf, stateFrom } from '../../../checker/search/engine/state-data.ts';
 import { transitionSystemOf } from '../../../checker/search/semantics/system-of.ts';
@@ -18,7 +18,9 @@ test('a state that was read from data has the same successors', () => {
     const again = system.successors(stateFrom(JSON.parse(JSON.stringify(data))));
     const texts = [successors, again].map((all) =>
       // The types of Records have other names.
-      all.map(({ target }) => textOf(system.form(target)).replaceAll(/"#record":"\w+"/g, '')),
+      all.map(({ target }) =>
+        stringifyForm(system.form(target)).replaceAll(/"#record":"\w+"/g, ''),
+      ),
     );
     expect(texts[1]).toEqual(texts[0]);
     state = successors[random(successors.length)]!.target;

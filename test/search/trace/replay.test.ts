@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
-import type { Settings } from '../../../checker/language/spec/variant.ts';
+import type { SpecSettings } from '../../../checker/language/spec/variant.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import type { StateForm } from '../../../checker/search/semantics/transition.ts';
 import { type ReplayResult, replayTrace } from '../../../checker/search/trace/replay.ts';
@@ -260,7 +260,7 @@ describe('an altered heading or end differs', () => {
     const way = [{ kind: 'act', process: 'node-1', action: 'write' }] as const;
     const run = along(configure(gossipSpec, { set: { nodes: 3 } }), way);
     const trace = traceOfRun(configure(gossipSpec), run, anything);
-    const within = (bounds: Settings) =>
+    const within = (bounds: SpecSettings) =>
       found(trace, configure(gossipSpec, { set: { nodes: 3, ...bounds } }));
     expect(within({ inFlight: 1 })).toMatch(/at 1\n.* it would exceed the bound inFlight=1$/);
     expect(within({ lines: 0 })).toMatch(/at 1\n.* it would exceed the bound lines=0$/);

@@ -1,5 +1,5 @@
 import type { Message } from '../../../checker/index.ts';
-import { wrapped } from '../../../checker/language/model/altered.ts';
+import { wrapModelFunctions } from '../../../checker/language/model/altered.ts';
 import { Step } from '../../../checker/language/model/effects.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 
@@ -18,7 +18,7 @@ export function sendingOthers(
       : step;
   const { model } = mapping.spec;
   const instantiate: typeof model.instantiate = (values) =>
-    wrapped(model.instantiate(values), (_, run) => {
+    wrapModelFunctions(model.instantiate(values), (_, run) => {
       const other = (...given: Parameters<typeof run>) => {
         const returned = run(...given);
         return Array.isArray(returned) ? returned.map(changed) : changed(returned);

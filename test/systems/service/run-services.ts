@@ -1,6 +1,9 @@
 import { logOf, type Spec } from '../../../checker/index.ts';
 import type { Message } from '../../../checker/language/model/effects.ts';
-import type { Process, ProtocolInstance } from '../../../checker/language/model/instance.ts';
+import type {
+  ProtocolInstance,
+  ProtocolProcess,
+} from '../../../checker/language/model/instance.ts';
 import type { Protocol } from '../../../checker/language/model/protocol.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
@@ -25,13 +28,13 @@ class Service {
   readonly name: string;
   readonly mayRestart: boolean;
   readonly #core: Core<unknown, Message>;
-  readonly #role: Process['role'];
+  readonly #role: ProtocolProcess['role'];
   readonly #save: (step: Step<unknown, Message>) => void;
   #stored = '';
   readonly #timers = new Map<string, number>();
 
   constructor(
-    { id, role }: Process,
+    { id, role }: ProtocolProcess,
     core: Core<unknown, Message>,
     mayRestart: boolean,
     save: (step: Step<unknown, Message>) => void,

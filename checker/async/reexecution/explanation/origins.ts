@@ -1,4 +1,4 @@
-import { locationText, type SourceLocation } from '../../../language/findings/source-location.ts';
+import { formatLocation, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
 import { builtIn } from '../../runtime/shared.ts';
@@ -66,9 +66,9 @@ export function sourcesOf(lines: readonly Line[]): readonly (SourceLocation | un
   const stacks = lines.map(({ statement }) => statement?.origin?.() ?? []);
   const shapes = new Map<string, Set<string | undefined>>();
   for (const [at, frames] of stacks.entries())
-    for (const place of frames.map(locationText))
+    for (const place of frames.map(formatLocation))
       shapes.set(place, (shapes.get(place) ?? new Set()).add(lines[at]?.statement?.shape));
-  const count = (frame: SourceLocation) => shapes.get(locationText(frame))?.size ?? 0;
+  const count = (frame: SourceLocation) => shapes.get(formatLocation(frame))?.size ?? 0;
   return stacks.map((frames) => {
     const [frame] = frames.toSorted((one, other) => count(one) - count(other));
     return frame && { file: frame.file, line: frame.line };

@@ -4,7 +4,7 @@ import { userFrames } from '../../../language/findings/stack.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { Because } from '../../../language/property/because.ts';
 import type { Property } from '../../../language/property/property.ts';
-import { shortened } from '../../../language/values/shortened.ts';
+import { formatAbbreviated } from '../../../language/values/shortened.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
 import { abbreviated } from '../../tasks/endings.ts';
@@ -112,7 +112,7 @@ export class Moment {
     const parts = Object.entries(this.form(names)).map(([name, form]) => {
       const read = Object.entries(Object(form)).filter(([part]) => reads.has(`${name}.${part}`));
       const shown = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : form;
-      return `${name} ${shortened(Object(shown), room)}`;
+      return `${name} ${formatAbbreviated(Object(shown), room)}`;
     });
     const reasonWith = (shown: readonly string[]) =>
       `the condition is ${verdict}${shown.length === 0 ? '' : ` with ${shown.join(', ')}`}`;

@@ -1,6 +1,6 @@
 import { isObject } from '../../../language/expected.ts';
-import { areEqualForms, type Json, textOf } from '../../../language/values/canonical.ts';
-import { shortened } from '../../../language/values/shortened.ts';
+import { areEqualForms, type Json, stringifyForm } from '../../../language/values/canonical.ts';
+import { formatAbbreviated } from '../../../language/values/shortened.ts';
 
 /** The data of the world, and the results of the tasks that have succeeded, by name. */
 export type Outcome = Readonly<Record<string, Json>>;
@@ -24,7 +24,7 @@ function contentsOf(outcome: Outcome) {
   const add = (to: ByPath, path: string, text: string) =>
     to.get(path)?.push(text) ?? to.set(path, [text]);
   function visit(form: Json, path: string): void {
-    if (!isObject(form)) add(values, path, textOf(form));
+    if (!isObject(form)) add(values, path, stringifyForm(form));
     else if (areRows(form)) for (const row of form) visit(row, path);
     else
       for (const [key, part] of Object.entries<Json>(form)) {
@@ -89,10 +89,10 @@ export class Mask {
   apply(form: Json, path = '', within?: 'table' | 'row'): Json {
     if (!isObject(form)) {
       const isGenerated = form !== null && this.#generated.has(path);
-      return isGenerated && !this.#stableValues.has(`${path} ${textOf(form)}`) ? ANY : form;
+      return isGenerated && !this.#stableValues.has(`${path} ${stringifyForm(form)}`) ? ANY : form;
     }
     if (areRows(form)) {
-      const texts = form.map((row) => textOf(this.apply(row, path, within && 'row')));
+      const texts = form.map((row) => stringifyForm(this.apply(row, path, within && 'row')));
       return (within === 'row' ? texts : texts.sort()).map((text) => JSON.parse(text));
     }
     const all = Object.entries<Json>(form).filter(([key]) => !this.#ignored.has(inside(path, key)));
@@ -131,9 +131,9 @@ export function differences(actual?: Json, serial?: Json, path = ''): readonly D
 const isRecord = (form: Json): form is Outcome => isObject(form) && !Array.isArray(form);
 
 function without(rows: readonly Json[], others: readonly Json[]): Json[] {
-  const left = others.map(textOf);
+  const left = others.map(stringifyForm);
   return rows.filter((row) => {
-    const at = left.indexOf(textOf(row));
+    const at = left.indexOf(stringifyForm(row));
     if (at >= 0) left.splice(at, 1);
     return at < 0;
   });
@@ -153,7 +153,7 @@ function byColumn(difference: Difference): readonly Difference[] {
 
 export function differencesText(all: readonly Difference[]): string {
   const shown = (form: Json | undefined) =>
-    form === undefined || areEqualForms(form, []) ? 'nothing' : shortened(form, 120);
+    form === undefined || areEqualForms(form, []) ? 'nothing' : formatAbbreviated(form, 120);
   const texts = all
     .flatMap(byColumn)
     .map(({ path, actual, serial }) => `${path} has ${shown(actual)} instead of ${shown(serial)}`);

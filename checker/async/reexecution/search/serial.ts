@@ -1,5 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
-import { type Json, textOf } from '../../../language/values/canonical.ts';
+import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
 import type { Execution } from '../execution.ts';
 import { withKeyTraits } from '../forms.ts';
 import { isBeginning, ownerOf } from '../move.ts';
@@ -81,7 +81,7 @@ export class SerialOutcomes {
     }
     for (const { order, outcome } of executions.flatMap(({ stops }) => stops)) {
       const form = this.#mask.apply(outcome);
-      const text = textOf(form);
+      const text = stringifyForm(form);
       if (!this.#allowed.has(text)) this.#allowed.set(text, { order, form });
     }
   }
@@ -89,7 +89,7 @@ export class SerialOutcomes {
   /** Returns why the end of an execution is not serializable. */
   evaluate(execution: Execution, moment: Moment): Evidence | undefined {
     const actual = this.#mask.apply(outcomeOf(execution, moment));
-    if (this.#allowed.has(textOf(actual))) return undefined;
+    if (this.#allowed.has(stringifyForm(actual))) return undefined;
     const names = (form: Json) => Object.keys(Object(form)).sort().join();
     const [nearest] = Array.from(this.#allowed.values(), ({ order, form }) => ({
       order,

@@ -1,4 +1,4 @@
-import { ModelError, saidBy } from '../../../language/errors.ts';
+import { ModelError, thrownMessage } from '../../../language/errors.ts';
 import { isObject } from '../../../language/expected.ts';
 import { onCrash } from '../../caller.ts';
 import { refuse, within } from '../../runtime/runtime.ts';
@@ -158,7 +158,7 @@ class FakeExecution {
     const { uncaughtErrors } = this.runtime;
     if (ending?.isError && ending.value instanceof ModelError) refuse(ending.value.message);
     if (uncaughtErrors.length > 0)
-      refuse(`${place}: the error "${saidBy(uncaughtErrors[0])}" was not caught.`);
+      refuse(`${place}: the error "${thrownMessage(uncaughtErrors[0])}" was not caught.`);
     this.#data.rejectSharedChanges(place);
   }
 

@@ -1,7 +1,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { isObject } from '../../../language/expected.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { onCrash } from '../../caller.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { driverOf } from '../../tasks/driver.ts';
@@ -69,7 +69,7 @@ export class Fake {
   constructor(name: string, own: object, others: ReadonlyMap<object, string> = new Map()) {
     this.name = name;
     this.own = own;
-    this.field = `${UNSHOWN} ${name}`;
+    this.field = `${HIDDEN_FIELD} ${name}`;
     this.methods = [...methodsOf(own).keys()];
     const parts = Object.entries(own).flatMap(([field, part]: [string, unknown]) =>
       isObject(part) && isPart(part) ? [[field, methodsOf(part)] as const] : [],

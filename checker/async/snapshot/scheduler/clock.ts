@@ -1,4 +1,4 @@
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { Request } from '../replay/event-log.ts';
 import { type Caller, effectOf, type LiveProcess } from './ready-events.ts';
 import type { State } from './state.ts';
@@ -33,7 +33,7 @@ export function nextEventTime(all: readonly Clocked[], state: State): number | u
   });
   const next = Math.min(...waiting.map(nextWakeOf), ...dues);
   // The timer of a fake may be overdue, as after a pause.
-  return dues.length === 0 ? next : Math.max(next, state[UNSHOWN].time);
+  return dues.length === 0 ? next : Math.max(next, state[HIDDEN_FIELD].time);
 }
 
 /** How far ahead Holds looks for the end of a wait: a little over a year, in milliseconds. */

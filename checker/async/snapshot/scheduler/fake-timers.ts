@@ -1,5 +1,5 @@
 import type { Finding } from '../../../language/findings/finding.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { LATENCY } from '../../tasks/time.ts';
 import type { Fake } from '../fakes/fake.ts';
@@ -29,7 +29,7 @@ export class FakeTimers {
     if (timer === undefined) return [];
     const hasTasks = this.#all.some((one) => one.replayedIn(state) !== undefined);
     if (!hasTasks && !timer.outlivesTasks) return [];
-    const { time } = state[UNSHOWN];
+    const { time } = state[HIDDEN_FIELD];
     const isReady = timer.due <= time || (timer.wait <= LATENCY && !timer.isInterval);
     if (!isReady && nextEventTime(this.#all, state) !== timer.due) return [];
     if (events.filter(({ method }) => method === undefined).length >= this.#most) {

@@ -1,4 +1,4 @@
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';
 import type { Outcome } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
@@ -32,7 +32,7 @@ export function faultSteps(
   state: State,
   all: readonly Process[],
 ): readonly Step[] {
-  const { [fault]: count = 0 } = state[UNSHOWN];
+  const { [fault]: count = 0 } = state[HIDDEN_FIELD];
   const steps = count < budget ? STEPS[fault](actor, state, all) : [];
   return [
     ...steps.map((step) => withShared(state, step, { [fault]: count + 1 })),
@@ -66,12 +66,12 @@ function startSteps(
   all: readonly Process[],
 ): readonly Step[] {
   const later = (text: string, milliseconds: number) => {
-    const time = state[UNSHOWN].time + milliseconds;
+    const time = state[HIDDEN_FIELD].time + milliseconds;
     return withShared(state, { words: () => text, changes: actor.start(state, time) }, { time });
   };
   // The state has the status of each task in the field of its name.
   const usesClock = [actor.name, actor.original].some(
-    (name) => (state[name] as TaskState)[UNSHOWN]?.usesClock,
+    (name) => (state[name] as TaskState)[HIDDEN_FIELD]?.usesClock,
   );
   return usesClock && nextEventTime(all, state) === Infinity
     ? [later(verb, 1), later(`${verb} a second later`, 1000)]
@@ -100,7 +100,7 @@ function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readon
   const unsent = { effect: {}, reads: undefined };
   const timedOut = failing(' times out on its way', unsent);
   const strays = [
-    ...(state[UNSHOWN].strays ?? []),
+    ...(state[HIDDEN_FIELD].strays ?? []),
     { task: actor.name, life: live.life, id: Number(id), request },
   ];
   const hasDied = actor.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
@@ -113,7 +113,7 @@ function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readon
 
 /** A request that has timed out takes effect after all. Nobody receives its response. */
 function straySteps({ name, fakes }: Process, state: State): readonly Step[] {
-  const { strays = [], time } = state[UNSHOWN];
+  const { strays = [], time } = state[HIDDEN_FIELD];
   return strays.flatMap(({ task, life, id, request }, at) => {
     const effect =
       task === name && effectOf({ name, life, fakes, state, time: () => time }, id, request);

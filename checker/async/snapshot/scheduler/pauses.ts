@@ -1,5 +1,5 @@
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { HOUR, pauseText } from '../../tasks/time.ts';
 import { START } from '../replay/event-log.ts';
 import type { Process } from './process-steps.ts';
@@ -17,7 +17,7 @@ export function pauseSteps(actor: Process, state: State, all: readonly Process[]
       const step = actor.delay(live, ready, live.progress.preemptions ?? 0, false);
       return { ...step, words: () => `${ready.words()}, but before the response it ` };
     });
-  const { time } = state[UNSHOWN];
+  const { time } = state[HIDDEN_FIELD];
   const pauses = [STALL, ...delays].flatMap((step: Step) =>
     pauseLengths(all, state, step).map((length) => {
       const words = () => `${step.words()}is paused for ${pauseText(length)}`;
@@ -34,7 +34,7 @@ function lateStarts(actor: Process, live: LiveProcess, all: readonly Process[]):
   const { state, progress, snapshot } = live;
   if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
   return pauseLengths(all, state, STALL).map((length) => {
-    const time = state[UNSHOWN].time + length;
+    const time = state[HIDDEN_FIELD].time + length;
     const words = () => `starts ${pauseText(length)} late`;
     return withShared(
       state,
@@ -63,7 +63,7 @@ function pauseLengths(all: readonly Process[], state: State, { changes }: Step):
       ([digits]) => Number(digits) - START,
     ),
   );
-  const { time } = state[UNSHOWN];
+  const { time } = state[HIDDEN_FIELD];
   const ends = [...dues, ...stored.flatMap((end) => (end > time ? end + 1 : []))];
   const lengths = ends.map((end) => end - time).filter((length) => length > 0 && length < HOUR);
   return [HOUR, ...new Set(lengths.toSorted((one, other) => one - other))];

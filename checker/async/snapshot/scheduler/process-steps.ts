@@ -1,6 +1,6 @@
 import { ModelError } from '../../../language/errors.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
-import { stateValue } from '../../../language/values/state-value.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { toStateValue } from '../../../language/values/state-value.ts';
 import { type Failure, isViolation } from '../../tasks/endings.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';
@@ -51,7 +51,7 @@ export class Process {
 
   /** The event log and what it leads to; undefined if the process has finished, has crashed or has not begun. */
   replayedIn(state: State): Pick<LiveProcess, 'progress' | 'snapshot'> | undefined {
-    const progress = this.taskIn(state)[UNSHOWN];
+    const progress = this.taskIn(state)[HIDDEN_FIELD];
     if (progress === undefined || !('events' in progress)) return undefined;
     return { progress, snapshot: this.#code.after(progress) };
   }
@@ -60,7 +60,7 @@ export class Process {
   snapshotAfter = (log: EventLog): ProcessSnapshot => this.#code.after(log);
 
   /** @throws ModelError if it has too many pending requests */
-  liveIn(state: State, time = () => state[UNSHOWN].time): LiveProcess | undefined {
+  liveIn(state: State, time = () => state[HIDDEN_FIELD].time): LiveProcess | undefined {
     const replayed = this.replayedIn(state);
     if (replayed === undefined) return undefined;
     const { progress, snapshot } = replayed;
@@ -84,7 +84,7 @@ export class Process {
     if (time === undefined) return [];
     const later = this.liveIn(state, () => time);
     if (later === undefined || later.ready.length === 0) return [];
-    const passed = { [UNSHOWN]: { ...state[UNSHOWN], time } };
+    const passed = { [HIDDEN_FIELD]: { ...state[HIDDEN_FIELD], time } };
     return this.#stepsOf(later).map((step) => ({
       ...step,
       changes: { ...passed, ...step.changes },
@@ -144,7 +144,7 @@ export class Process {
     const withEvent = (last: Event) => {
       const progress: Progress = {
         // The canonical key of a state value is cached.
-        events: stateValue([...events, last]),
+        events: toStateValue([...events, last]),
         ...(life !== undefined && { life }),
         ...(began !== undefined && { began }),
         ...(earlier && { earlier }),
@@ -184,7 +184,7 @@ export class Process {
     return {
       words: () => `${ready.words()}, response delayed`,
       reads: ready.reads,
-      changes: { ...ready.effect, [this.name]: { ...this.taskIn(state), [UNSHOWN]: next } },
+      changes: { ...ready.effect, [this.name]: { ...this.taskIn(state), [HIDDEN_FIELD]: next } },
     };
   }
 
@@ -196,7 +196,7 @@ export class Process {
     const released = observers.map(([, fake]) =>
       fake.afterCrash(fake.field in step.changes ? step.changes : state, context),
     );
-    const strays = (state[UNSHOWN].strays ?? []).filter(
+    const strays = (state[HIDDEN_FIELD].strays ?? []).filter(
       ({ task, request }) => task !== this.name || !observers.some(([of]) => of === request.of),
     );
     const changes = Object.assign({}, step.changes, ...released);
@@ -205,7 +205,7 @@ export class Process {
 
   /** The changes with which it begins at a time, as a duplicate or after a crash. */
   start(state: State, time: number): Fields {
-    const { at, [UNSHOWN]: { life = 0, ...kept } = {} } = this.taskIn(state);
+    const { at, [HIDDEN_FIELD]: { life = 0, ...kept } = {} } = this.taskIn(state);
     const first: Progress = { ...kept, events: [], ...(at === 'down' && { life: life + 1 }) };
     const { hasReadClock } = this.#code.after(first);
     return { [this.name]: startedTask(hasReadClock ? { ...first, began: time } : first) };
@@ -220,6 +220,6 @@ export class Process {
 const failureKey = (task: TaskState, call: string): string =>
   JSON.stringify([
     call,
-    task[UNSHOWN]?.failures?.[call],
+    task[HIDDEN_FIELD]?.failures?.[call],
     (call ? Reflect.get(task, call) : task)?.error,
   ]);

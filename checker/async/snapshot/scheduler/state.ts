@@ -1,4 +1,4 @@
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Request } from '../replay/event-log.ts';
 
@@ -32,7 +32,7 @@ export interface SharedState extends Partial<Readonly<Record<Fault, number>>> {
 }
 
 /** The data of each fake and the status of each task, by name. */
-export type State = Fields & { readonly [UNSHOWN]: SharedState };
+export type State = Fields & { readonly [HIDDEN_FIELD]: SharedState };
 
 /** A transition. */
 export interface Step {
@@ -48,11 +48,11 @@ export function withShared(state: State, step: Step, change: Partial<SharedState
   const { changes } = step;
   // A step that changes the shared state has all of it.
   const { strays = [], ...shared } = {
-    ...((changes[UNSHOWN] ?? state[UNSHOWN]) as SharedState),
+    ...((changes[HIDDEN_FIELD] ?? state[HIDDEN_FIELD]) as SharedState),
     ...change,
   };
   const next = strays.length === 0 ? shared : { ...shared, strays };
-  return { ...step, changes: { ...changes, [UNSHOWN]: next } };
+  return { ...step, changes: { ...changes, [HIDDEN_FIELD]: next } };
 }
 
 /** A step that a bound prunes. The search counts it, but does not continue there. */

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import {
   type Ending,
   endingOf,
@@ -39,7 +39,7 @@ export class TaskMonitor implements Monitor {
     // The shared flag comes first, so that the probes read no task until one has failed.
     this.probes = all.map(
       (actor) => (state: State) =>
-        state[UNSHOWN].hasFailure === true && violationsOf(actor, state).length > 0,
+        state[HIDDEN_FIELD].hasFailure === true && violationsOf(actor, state).length > 0,
     );
   }
 
@@ -100,7 +100,7 @@ export class TaskMonitor implements Monitor {
     const task = actor.taskIn(state);
     for (const [call, { at, result }] of callsOf(task))
       if (at === 'done') this.#outcomes.noteResult(callName(actor.original, call), result);
-    for (const [call, kind] of Object.entries(task[UNSHOWN]?.failures ?? {})) {
+    for (const [call, kind] of Object.entries(task[HIDDEN_FIELD]?.failures ?? {})) {
       const name = callName(actor.original, call);
       const others = isViolation(kind) ? ['running', 'done'] : ['running'];
       const reaction = reactionTo(this.#tests, state, pathOf(actor.name, call), others);
@@ -115,7 +115,7 @@ export class TaskMonitor implements Monitor {
     const unfinished = unfinishedCalls(actor, state);
     if (unfinished.length === 0 || nextEventTime(this.#all, state) !== Infinity) return;
     const isDown = this.#all.some((one) => one.taskIn(state).at === 'down');
-    if (isDown && (state[UNSHOWN].restart ?? 0) < this.#settings.restart) return;
+    if (isDown && (state[HIDDEN_FIELD].restart ?? 0) < this.#settings.restart) return;
     for (const [call, awaited] of unfinished) {
       const task = callName(actor.original, call);
       const isNoticed = noticesWaiting(this.#tests, state, pathOf(actor.name, call));
@@ -139,7 +139,7 @@ function unfinishedCalls(actor: Process, state: State): readonly (readonly [stri
 }
 
 const violationsOf = (actor: Process, state: State) =>
-  Object.entries(actor.taskIn(state)[UNSHOWN]?.failures ?? {}).filter(([, kind]) =>
+  Object.entries(actor.taskIn(state)[HIDDEN_FIELD]?.failures ?? {}).filter(([, kind]) =>
     isViolation(kind),
   );
 

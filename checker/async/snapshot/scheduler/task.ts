@@ -1,4 +1,4 @@
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import type { FailureKind } from '../../tasks/endings.ts';
 import {
@@ -60,9 +60,9 @@ export interface Progress extends EventLog, Bookkeeping {
   readonly preemptions?: number;
 }
 
-export type TaskState = Run & { readonly [UNSHOWN]?: Bookkeeping | Progress };
+export type TaskState = Run & { readonly [HIDDEN_FIELD]?: Bookkeeping | Progress };
 
-export const STARTED: TaskState = { at: 'running', [UNSHOWN]: { events: [] } };
+export const STARTED: TaskState = { at: 'running', [HIDDEN_FIELD]: { events: [] } };
 
 /** The status of a task after its events. A finished task drops its event log, so that all ways to the same result are one state. */
 export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
@@ -73,7 +73,7 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
     ...(kinds.length > 0 && { failures: Object.fromEntries(kinds) }),
     ...(usesClock && { usesClock }),
   };
-  const finished = kinds.length > 0 || usesClock ? { [UNSHOWN]: lasting } : {};
+  const finished = kinds.length > 0 || usesClock ? { [HIDDEN_FIELD]: lasting } : {};
   if (died !== undefined) {
     const results = visibleResults({ ...earlier, ...endedCalls(snapshot) });
     return { ...results, ...failedWith(died), ...finished };
@@ -85,7 +85,7 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
     (shown === undefined ? ended.has('') : begun.every((call) => ended.has(call)));
   // A server outlives its requests, so even its timers without a ref still fire.
   const isGone = isOver && (shown === undefined || timers.size === 0);
-  const hidden = isGone ? finished : { [UNSHOWN]: { ...progress, ...lasting } };
+  const hidden = isGone ? finished : { [HIDDEN_FIELD]: { ...progress, ...lasting } };
   const server = shown && { isOver, shown, idle: calls, begun };
   return { ...liveStatus(earlier, endedCalls(snapshot), server), ...hidden };
 }
@@ -100,14 +100,14 @@ export function crashedTask(progress: Progress, snapshot: ProcessSnapshot): Task
     ...(usesClock && { usesClock }),
     ...(Object.keys(earlier).length > 0 && { earlier }),
   };
-  return { ...visibleResults(earlier), at: 'down', [UNSHOWN]: hidden };
+  return { ...visibleResults(earlier), at: 'down', [HIDDEN_FIELD]: hidden };
 }
 
 /** The status of a task that is about to run its code from the beginning. */
 export const startedTask = (progress: Progress): TaskState => ({
   ...visibleResults(progress.earlier ?? {}),
   at: 'running',
-  [UNSHOWN]: progress,
+  [HIDDEN_FIELD]: progress,
 });
 
 const endedCalls = ({ ended }: ProcessSnapshot): Calls =>

@@ -1,5 +1,5 @@
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { IDLE } from '../../tasks/status.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { FakeTimers } from './fake-timers.ts';
@@ -20,7 +20,7 @@ export function transitionSystem(
   const initial = Object.fromEntries([
     ...fakes.flatMap((fake) => Object.entries(fake.initial)),
     ...processes.map((one) => [one.name, one.name === one.original ? STARTED : IDLE]),
-    [UNSHOWN, { time: 0 }],
+    [HIDDEN_FIELD, { time: 0 }],
   ]);
   return {
     kind: 'system',

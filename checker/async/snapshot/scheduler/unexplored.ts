@@ -1,5 +1,5 @@
 import type { Finding } from '../../../language/findings/finding.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { taskCutOff } from '../../tasks/endings.ts';
 import { outrunTimers } from '../../tasks/time.ts';
 import { dependsOnDelay } from './clock-dependence.ts';
@@ -24,7 +24,7 @@ export function unexploredIn(
     (timers.size > 0 || live.ready.length > 0) &&
     all.some((one) => one.taskIn(state).at === 'running');
   const forfeited = forfeitedBy(live, interruptions);
-  const outrun = outrunTimers(task, timers, () => state[UNSHOWN].time, [...requests.values()]);
+  const outrun = outrunTimers(task, timers, () => state[HIDDEN_FIELD].time, [...requests.values()]);
   const isOutrun = pause === 0 && outrun.length > 0 && all.some((one) => hasRequest(one, state));
   const needsDelay =
     pause === 0 && live.progress.events.length < answers && dependsOnDelay(actor, live);

@@ -1,6 +1,6 @@
 import { OrderedMap, OrderedSet } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { nameIn } from './class-table.ts';
 import { type KindName, pairsOf } from './kinds.ts';
 import { isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
@@ -25,7 +25,7 @@ export type Data<Value> = Value extends Date
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** The field that names the class of an instance. */
-export const CLASS = UNSHOWN;
+export const CLASS = HIDDEN_FIELD;
 
 /** The names under which properties see the contents of built-in objects. */
 const CONTENT_NAMES: Partial<Record<KindName, readonly string[]>> = {
@@ -118,7 +118,7 @@ function isData([name, value, attributes]: Property, isError: boolean): boolean 
 }
 
 /** The field with the position of a member, which keeps equal objects in a Set apart. */
-export const POSITION = `${UNSHOWN} position`;
+export const POSITION = `${HIDDEN_FIELD} position`;
 
 const asMember = (data: unknown, position: number): unknown =>
   typeof data !== 'object' || data === null

@@ -1,6 +1,6 @@
 import { OrderedMap, OrderedSet } from 'immutable';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { isUnshown } from '../../../language/values/shape.ts';
+import { isHiddenField } from '../../../language/values/shape.ts';
 import { CLASS, type Fields } from './data.ts';
 import { dataIn, hashOf, isSnapshot } from './snapshot.ts';
 
@@ -44,7 +44,7 @@ const formatTime = (time: number): string =>
 
 function formatFields(fields: Fields): string {
   const all = Object.entries(fields)
-    .filter(([name]) => !isUnshown(name))
+    .filter(([name]) => !isHiddenField(name))
     .map(([name, item]) => `${/^[\w$]+$/.test(name) ? name : quoted(name)}: ${format(item)}`);
   return all.length === 0 ? '{}' : `{ ${all.join(', ')} }`;
 }

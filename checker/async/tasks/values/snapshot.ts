@@ -1,5 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { type CapturePolicy, capture, primitiveFrom } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
 import { dataFrom } from './data.ts';
@@ -10,8 +10,8 @@ import { flaws, isLeaf, type Tree } from './tree.ts';
 
 export type { Data, Fields } from './data.ts';
 
-const TEXT = `${UNSHOWN} snapshot`;
-const FULL_TEXT = `${UNSHOWN} key`;
+const TEXT = `${HIDDEN_FIELD} snapshot`;
+const FULL_TEXT = `${HIDDEN_FIELD} key`;
 
 /** The snapshot of a value that is not a primitive. */
 interface Snapshot {

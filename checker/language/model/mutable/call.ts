@@ -1,9 +1,9 @@
-import { inWords, ModelError } from '../../errors.ts';
+import { describeValue, ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { fixSources } from '../../sources/fix-sources.ts';
-import { providers, type Sources } from '../../sources/sources.ts';
+import { providers, type VirtualSources } from '../../sources/sources.ts';
 import { ProcessId } from '../../values/process-id.ts';
-import { type Message, made, type Send, Step, type TimerChange } from '../effects.ts';
+import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';
 import { asyncRejection } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
 import type { Commands } from './definition.ts';
@@ -18,48 +18,54 @@ export interface Script {
   /** Selects the random numbers. */
   readonly draws: number;
   /** Undefined in a service, which has the real clock and real random numbers. */
-  readonly sourcesFor: ((seed: string) => Sources) | undefined;
+  readonly sourcesFor: ((seed: string) => VirtualSources) | undefined;
   readonly freezeMessage: (message: object) => Message;
 }
 
 /** One call of a function of a mutable role, with its effects. */
-export interface Call extends Script {
+export interface HandlerCall extends Script {
   readonly sends: Send[];
   readonly timers: TimerChange[];
   readonly chosen: unknown[];
   /** The number of values of each `choose`. A 0 abandons the call. */
   readonly widths: number[];
-  sources?: Sources;
+  sources?: VirtualSources;
   /** A rejection by the context stands even if the code catches it. */
   failure?: unknown;
 }
 
-export function callOf({ context, picks, draws, sourcesFor, freezeMessage }: Script): Call {
+export function callOf({ context, picks, draws, sourcesFor, freezeMessage }: Script): HandlerCall {
   const [sends, timers, chosen, widths] = [[], [], [], []];
   return { context, picks, draws, sourcesFor, freezeMessage, sends, timers, chosen, widths };
 }
-export const isAbandoned = ({ widths }: Call): boolean => widths.includes(0);
+export const isAbandoned = ({ widths }: HandlerCall): boolean => widths.includes(0);
 
-let running: Call | undefined;
-const current = (): Call => running ?? reject('the context was used outside a step of its role.');
+let running: HandlerCall | undefined;
+const current = (): HandlerCall =>
+  running ?? reject('the context was used outside a step of its role.');
 
 /** Lets the context, the clock and the random numbers serve a call. */
-export function during<Result>(call: Call, run: () => Result): Result {
-  const [outer, { note, count }, { ofStep }] = [running, made, providers];
+export function during<Result>(call: HandlerCall, run: () => Result): Result {
+  const [outer, { note, count }, { ofStep }] = [running, createdEffects, providers];
   const { context, draws, sourcesFor } = call;
   running = call;
   if (sourcesFor) fixSources(() => (call.sources ??= sourcesFor(`${context.self} ${draws}`)));
   try {
     return run();
   } finally {
-    [running, providers.ofStep, made.note, made.count] = [outer, ofStep, note, count];
+    [running, providers.ofStep, createdEffects.note, createdEffects.count] = [
+      outer,
+      ofStep,
+      note,
+      count,
+    ];
   }
 }
 
 /** Calls a function of the user. A returned step adds its effects. */
 export function invoke(handler: (...given: never[]) => unknown, ...given: unknown[]): unknown {
   const [call, unsent] = [current(), new Set<unknown>()];
-  made.note = (one) => void (one instanceof Step || unsent.add(one));
+  createdEffects.note = (one) => void (one instanceof Step || unsent.add(one));
   const pendingWork = currentInspector()?.watchPendingWork();
   let result: unknown;
   try {
@@ -86,7 +92,7 @@ const COMMANDS: Commands<Message, string> = {
     const call = current();
     try {
       const id = to instanceof ProcessId ? to : ProcessId.known(to);
-      if (!id) reject(`the receiver of a message is ${inWords(to)}, which is not a process.`);
+      if (!id) reject(`the receiver of a message is ${describeValue(to)}, which is not a process.`);
       call.sends.push({ to: id, message: call.freezeMessage(message) });
     } catch (error) {
       if (error instanceof ModelError) call.failure ??= error;

@@ -5,7 +5,7 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { isAtom, reject } from './form.ts';
 
 /** Prototypes, symbols, and the functions and objects of modules. A form names them instead of copying them, so they keep their identity. */
-export class Constants {
+export class ConstantRegistry {
   readonly known = new WeakSet<object>();
   readonly #byKey = new Map<string, unknown>();
   readonly #keys = new Map<unknown, string>();

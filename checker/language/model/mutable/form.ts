@@ -3,16 +3,16 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { ProcessId } from '../../values/process-id.ts';
 import { isRising } from '../../values/rising.ts';
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type FormFields = Readonly<Record<string, unknown>>;
 
 /** The keys that lead from the root to a part. They are data, so that symmetry reduction renames the ids among them. */
-export type Path = readonly unknown[];
+export type FormPath = readonly unknown[];
 
 /** The form of a live value is data from which it can be rebuilt. Arrays, plain objects, and Maps and Sets of atoms need no tag. */
 export type Tagged =
   | ObjectForm
   // An object that occurs earlier in the state, or a function that `initial` has created there.
-  | { readonly '~': 'link' | 'closure'; readonly path: Path }
+  | { readonly '~': 'link' | 'closure'; readonly path: FormPath }
   | { readonly '~': 'constant'; readonly key: string }
   // The result of `all(role)`; without a role, `peers`.
   | { readonly '~': 'processes'; readonly role: string | null }
@@ -26,8 +26,8 @@ export interface ObjectForm {
   readonly items?: readonly unknown[];
   /** The names of the fields, unless their order is alphabetical or is ignored. */
   readonly order?: readonly string[];
-  readonly symbols?: Fields;
-  readonly fields: Fields;
+  readonly symbols?: FormFields;
+  readonly fields: FormFields;
 }
 
 /** The hidden field of a state or a message that holds the form of a field in an array, if that differs from what properties see. */
@@ -39,7 +39,7 @@ export const isAtom = (value: unknown): boolean =>
     : typeof value !== 'function' && typeof value !== 'symbol';
 
 /** `.log[0]`. Different paths have different texts. */
-export const pathText = (path: Path): string =>
+export const pathText = (path: FormPath): string =>
   path.map((key) => (isName(key) ? `.${key}` : `[${canonicalKey(key)}]`)).join('');
 
 const isName = (key: unknown): boolean => typeof key === 'string' && /^[\w$]+$/.test(key);

@@ -2,11 +2,11 @@ import * as immutable from 'immutable';
 import { currentInspector } from '../../inspector.ts';
 import { sortedBy } from '../../values/by-text.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { isUnshown } from '../../values/shape.ts';
-import type { Constants } from './constants.ts';
-import type { Fields, ObjectForm, Path, Tagged } from './form.ts';
+import { isHiddenField } from '../../values/shape.ts';
+import type { ConstantRegistry } from './constants.ts';
+import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
 import { define, formField, isAtom, pathText, reject, USE_REPLAY } from './form.ts';
-import { hexOf, processLists, prototypesOfShown, shown } from './shown.ts';
+import { hexOf, originalPrototypes, processLists, toPlainData } from './shown.ts';
 
 /** Immutable.js orders more members by their hashes, so the purity test could not try other orders. */
 const MOST_UNORDERED = 8;
@@ -17,16 +17,16 @@ const transparent = new WeakSet<object>([Object.prototype]);
 /** Converts the live objects of one state, message or view to their forms. Only a state can refer to functions and objects of modules. */
 export class Freezer {
   /** Where each object was first met. */
-  readonly paths = new Map<object, Path>();
+  readonly paths = new Map<object, FormPath>();
   /** The path in the initial state of a function that `initial` has created. */
-  closureAt?: (closure: object, path: Path) => Path | undefined;
+  closureAt?: (closure: object, path: FormPath) => FormPath | undefined;
   readonly #root: 'state' | 'message' | 'view';
-  readonly #constants: Constants;
+  readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
   /** Whether the form of the present field of the root is also what properties see. */
   #isShown = true;
 
-  constructor(root: 'state' | 'message' | 'view', constants: Constants, isOrdered: boolean) {
+  constructor(root: 'state' | 'message' | 'view', constants: ConstantRegistry, isOrdered: boolean) {
     [this.#root, this.#constants, this.#isOrdered] = [root, constants, isOrdered];
   }
 
@@ -34,7 +34,7 @@ export class Freezer {
    * The fields of an object as properties see them, and hidden fields with whatever that omits.
    * @param durable fields that a crash keeps. They come first, so that they never link to others.
    */
-  record(root: object, durable: readonly string[] | 'everything' = []): Fields {
+  record(root: object, durable: readonly string[] | 'everything' = []): FormFields {
     if (immutable.isImmutable(root) || itemsOf(root))
       reject(`a ${this.#root} must be an object with fields. Wrap the collection: { items: … }.`);
     this.#visit(root, []);
@@ -47,28 +47,28 @@ export class Freezer {
       if (durable === 'everything' || first.includes(name)) record[formField(name)] = null;
       this.#store(record, root, name);
     }
-    prototypesOfShown.set(record, Object.getPrototypeOf(root));
+    originalPrototypes.set(record, Object.getPrototypeOf(root));
     return record;
   }
 
   #store(record: Record<string, unknown>, root: object, name: string): void {
-    this.#isShown = !isUnshown(name);
+    this.#isShown = !isHiddenField(name);
     const form = this.#field(root, name, [name]);
     if (this.#isShown) return void define(record, name, form);
     record[formField(name)] = [form];
-    const value = shown(Reflect.get(root, name), new Map([[root, undefined]]));
-    if (value !== undefined && !isUnshown(name)) define(record, name, value);
+    const value = toPlainData(Reflect.get(root, name), new Map([[root, undefined]]));
+    if (value !== undefined && !isHiddenField(name)) define(record, name, value);
   }
 
   /** @throws ModelError with the path of a part that cannot be copied */
-  formOf(value: unknown, path: Path): unknown {
+  formOf(value: unknown, path: FormPath): unknown {
     if (isAtom(value)) return value;
     const form = this.#referenceTo(value, path) ?? this.#copyOf(Object(value), path);
     if (Object.hasOwn(form, '~') || immutable.isOrdered(form)) this.#isShown = false;
     return form;
   }
 
-  #referenceTo(value: unknown, path: Path): Tagged | undefined {
+  #referenceTo(value: unknown, path: FormPath): Tagged | undefined {
     const [object, isState, constants] = [Object(value), this.#root === 'state', this.#constants];
     if (typeof value === 'symbol') return { '~': 'constant', key: constants.keyOf(value) };
     if (immutable.isImmutable(object)) return { '~': 'immutable', value };
@@ -82,7 +82,7 @@ export class Freezer {
     return to && { '~': isFunction ? 'closure' : 'link', path: to };
   }
 
-  #copyOf(object: object, path: Path): object {
+  #copyOf(object: object, path: FormPath): object {
     this.#visit(object, path);
     const [prototype, keys] = [Object.getPrototypeOf(object), Reflect.ownKeys(object)];
     const isList = Array.isArray(object) && prototype === Array.prototype;
@@ -96,15 +96,15 @@ export class Freezer {
     const [header, fields] = [this.#headerOf(object, names, path), {}];
     for (const name of names.toSorted())
       define(fields, name, this.#field(object, name, [...path, name]));
-    return header || names.some(isUnshown) ? { '~': 'object', ...header, fields } : fields;
+    return header || names.some(isHiddenField) ? { '~': 'object', ...header, fields } : fields;
   }
 
-  #visit(object: object, path: Path): void {
+  #visit(object: object, path: FormPath): void {
     if (currentInspector()?.isProxy(object)) this.#reject(path, 'is a Proxy');
     this.paths.set(object, path);
   }
 
-  #collection(all: Map<unknown, unknown> | Set<unknown>, path: Path): object {
+  #collection(all: Map<unknown, unknown> | Set<unknown>, path: FormPath): object {
     const isOrdered = all.size > (this.#isOrdered ? 1 : MOST_UNORDERED);
     if (all.size === 0) return all instanceof Set ? immutable.Set() : immutable.Map();
     if (all instanceof Set) return isOrdered ? immutable.OrderedSet(all) : immutable.Set([...all]);
@@ -117,14 +117,18 @@ export class Freezer {
     return isOrdered ? immutable.OrderedMap(keys.map(entry)) : immutable.Map(keys.map(entry));
   }
 
-  #field(object: object, key: string | symbol, path: Path): unknown {
+  #field(object: object, key: string | symbol, path: FormPath): unknown {
     const field = Reflect.getOwnPropertyDescriptor(object, key);
     if (field?.enumerable && 'value' in field) return this.formOf(field.value, path);
     return this.#reject(path, 'is a getter or is not enumerable');
   }
 
   /** All of an object but its fields; undefined for a plain one. */
-  #headerOf(object: object, order: readonly string[], path: Path): Partial<ObjectForm> | undefined {
+  #headerOf(
+    object: object,
+    order: readonly string[],
+    path: FormPath,
+  ): Partial<ObjectForm> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
     const items = itemsOf(object)?.map((item, at) => this.formOf(item, [...path, 'items()', at]));
     if (prototype && !transparent.has(prototype)) this.#examine(object, items !== undefined, path);
@@ -143,7 +147,7 @@ export class Freezer {
   }
 
   /** Looks for state that reflection does not reach, in one instance of each class. */
-  #examine(object: object, hasItems: boolean, path: Path): void {
+  #examine(object: object, hasItems: boolean, path: FormPath): void {
     const isOrdinary = hasItems || Object.prototype.toString.call(object) === '[object Object]';
     const slots = currentInspector()?.hiddenSlotsOf(object);
     const hidden = isOrdinary ? slots?.find((slot) => slot.startsWith('#')) : 'internal state';
@@ -151,7 +155,7 @@ export class Freezer {
     if (slots) transparent.add(Object.getPrototypeOf(object));
   }
 
-  #reject(path: Path, flaw: string): never {
+  #reject(path: FormPath, flaw: string): never {
     const remedy = this.#root === 'state' ? USE_REPLAY : `A ${this.#root} must consist of data.`;
     return reject(`${this.#root}${pathText(path)} ${flaw}, so it cannot be copied. ${remedy}`);
   }

@@ -1,4 +1,4 @@
-import { saidBy } from '../../errors.ts';
+import { thrownMessage } from '../../errors.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { callerLocation } from '../../findings/stack.ts';
 import { RandomChoices } from '../../sources/random-choices.ts';
@@ -6,23 +6,23 @@ import { exactForm } from '../../values/canonical.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { differences } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
-import type { Call } from './call.ts';
-import { type Fields, pathText, reject, USE_REPLAY } from './form.ts';
+import type { HandlerCall } from './call.ts';
+import { type FormFields, pathText, reject, USE_REPLAY } from './form.ts';
 import type { Input, Life } from './storage.ts';
 
 /** A call on a thawed object, with its result and a function that repeats it on a living one. */
 interface Edge {
-  readonly call: Call;
-  readonly local: Fields | undefined;
+  readonly call: HandlerCall;
+  readonly local: FormFields | undefined;
   readonly input: Input | undefined;
   /** Undefined if the call was abandoned or threw. */
-  readonly next?: Fields | undefined;
-  readonly result: Fields;
-  readonly relive: (life: Life) => Fields;
+  readonly next?: FormFields | undefined;
+  readonly result: FormFields;
+  readonly relive: (life: Life) => FormFields;
 }
 
 const nameOf = ({ input }: Edge): string => input?.[1] ?? 'initial';
-const nodeOf = ({ call }: Edge, local: Fields) => `${call.context.self} ${canonicalKey(local)}`;
+const nodeOf = ({ call }: Edge, local: FormFields) => `${call.context.self} ${canonicalKey(local)}`;
 
 /** The calls of each function that are recorded. The walks take this many steps, and one more for each recorded call. */
 const CALLS = 512;
@@ -32,7 +32,7 @@ const CALLS = 512;
  * search form a graph of local states, in which a call without a visible effect is a loop. Seeded random walks through it repeat the calls on
  * one object, so state that hides anywhere accumulates.
  */
-export class LivedObjects {
+export class CopyGuard {
   readonly choices = new RandomChoices();
   readonly #edges = new Map<string, Map<string, Edge>>();
   readonly #counts = new Map<string, number>();
@@ -54,7 +54,7 @@ export class LivedObjects {
   }
 
   /** @param run runs each repeated call @throws ModelError if a living object and its copy differ */
-  check(role: string, run: (call: () => Fields) => Fields): void {
+  check(role: string, run: (call: () => FormFields) => FormFields): void {
     const random = randomNumbers(1);
     const anyOf = (edges: readonly Edge[]) => edges[random(edges.length)];
     const from = (node: string) => [...(this.#edges.get(node)?.values() ?? [])];
@@ -86,15 +86,21 @@ export class LivedObjects {
   }
 }
 
-function attempt(run: () => Fields): Fields {
+function attempt(run: () => FormFields): FormFields {
   try {
     return run();
   } catch (error) {
-    return { exception: saidBy(error) };
+    return { exception: thrownMessage(error) };
   }
 }
 
-function differ(role: string, calls: string[], copied: Fields, lived: Fields, life: Life): never {
+function differ(
+  role: string,
+  calls: string[],
+  copied: FormFields,
+  lived: FormFields,
+  life: Life,
+): never {
   const [change = 'a hidden field differs'] = differences(exactForm(copied), exactForm(lived));
   const closures = [...(life.instance?.closures.values() ?? [])].slice(0, 5);
   const suspects = closures.map((path) => `the function state${pathText(path)}, `).join('');

@@ -1,18 +1,18 @@
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
-import { isUnshown } from '../../values/shape.ts';
+import { isHiddenField } from '../../values/shape.ts';
 import { isAtom } from './form.ts';
 
 /** The lists of processes that contexts have returned, with their roles; null for `peers`. Symmetry could not rename a copy of one. */
 export const processLists = new WeakMap<object, string | null>();
 
 /** The prototype of the live object that each shown object stands for. */
-export const prototypesOfShown = new WeakMap<object, object | null>();
+export const originalPrototypes = new WeakMap<object, object | null>();
 
 export const hexOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** A live value as properties and diagrams see it: see `Data`. A reference back to an enclosing object is undefined. */
-export function shown(value: unknown, done = new Map<object, unknown>()): unknown {
+export function toPlainData(value: unknown, done = new Map<object, unknown>()): unknown {
   if (isAtom(value) || isImmutable(value)) return value;
   if (typeof value !== 'object' || value === null)
     return typeof value === 'symbol' ? String(value) : undefined;
@@ -21,7 +21,7 @@ export function shown(value: unknown, done = new Map<object, unknown>()): unknow
   return done
     .set(
       value,
-      contentsOf(value, (part) => shown(part, done)),
+      contentsOf(value, (part) => toPlainData(part, done)),
     )
     .get(value);
 }
@@ -34,9 +34,9 @@ function contentsOf(live: object, show: (part: unknown) => unknown): unknown {
   if (live instanceof Set && [...live].every(isAtom)) return ImmutableSet(live);
   if (Array.isArray(live) || live instanceof Map || live instanceof Set) return [...live].map(show);
   const fields = Object.entries(live).filter(
-    ([name, part]) => typeof part !== 'function' && !isUnshown(name),
+    ([name, part]) => typeof part !== 'function' && !isHiddenField(name),
   );
   const record = Object.fromEntries(fields.map(([name, part]) => [name, show(part)]));
-  prototypesOfShown.set(record, Object.getPrototypeOf(live));
+  originalPrototypes.set(record, Object.getPrototypeOf(live));
   return record;
 }

@@ -1,25 +1,37 @@
 import { ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { stateValue } from '../../values/state-value.ts';
+import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
-import { type Call, CONTEXT, callOf, during, invoke, isAbandoned, type Script } from './call.ts';
-import { Constants } from './constants.ts';
+import {
+  CONTEXT,
+  callOf,
+  during,
+  type HandlerCall,
+  invoke,
+  isAbandoned,
+  type Script,
+} from './call.ts';
+import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
-import { type Fields, type Path, reject, USE_REPLAY } from './form.ts';
+import { type FormFields, type FormPath, reject, USE_REPLAY } from './form.ts';
 import { Freezer } from './freeze.ts';
-import { byPath, formIn, type Parts, Thawer } from './thaw.ts';
+import { byPath, formIn, type ObjectsByPath, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 
 /** The function of a role that runs, with the message or the saved view that it receives. */
-export type Input = readonly [table: Table | 'recover', name: string, data?: Fields | undefined];
-export type Table = 'on' | 'actions' | 'timers';
+export type Input = readonly [
+  table: HandlerTable | 'recover',
+  name: string,
+  data?: FormFields | undefined,
+];
+export type HandlerTable = 'on' | 'actions' | 'timers';
 
 /** The object of a process. The functions that `initial` has created are obtained by calling it again with the same choices. */
 interface Instance {
   readonly live: object;
-  readonly closures: Map<object, Path>;
+  readonly closures: Map<object, FormPath>;
   readonly picks: readonly number[];
 }
 
@@ -38,20 +50,20 @@ const [OBJECT, PICKS, CALLS] = ['~ object', '~ picks', '~ calls'];
 export class Storage {
   readonly role: AnyMutableRole;
   /** The constants of messages and views, which all roles share. */
-  readonly #common: Constants;
-  readonly #constants: Constants;
+  readonly #common: ConstantRegistry;
+  readonly #constants: ConstantRegistry;
   readonly #examined = new Set<string>();
 
-  constructor(role: AnyMutableRole, common: Constants) {
+  constructor(role: AnyMutableRole, common: ConstantRegistry) {
     [this.role, this.#common] = [role, common.add(role)];
-    this.#constants = new Constants().add(role).add({ constants: [CONTEXT] });
+    this.#constants = new ConstantRegistry().add(role).add({ constants: [CONTEXT] });
   }
 
   readonly message = (live: object): Message =>
-    Object(stateValue(new Freezer('message', this.#common, !this.role.unordered).record(live)));
+    Object(toStateValue(new Freezer('message', this.#common, !this.role.unordered).record(live)));
 
   /** The next local state; undefined if the call is abandoned. Without a local state, the function is `initial`. */
-  after(call: Call, local?: Fields, input?: Input): Fields | undefined {
+  after(call: HandlerCall, local?: FormFields, input?: Input): FormFields | undefined {
     if (this.role.replay) return this.#replayed(call, local, input);
     if (!local || !input) return this.lived({}, call);
     const { instance, paths } = this.#thawed(local, call);
@@ -71,7 +83,7 @@ export class Storage {
   }
 
   /** The same on one object that lives through several calls, and is thawed at most once. */
-  lived(life: Life, call: Call, local?: Fields, input?: Input): Fields | undefined {
+  lived(life: Life, call: HandlerCall, local?: FormFields, input?: Input): FormFields | undefined {
     if (!local || !input) {
       const live = this.#create();
       return isAbandoned(call) ? undefined : Object.assign(life, this.#born(call, live)).local;
@@ -81,7 +93,7 @@ export class Storage {
     return isAbandoned(call) ? undefined : this.#frozen(life.instance).local;
   }
 
-  #replayed(call: Call, local?: Fields, input?: Input): Fields | undefined {
+  #replayed(call: HandlerCall, local?: FormFields, input?: Input): FormFields | undefined {
     if (!call.sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
     const entries: readonly Entry[] = Object(local?.[CALLS] ?? []);
     const get = () => reject('with replay, a role cannot read its timers or its clock.');
@@ -108,7 +120,7 @@ export class Storage {
   readonly #create = (): object => Object(invoke(this.role.initial, CONTEXT));
 
   /** Runs a function on a live object. Returns the objects of its input. */
-  #apply(live: object, [table, name, data]: Input): ReadonlyMap<object, Path> {
+  #apply(live: object, [table, name, data]: Input): ReadonlyMap<object, FormPath> {
     const received = new Thawer(this.#common, !this.role.unordered).thaw(data && formIn(data));
     const [input] = received.keys();
     const handler = Reflect.get(table === 'recover' ? this.role : Object(this.role[table]), name);
@@ -116,7 +128,7 @@ export class Storage {
     return received;
   }
 
-  #viewOf(live: object): Fields {
+  #viewOf(live: object): FormFields {
     const { unordered, view, durable } = this.role;
     return new Freezer('view', this.#common, !unordered).record(Object(view?.(live)), durable);
   }
@@ -133,7 +145,7 @@ export class Storage {
     return { local, parts: freezer.paths };
   }
 
-  #born(call: Call, live = this.#create()) {
+  #born(call: HandlerCall, live = this.#create()) {
     const key = `${call.context.self} ${call.picks}`;
     const twin = this.#examined.has(key) ? undefined : during(callOf(call), this.#create);
     if (twin === live) reject('initial must create a new object each time: () => new Server().');
@@ -149,7 +161,7 @@ export class Storage {
     return own;
   }
 
-  #thawed(local: Fields, script: Script) {
+  #thawed(local: FormFields, script: Script) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) && callOf({ ...script, picks, draws: 0 });
     const template = start ? during(start, () => this.#born(start)) : undefined;
@@ -161,7 +173,7 @@ export class Storage {
 }
 
 /** Rejects a closure of an initial state that has variables of its own. A second initial state shares only constants with the first. */
-function rejectClosureState(parts: Parts, twins: Parts): void {
+function rejectClosureState(parts: ObjectsByPath, twins: ObjectsByPath): void {
   const variablesOf = (one: unknown) =>
     (typeof one === 'function' && currentInspector()?.hiddenVariablesOf(one)) || [];
   const all = new Map<unknown, readonly [path: string, twin: unknown]>();

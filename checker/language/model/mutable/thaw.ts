@@ -1,54 +1,55 @@
 import * as immutable from 'immutable';
-import { isUnshown } from '../../values/shape.ts';
+import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
-import type { Constants } from './constants.ts';
-import type { Fields, ObjectForm, Path, Tagged } from './form.ts';
+import type { ConstantRegistry } from './constants.ts';
+import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
 import { define, formField, isAtom, pathText, reject } from './form.ts';
 
 const HIDDEN = formField('');
 
 /** The form of the object behind a result of `Freezer.record`. */
-export function formIn(record: Fields): unknown {
+export function formIn(record: FormFields): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
     const hidden = name.startsWith(HIDDEN) && record[name];
     if (Array.isArray(hidden)) define(fields, name.slice(HIDDEN.length), hidden[0]);
-    else if (!isUnshown(name) && !Object.hasOwn(fields, name)) define(fields, name, record[name]);
+    else if (!isHiddenField(name) && !Object.hasOwn(fields, name))
+      define(fields, name, record[name]);
   }
   return { '~': 'object', ...Object(record['~']), fields };
 }
 
 /** Objects by the texts of their paths. */
-export type Parts = ReadonlyMap<string, object>;
+export type ObjectsByPath = ReadonlyMap<string, object>;
 
-export const byPath = (paths: Iterable<readonly [object, Path]>): Parts =>
+export const byPath = (paths: Iterable<readonly [object, FormPath]>): ObjectsByPath =>
   new Map(Array.from(paths, ([object, path]) => [pathText(path), object]));
 
 /** Builds new live objects from the form of one state or message. */
 export class Thawer {
-  readonly #paths = new Map<object, Path>();
-  readonly #constants: Constants;
+  readonly #paths = new Map<object, FormPath>();
+  readonly #constants: ConstantRegistry;
   /** If not, fields keep the order of the form, which the purity test varies. */
   readonly #isOrdered: boolean;
   /** The parts of a new initial state. Its closures refer to its objects, so these are refilled instead of replaced. */
-  readonly #template: Parts | undefined;
+  readonly #template: ObjectsByPath | undefined;
   /** The objects of a first pass, which is repeated if there are links: a link may come before its target. */
-  #targets: Parts | undefined;
+  #targets: ObjectsByPath | undefined;
   #hasLinks = false;
 
-  constructor(constants: Constants, isOrdered: boolean, template?: Parts) {
+  constructor(constants: ConstantRegistry, isOrdered: boolean, template?: ObjectsByPath) {
     [this.#constants, this.#isOrdered, this.#template] = [constants, isOrdered, template];
   }
 
   /** Returns the objects with their paths, the root first. */
-  thaw(form: unknown): ReadonlyMap<object, Path> {
+  thaw(form: unknown): ReadonlyMap<object, FormPath> {
     this.#liveOf(form, []);
     if (!this.#hasLinks || this.#targets) return this.#paths;
     this.#targets = byPath(this.#paths);
     return this.thaw(form);
   }
 
-  #liveOf(form: unknown, path: Path): unknown {
+  #liveOf(form: unknown, path: FormPath): unknown {
     if (isAtom(form)) return form;
     const child = (part: unknown, key: unknown) => this.#liveOf(part, [...path, key]);
     if (Array.isArray(form)) return Object.assign(this.#empty([], path), form.map(child));
@@ -74,7 +75,10 @@ export class Thawer {
     return this.#targets?.get(path);
   }
 
-  #object({ class: key, fields, items, order = [], symbols = {} }: ObjectForm, path: Path): object {
+  #object(
+    { class: key, fields, items, order = [], symbols = {} }: ObjectForm,
+    path: FormPath,
+  ): object {
     const created = key === undefined ? {} : create(key && Object(this.#constants.get(key)), items);
     const object = this.#empty(created, path);
     if (Array.isArray(object)) object.length = Number(items?.[0]);
@@ -94,7 +98,7 @@ export class Thawer {
   }
 
   /** The object to fill: the new one, or an emptied one that something else refers to. */
-  #empty(created: object, path: Path): object {
+  #empty(created: object, path: FormPath): object {
     const old = (this.#targets ?? this.#template)?.get(pathText(path));
     const object = old && overwrite(old, created) ? old : created;
     this.#paths.set(object, path);

@@ -1,6 +1,6 @@
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
-import { saidBy } from '../../../language/errors.ts';
+import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/judge.ts';
 import { storyOf } from '../../../search/trace/story.ts';
@@ -45,7 +45,7 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
   };
   const outdated = useFollowing(data.served);
   const [isReportOpen, openReport] = useState(false);
-  const result = thrown ? saidBy(thrown) : replayer.replay(walk);
+  const result = thrown ? thrownMessage(thrown) : replayer.replay(walk);
   const replayed = typeof result === 'string' ? undefined : result;
   return (
     <>

@@ -1,6 +1,6 @@
 import { type ComponentChildren, options, render } from 'preact';
-import { specsIn } from '../../../language/spec/specs-in.ts';
-import { visibleLines } from '../../../language/values/visible.ts';
+import { exportedSpecs } from '../../../language/spec/specs-in.ts';
+import { escapeInvisibleInLines } from '../../../language/values/visible.ts';
 import type { PageData } from '../page-data.ts';
 import { WalkReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';
@@ -13,13 +13,13 @@ options.vnode = ({ props }) => {
 };
 
 const shown = (children: ComponentChildren): ComponentChildren => {
-  if (typeof children === 'string') return visibleLines(children);
+  if (typeof children === 'string') return escapeInvisibleInLines(children);
   return Array.isArray(children) ? children.map(shown) : children;
 };
 
 /** Shows the explorer for the specs that some modules export. */
 export function open(modules: Readonly<Record<string, object>>): void {
-  const specs = specsIn(modules);
+  const specs = exportedSpecs(modules);
   const data: PageData = JSON.parse(
     document.querySelector('script[type="application/json"]')?.textContent ?? '',
   );

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { type Parameter, wordsOf } from '../../../language/model/parameters.ts';
+import { choicesOf, type Parameter } from '../../../language/model/parameters.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import type { ReplayedWalk } from '../replayed-walk.ts';
 import { beginningOf, type Walk } from '../walk.ts';
@@ -19,7 +19,7 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   const starts = replayed?.starts ?? [];
   const values = { ...replayed?.way[0]?.configuration.parameters, ...set };
   const setting = (name: string, parameter: Parameter) => {
-    const [value, words] = [String(values[name] ?? parameter.default), wordsOf(parameter)];
+    const [value, words] = [String(values[name] ?? parameter.default), choicesOf(parameter)];
     const change = (word = '') => begin({ set: { ...set, [name]: word } });
     return words.length > 0 ? (
       <Choice key={name} label={name} value={value} words={words} onChoice={change} />

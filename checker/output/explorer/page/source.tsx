@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { locationText } from '../../../language/findings/source-location.ts';
+import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Transition } from '../../../search/semantics/transition.ts';
 import { descriptionOf, laneOf } from '../../../search/semantics/transition-text.ts';
 import type { View } from './view.ts';
@@ -20,7 +20,7 @@ export function LastStep({
     <>
       {title}
       <button type="button" class="link" popovertarget="source">
-        {locationText(at)}
+        {formatLocation(at)}
       </button>
       <ol id="source" popover="auto" onToggle={reveal}>
         {sources.files[at.file]?.split('\n').map((text, index) => (

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import { type Json, textOf } from '../../../language/values/canonical.ts';
-import { readable } from '../../../language/values/readable.ts';
+import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
+import { formatForm } from '../../../language/values/readable.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { messageText } from '../../../search/semantics/transition-text.ts';
@@ -135,8 +135,8 @@ function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
 function fieldsOf(form: Json): Fields {
   const shape = shapeOf(form);
   return shape.is === 'record'
-    ? new Map(Object.entries(shape.fields).map(([name, value]) => [name, readable(value)]))
-    : new Map([['', readable(form)]]);
+    ? new Map(Object.entries(shape.fields).map(([name, value]) => [name, formatForm(value)]))
+    : new Map([['', formatForm(form)]]);
 }
 
 function fieldsOfProcess(form: Json | undefined): Fields {
@@ -144,9 +144,11 @@ function fieldsOfProcess(form: Json | undefined): Fields {
   return new Map([
     ...(condition === undefined ? [] : [['is', condition] as const]),
     ...fieldsOf(local),
-    ...Object.entries(timers).map(([name, left]) => [`timer ${name}`, textOf(left)] as const),
-    ...(ahead === 0 ? [] : [['clock ahead', textOf(ahead)] as const]),
-    ...(clock === null ? [] : [['clock', textOf(clock)] as const]),
+    ...Object.entries(timers).map(
+      ([name, left]) => [`timer ${name}`, stringifyForm(left)] as const,
+    ),
+    ...(ahead === 0 ? [] : [['clock ahead', stringifyForm(ahead)] as const]),
+    ...(clock === null ? [] : [['clock', stringifyForm(clock)] as const]),
   ]);
 }
 
@@ -155,7 +157,7 @@ function faultsOf({ faults, partition }: StateForm): Fields {
   const counts = isObject(faults) ? Object.entries(faults).filter(([, count]) => count !== 0) : [];
   return new Map([
     ...counts.map(([fault, count]) => [fault, String(count)] as const),
-    ...(isObject(partition) ? [['partition', readable(partition)] as const] : []),
+    ...(isObject(partition) ? [['partition', formatForm(partition)] as const] : []),
   ]);
 }
 

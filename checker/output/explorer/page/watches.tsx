@@ -1,12 +1,12 @@
 import { Map as ImmutableMap, Set as ImmutableSet, isSeq } from 'immutable';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { saidBy } from '../../../language/errors.ts';
+import { thrownMessage } from '../../../language/errors.ts';
 import { formOfAnything } from '../../../language/values/canonical.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
-import { readable } from '../../../language/values/readable.ts';
-import { UNSHOWN } from '../../../language/values/shape.ts';
-import { Copier } from '../../../language/values/twins.ts';
+import { formatForm } from '../../../language/values/readable.ts';
+import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { Cloner } from '../../../language/values/twins.ts';
 import { endOf } from '../../../search/trace/run.ts';
 import type { Position } from '../position.ts';
 import { stepTo } from '../walk.ts';
@@ -23,7 +23,7 @@ export function Watches({ way, walk, go }: View): JSX.Element {
     input.value = '';
   };
   const remove = (text: string) => () => setWatches(watches.filter((one) => one !== text));
-  const names = Object.keys(scopeAt(way[0]!)).filter((name) => !name.startsWith(UNSHOWN));
+  const names = Object.keys(scopeAt(way[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
   return (
     <section class="watches">
       <input
@@ -58,7 +58,7 @@ export function Watches({ way, walk, go }: View): JSX.Element {
 
 /** The variables of an expression: what a property sees, but of a copy, so that the expression cannot change the trace. */
 function scopeAt({ run }: Position): object {
-  const { view, world } = run.system.view(run.system.copy(endOf(run), new Copier()));
+  const { view, world } = run.system.view(run.system.copy(endOf(run), new Cloner()));
   return { ...Object(view), state: view, ...(world ? { world, id: ProcessId.known } : {}) };
 }
 
@@ -71,8 +71,8 @@ function valueAt(position: Position, expression: string): string {
     const strict = `(function () { 'use strict'; return (${expression}\n); })()`;
     const evaluate = new Function(`with (arguments[0]) return ${strict};`);
     const value: unknown = evaluate(Object.freeze(scopeAt(position)));
-    return readable(formOfAnything(isSeq(value) ? value.toArray() : value));
+    return formatForm(formOfAnything(isSeq(value) ? value.toArray() : value));
   } catch (error) {
-    return saidBy(error);
+    return thrownMessage(error);
   }
 }

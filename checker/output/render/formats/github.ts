@@ -1,4 +1,4 @@
-import { visibleLines } from '../../../language/values/visible.ts';
+import { escapeInvisibleInLines } from '../../../language/values/visible.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { counted, duration } from '../../report/figures.ts';
 import { traceToText } from '../trace-text.ts';
@@ -59,7 +59,7 @@ function annotation(
 }
 
 const escaped = (text: string, characters: RegExp): string =>
-  visibleLines(text).replaceAll(characters, encodeURIComponent);
+  escapeInvisibleInLines(text).replaceAll(characters, encodeURIComponent);
 
 /** GitHub shows no summary of more bytes than this. */
 export const MOST_BYTES = 2 ** 20;
@@ -139,4 +139,4 @@ function fenced(language: string, text: string): string {
 
 /** Escapes a text for Markdown. */
 const plain = (text: string): string =>
-  visibleLines(text).replaceAll(/[\\`*_{}[\]<>#|~&$]/g, '\\$&');
+  escapeInvisibleInLines(text).replaceAll(/[\\`*_{}[\]<>#|~&$]/g, '\\$&');

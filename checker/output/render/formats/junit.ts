@@ -1,5 +1,5 @@
 import { acceptKey } from '../../../language/spec/accept.ts';
-import { visibleLines } from '../../../language/values/visible.ts';
+import { escapeInvisibleInLines } from '../../../language/values/visible.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { isUntested } from '../../report/outcome.ts';
 import { traceToText } from '../trace-text.ts';
@@ -88,4 +88,7 @@ const attribute = (text: string): string => escaped(text).replaceAll('\n', '&#10
 
 /** Escapes a text for XML 1.0. */
 const escaped = (text: string): string =>
-  visibleLines(text).replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  escapeInvisibleInLines(text).replaceAll(
+    /[&<>"]/g,
+    (character) => `&#${character.charCodeAt(0)};`,
+  );

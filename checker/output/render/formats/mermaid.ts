@@ -1,4 +1,4 @@
-import { visible } from '../../../language/values/visible.ts';
+import { escapeInvisible } from '../../../language/values/visible.ts';
 import { briefDescriptionOf, messageText } from '../../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../../search/trace/beginning.ts';
 import { effectsOf, lanesOf, type Scene, storyOf } from '../../../search/trace/story.ts';
@@ -82,6 +82,6 @@ const ARROWS = {
 
 /** Escapes a text for Mermaid and HTML. */
 const escaped = (text: string): string =>
-  visible(text)
+  escapeInvisible(text)
     .replaceAll(/[#;<>&]/g, (character) => `#${character.charCodeAt(0)};`)
     .replaceAll(/\s+/g, ' ');

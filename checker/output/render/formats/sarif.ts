@@ -1,5 +1,5 @@
 import { CODES, type FindingCode } from '../../../language/findings/codes.ts';
-import { visible } from '../../../language/values/visible.ts';
+import { escapeInvisible } from '../../../language/values/visible.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { effectsOf, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
@@ -20,7 +20,10 @@ export function toSarif(suites: readonly Suite[]): string {
   );
   const codes = new Set(suites.flatMap(({ warnings = [] }) => warnings.map(({ code }) => code)));
   const notes = suites.flatMap(({ name, notes = [] }) =>
-    notes.map((note) => ({ level: 'note', message: { text: visible(`${name}: ${note}`) } })),
+    notes.map((note) => ({
+      level: 'note',
+      message: { text: escapeInvisible(`${name}: ${note}`) },
+    })),
   );
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
@@ -85,7 +88,7 @@ const warningResults = ({ name, warnings = [], isStrict }: Suite): readonly obje
     return {
       ruleId: warning.code,
       level: isStrict ? 'error' : 'warning',
-      message: { text: visible(`${name}: ${warning.message}`) },
+      message: { text: escapeInvisible(`${name}: ${warning.message}`) },
       locations: place === undefined ? [] : [locationOf(place)],
     };
   });
@@ -99,8 +102,8 @@ const codeFlowOf = (trace: Trace, places: Places): object => ({
         .map((scene) => {
           const { number } = scene;
           const { transition } = trace.steps[number - 1]!;
-          const effects = effectsOf(scene).map((line) => `\n${visible(line)}`);
-          const text = `${number}. ${visible(descriptionOf(transition))}${effects.join('')}`;
+          const effects = effectsOf(scene).map((line) => `\n${escapeInvisible(line)}`);
+          const text = `${number}. ${escapeInvisible(descriptionOf(transition))}${effects.join('')}`;
           return { location: { ...locationOf(places.ofStep(transition)), message: { text } } };
         }),
     },

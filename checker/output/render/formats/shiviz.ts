@@ -1,5 +1,5 @@
 import { mergeWith } from 'immutable';
-import { visible } from '../../../language/values/visible.ts';
+import { escapeInvisible } from '../../../language/values/visible.ts';
 import { eventText } from '../../../search/semantics/transition-text.ts';
 import { effectsOf, type Scene, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
@@ -34,7 +34,7 @@ function hostOf({ processes, spec }: Trace, { transition, lane }: Scene): string
   const isOnTheWay = transition.kind === 'loss' || transition.kind === 'duplication';
   const whole = processes.length === 0 ? spec : 'network';
   // A blank ends the name.
-  return visible((isOnTheWay ? undefined : lane) ?? whole).replaceAll(/\s/g, '_');
+  return escapeInvisible((isOnTheWay ? undefined : lane) ?? whole).replaceAll(/\s/g, '_');
 }
 
 const ticked = (clock: Clock, host: string): Clock => ({
@@ -49,5 +49,7 @@ const merged = (one: Clock, other: Clock): Clock =>
 function textOf(scene: Scene): string {
   const { number, transition } = scene;
   const effects = effectsOf(scene).join(', ');
-  return visible(`${number}. ${eventText(transition)}${effects === '' ? '' : `: ${effects}`}`);
+  return escapeInvisible(
+    `${number}. ${eventText(transition)}${effects === '' ? '' : `: ${effects}`}`,
+  );
 }

@@ -1,4 +1,4 @@
-import { visible, visibleLines } from '../../../language/values/visible.ts';
+import { escapeInvisible, escapeInvisibleInLines } from '../../../language/values/visible.ts';
 import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
@@ -84,9 +84,9 @@ export const suiteOfCheck = (answer: CheckReport, places: Places | undefined): S
     const [state, message = ''] = judged(property, answer);
     const { name } = property;
     return {
-      name: visible(name),
+      name: escapeInvisible(name),
       state,
-      message: visibleLines(message),
+      message: escapeInvisibleInLines(message),
       trace: state === 'failed' ? answer.traceOf(property) : undefined,
       place: places?.ofProperty(name),
     };
@@ -103,7 +103,7 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
       {
         name: 'is as declared',
         state: stateOf(regression),
-        message: visibleLines(problemsOf(regression).join('\n')),
+        message: escapeInvisibleInLines(problemsOf(regression).join('\n')),
         place: places?.ofProperty(property),
       },
     ],
@@ -112,7 +112,7 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
 
 /** What could not be checked, with one case: the error. */
 export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite => ({
-  name: visible(subjectOf(subject)),
+  name: escapeInvisible(subjectOf(subject)),
   verdict: 'NOT CHECKED',
   seconds: 0,
   states: 0,
@@ -121,7 +121,7 @@ export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite =
     {
       name: 'can be checked',
       state: 'error',
-      message: visibleLines(message),
+      message: escapeInvisibleInLines(message),
       place: file === undefined ? undefined : { file },
     },
   ],
@@ -144,7 +144,7 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
 
 function suiteOf(answer: CheckReport, places: Places | undefined): Omit<Suite, 'cases'> {
   const { seconds, states } = answer.result;
-  const name = visible(subjectOf(answer.result));
+  const name = escapeInvisible(subjectOf(answer.result));
   return {
     name,
     verdict: WORDS[verdictOf(answer)],

@@ -1,5 +1,5 @@
-import { locationText } from '../../../language/findings/source-location.ts';
-import { shortened } from '../../../language/values/shortened.ts';
+import { formatLocation } from '../../../language/findings/source-location.ts';
+import { formatAbbreviated } from '../../../language/values/shortened.ts';
 import { eventText } from '../../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
@@ -34,7 +34,7 @@ export function entriesOf(trace: Trace, isWhole = false): readonly Entry[] {
     const { transition, changed, mark, source } = step;
     const changes = rowChanges(state, changed, tasks);
     state = { ...state, ...changed };
-    const note = mark && source ? `${mark} (${locationText(source)})` : mark;
+    const note = mark && source ? `${mark} (${formatLocation(source)})` : mark;
     const [task, text] = [taskOf(step), eventText(transition)];
     const last = runs.at(-1)?.[0];
     if (!isFolded || note || last?.note || last?.task !== task) runs.push([]);
@@ -46,7 +46,7 @@ export function entriesOf(trace: Trace, isWhole = false): readonly Entry[] {
     if (!isFolded || first.note)
       return { ...first, changes: atMost(isWhole ? Infinity : 6, first.changes) };
     const { result } = Object(last.step.changed[last.task]);
-    const end = result === undefined ? '' : `, returns ${shortened(result, 40)}`;
+    const end = result === undefined ? '' : `, returns ${formatAbbreviated(result, 40)}`;
     const text =
       first === last
         ? `step ${first.number}: ${clip(first.text, 70)}`

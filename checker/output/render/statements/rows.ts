@@ -1,6 +1,6 @@
 import { areEqualForms } from '../../../language/values/canonical.ts';
 import { differences } from '../../../language/values/differences.ts';
-import { readable } from '../../../language/values/readable.ts';
+import { formatForm } from '../../../language/values/readable.ts';
 import { isObject, type Json, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
@@ -13,7 +13,7 @@ export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm
   const partsOf = (server: string, [table, form]: [string, Json]): [string, Json][] => {
     const [key, shape] = [primaryKeys[`${server}.${table}`], shapeOf(form)];
     if (key === undefined || shape.is !== 'set') return [[table, form]];
-    const nameOf = (row: Json) => key.map((column) => readable(Object(row)[column] ?? null));
+    const nameOf = (row: Json) => key.map((column) => formatForm(Object(row)[column] ?? null));
     const rest = (row: Json) =>
       Object.entries<Json>(Object(row)).filter(([name]) => !key.includes(name));
     return shape.items.map((row) => [

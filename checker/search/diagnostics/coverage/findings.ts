@@ -1,7 +1,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
-import { locationText } from '../../../language/findings/source-location.ts';
+import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { allOf } from '../../../language/values/readable.ts';
+import { joinNames } from '../../../language/values/readable.ts';
 import type { Guard } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
 import { hitsIn, probesAround, type Unreached, unreachedIn } from './branches.ts';
@@ -33,7 +33,7 @@ const unreachedBranch = ({ location, guard }: Unreached): Finding => ({
   code: 'unreached-branch',
   subject: subjectOf(guard),
   location: guard.location,
-  seen: `The branch at ${locationText(location)} never ran, because ${causeOf(guard)}.`,
+  seen: `The branch at ${formatLocation(location)} never ran, because ${causeOf(guard)}.`,
   why: 'A mistake in a guard removes behaviour from the model, and with it any bug in that behaviour.',
   remedy: 'Correct the guard, add a scope that reaches the branch, or delete it.',
 });
@@ -46,7 +46,7 @@ const unreachedConclusion = ({ property, guard, location }: Unreached): Finding 
         subject: `${shortened(guard.text)} in ${property}`,
         property,
         location: guard.location,
-        seen: `"${property}" holds vacuously, in whole or in part: its conclusion at ${locationText(location)} was never evaluated, because ${causeOf(guard)}.`,
+        seen: `"${property}" holds vacuously, in whole or in part: its conclusion at ${formatLocation(location)} was never evaluated, because ${causeOf(guard)}.`,
         why: 'Whatever the conclusion says, it has not been checked.',
         remedy: 'Correct the premise, or add a scope in which the conclusion is needed.',
       };
@@ -56,7 +56,7 @@ const MOST_PLACES = 5;
 
 /** Application code has many branches that a test of concurrency is not meant to reach, so they share one note. */
 function unreachedCode(branches: readonly Unreached[]): readonly Finding[] {
-  const places = [...new Set(branches.map(({ location }) => locationText(location)))];
+  const places = [...new Set(branches.map(({ location }) => formatLocation(location)))];
   const [first] = branches;
   if (first === undefined) return [];
   return [
@@ -64,7 +64,7 @@ function unreachedCode(branches: readonly Unreached[]): readonly Finding[] {
       code: 'unreached-code',
       subject: 'async code',
       location: first.location,
-      seen: `No interleaving ran the code at ${allOf(places, 'conjunction', MOST_PLACES)}.`,
+      seen: `No interleaving ran the code at ${joinNames(places, 'conjunction', MOST_PLACES)}.`,
       why: 'A race in that code would not be found.',
       remedy: 'To see all branches in an editor, add --output lcov=lcov.info.',
     },

@@ -1,11 +1,11 @@
-import { wrapped } from '../../../language/model/altered.ts';
+import { wrapModelFunctions } from '../../../language/model/altered.ts';
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
 import { abandonSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Property } from '../../../language/property/property.ts';
-import { withFunctions } from '../../../language/property/with-functions.ts';
+import { wrapProperty } from '../../../language/property/with-functions.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { calling } from '../../../language/values/author.ts';
+import { markAsWrapper } from '../../../language/values/author.ts';
 import { type Moment, reasonOf } from '../../semantics/judge.ts';
 import type { Run } from '../../trace/run.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
@@ -46,7 +46,7 @@ export class CoverageRecorder {
     const properties = configuration.properties.map((property) => {
       const hits = this.#properties.get(property.name) ?? new Uint8Array(this.#model.length);
       this.#properties.set(property.name, hits);
-      return withFunctions(property, (run) => this.#counting(hits, run));
+      return wrapProperty(property, (run) => this.#counting(hits, run));
     });
     this.#stepInvariants = properties.filter(({ kind }) => kind === 'step-invariant');
     return { ...configuration, model: this.#watchedModel(configuration.model), properties };
@@ -74,7 +74,7 @@ export class CoverageRecorder {
   #watchedModel(model: ModelInstance): ModelInstance {
     const counting = <F extends AnyFunction>(run: F) => this.#counting(this.#model, run);
     const initials = new Set<AnyFunction>(Object.values(model.roles).map(({ initial }) => initial));
-    const ofRoles = wrapped({ ...model, actions: [] }, (_, run) =>
+    const ofRoles = wrapModelFunctions({ ...model, actions: [] }, (_, run) =>
       initials.has(run) ? run : counting(run),
     );
     const actions = model.actions.map(
@@ -107,7 +107,7 @@ export class CoverageRecorder {
       }
     };
     // The wrapper has the type of `run`.
-    return calling(counted, run) as unknown as F;
+    return markAsWrapper(counted, run) as unknown as F;
   }
 }
 

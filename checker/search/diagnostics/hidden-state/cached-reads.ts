@@ -3,7 +3,7 @@ import type { Wrap } from '../../../language/model/altered.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isMarkedFrozen, isPlain } from '../../../language/values/canonical-key.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
-import { watching } from '../../../language/values/watched.ts';
+import { createFieldWatcher } from '../../../language/values/watched.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
 
@@ -42,7 +42,7 @@ function readsOf(
     given.flatMap((one) => [one, ...Object.values(Object(one))]).filter(isInput),
   );
   let isRunning = true;
-  const watched = watching(
+  const watched = createFieldWatcher(
     () => {},
     (of, name) => {
       // Others were made by the function.

@@ -2,7 +2,7 @@ import { types } from 'node:util';
 import { isImmutable, isRecord } from 'immutable';
 import { isUserModule } from '../../../language/findings/stack.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { ofAuthor } from '../../../language/values/author.ts';
+import { unwrapFunction } from '../../../language/values/author.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';
@@ -138,7 +138,7 @@ function mutableIn(value: unknown): readonly object[] {
   if (isImmutable(value) && !isMutable(value)) return [];
   // Their classes list every instance, including those of other models.
   if (value instanceof ProcessId || isRising(value)) return [];
-  const own = ofAuthor(value);
+  const own = unwrapFunction(value);
   return typeof own === 'function' && isRecord(own.prototype) ? [] : [own];
 }
 

@@ -1,9 +1,9 @@
 import { isCollection, isImmutable, isRecord } from 'immutable';
-import { ofAuthor } from '../../../language/values/author.ts';
+import { unwrapFunction } from '../../../language/values/author.ts';
 import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
-import type { Constants } from '../../../language/values/twins.ts';
+import type { ModelConstants } from '../../../language/values/twins.ts';
 import { checkDeadline } from '../../engine/limits/deadline.ts';
 import { withScopes } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';
@@ -31,7 +31,7 @@ const objectsInScope = (value: unknown): ReadonlySet<object> =>
 export function functionsIn(value: unknown, seen: Set<unknown> = new Set()): readonly object[] {
   if (!isObject(value) || seen.has(value)) return [];
   seen.add(value);
-  if (typeof value === 'function') return [ofAuthor(value)];
+  if (typeof value === 'function') return [unwrapFunction(value)];
   return isPlain(value) || Array.isArray(value)
     ? Object.values(value).flatMap((one) => functionsIn(one, seen))
     : [];
@@ -51,7 +51,7 @@ const DEPTH = 3;
  * The objects that the functions of a configuration can read outside of themselves, and the parts of these, by their keys. In a test of purity
  * they take the places of equal parts of states, so that a comparison with a constant by identity shows.
  */
-export function constantsOf(configuration: object): Constants {
+export function constantsOf(configuration: object): ModelConstants {
   const all = new Set(objectsInScope(configuration));
   let last: readonly object[] = [...all];
   for (let depth = 0; depth < DEPTH; depth++) {
@@ -94,7 +94,7 @@ function keyOf(one: object): string {
   }
 }
 
-/** Whether `stateValue` would return a value that has a key itself. Unlike that, this freezes nothing. */
+/** Whether `toStateValue` would return a value that has a key itself. Unlike that, this freezes nothing. */
 function isAsInStates(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;

@@ -1,11 +1,11 @@
-import { DifferentAnswers, FunctionFailed, ModelError, named } from '../../../language/errors.ts';
+import { callNamed, FunctionFailed, ImpurityError, ModelError } from '../../../language/errors.ts';
 import type { Predicate } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { textOf } from '../../../language/values/canonical.ts';
+import { stringifyForm } from '../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { readable } from '../../../language/values/readable.ts';
-import { refusingCalls } from '../../../language/values/refused-calls.ts';
-import { type Copier, differentAnswer, type Twins } from '../../../language/values/twins.ts';
+import { formatForm } from '../../../language/values/readable.ts';
+import { withCallsForbidden } from '../../../language/values/refused-calls.ts';
+import { type CloneCache, type Cloner, findImpurity } from '../../../language/values/twins.ts';
 import { casesOf, type Moment } from '../../semantics/judge.ts';
 import { brokenBound } from '../../semantics/system-of.ts';
 import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
@@ -16,7 +16,7 @@ type Answers = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Calls the model and its spec in a state and in its twin.
- * @param call as of `differentAnswer`
+ * @param call as of `findImpurity`
  * @throws ModelError naming the function whose answers differ
  */
 export function refuseImpurity(
@@ -24,12 +24,12 @@ export function refuseImpurity(
   system: TransitionSystem,
   state: ModelState,
   call: number,
-  twins: Twins,
+  twins: CloneCache,
 ): void {
-  const run = (copier?: Copier) =>
+  const run = (copier?: Cloner) =>
     answersIn(configuration, system, copier ? system.copy(state, copier) : state, copier);
   const answers = run();
-  const different = differentAnswer(answers, call, keyOf, run, twins);
+  const different = findImpurity(answers, call, keyOf, run, twins);
   if (different === undefined) return;
   const { another, impurity } = different;
   const allOf = (from: Answers, name: string) => from.get(name)?.join(' or ') ?? 'nothing';
@@ -38,8 +38,8 @@ export function refuseImpurity(
   );
   // If a step leads to other states, properties differ there, too.
   const name = names.find((one) => !one.startsWith('property ')) ?? names[0]!;
-  const { message } = new DifferentAnswers(
-    readable(system.form(state)),
+  const { message } = new ImpurityError(
+    formatForm(system.form(state)),
     allOf(answers, name),
     allOf(another, name),
     impurity,
@@ -53,7 +53,7 @@ function answersIn(
   configuration: Configuration,
   system: TransitionSystem,
   state: ModelState,
-  copier: Copier | undefined,
+  copier: Cloner | undefined,
 ): Answers {
   const { model, properties } = configuration;
   const answers = new Map<string, readonly string[]>();
@@ -71,7 +71,7 @@ function answersIn(
     return '';
   });
   for (const { transition, target, step: taken } of successors) {
-    note(actionOf(transition), () => textOf(system.form(target)));
+    note(actionOf(transition), () => stringifyForm(system.form(target)));
     if (system.key(target) === system.key(state)) continue;
     // The parts that did not change are other objects now.
     const after = system.view(copier ? system.copy(target, copier) : target);
@@ -93,9 +93,9 @@ const isEachTrue = (predicate: Predicate, moment: Moment): boolean =>
 
 function answerOf(name: string, run: () => string): string {
   try {
-    return named(
+    return callNamed(
       () => name,
-      () => refusingCalls(name, run),
+      () => withCallsForbidden(name, run),
     );
   } catch (error) {
     if (error instanceof FunctionFailed) return 'an exception';

@@ -1,4 +1,4 @@
-import { LOOK_FOR_MEMORY, ModelError } from '../../../language/errors.ts';
+import { HIDDEN_STATE_REMEDY, ModelError } from '../../../language/errors.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { type Selection, selectionOf } from '../../../language/spec/selection.ts';
@@ -124,7 +124,7 @@ function compareAnswers(
     const fresh: FirstAnswers | undefined = there;
     if (fresh?.remembered !== undefined)
       throw new ModelError(
-        `${spec}: ${fresh.remembered}, so it caches its result outside the state.\n  state: ${here.state()}\n${LOOK_FOR_MEMORY}`,
+        `${spec}: ${fresh.remembered}, so it caches its result outside the state.\n  state: ${here.state()}\n${HIDDEN_STATE_REMEDY}`,
       );
     for (const question of new Set([...here.answers.keys(), ...(fresh?.answers.keys() ?? [])])) {
       const [one, another] = [here.answers.get(question), fresh?.answers.get(question)];
@@ -143,5 +143,5 @@ const differentAnswers = (
 ): ModelError =>
   new ModelError(
     `${spec}: ${question} depends on earlier calls of the model.\n` +
-      `  state: ${state}\n  result after the search: ${afterwards?.text() ?? 'none'}\n  result in a freshly loaded copy: ${first?.text() ?? 'none'}\n${LOOK_FOR_MEMORY}`,
+      `  state: ${state}\n  result after the search: ${afterwards?.text() ?? 'none'}\n  result in a freshly loaded copy: ${first?.text() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
   );

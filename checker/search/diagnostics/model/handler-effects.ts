@@ -1,4 +1,4 @@
-import { alternativesAmong, Step } from '../../../language/model/effects.ts';
+import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';
 import { functionLocation } from '../function-location.ts';
@@ -17,7 +17,7 @@ export class HandlerEffects {
   note(name: string, run: object, local: unknown, outcome: unknown): void {
     const handler = this.#called.get(name) ?? { run, hasEffect: false };
     if (handler.hasEffect) return;
-    handler.hasEffect = alternativesAmong(outcome).some((step) => isEffective(step, local));
+    handler.hasEffect = toAlternatives(outcome).some((step) => isEffective(step, local));
     this.#called.set(name, handler);
   }
 

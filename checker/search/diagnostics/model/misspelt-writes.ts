@@ -3,8 +3,8 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
 import type { Wrap } from '../../../language/model/altered.ts';
-import { alternativesAmong, made, Step } from '../../../language/model/effects.ts';
-import { misspelt } from '../../../language/nearest.ts';
+import { createdEffects, Step, toAlternatives } from '../../../language/model/effects.ts';
+import { intendedName } from '../../../language/nearest.ts';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
 import { callFunctions } from '../call-functions.ts';
 import { functionLocation } from '../function-location.ts';
@@ -37,14 +37,14 @@ export function misspeltWrites({ configuration, functions, states, objects }: Sa
     // The function gets and returns what the original does.
     ((...given: readonly never[]) => {
       const outcome = run(...given);
-      for (const one of alternativesAmong(outcome)) note(name, run, given[0], one);
+      for (const one of toAlternatives(outcome)) note(name, run, given[0], one);
       return outcome;
     }) as typeof run;
-  made.note = (step) => steps.set(step, callerLocation());
+  createdEffects.note = (step) => steps.set(step, callerLocation());
   try {
     callFunctions(configuration, states, () => wrap);
   } finally {
-    made.note = undefined;
+    createdEffects.note = undefined;
   }
   return [...findings.values()];
 }
@@ -72,7 +72,7 @@ const addedFields = (earlier: readonly Shape[], later: readonly Shape[]) =>
   earlier.flatMap((before) =>
     later.flatMap((after) => {
       const [field, another] = after.filter((name) => !before.includes(name));
-      const meant = field !== undefined && another === undefined && misspelt(field, before);
+      const meant = field !== undefined && another === undefined && intendedName(field, before);
       return meant ? [[field, meant] as const] : [];
     }),
   );

@@ -1,8 +1,8 @@
 import { Asymmetry, ModelError, Mutation } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
-import { alternativesAmong, Step } from '../../../language/model/effects.ts';
+import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { LivedObjects } from '../../../language/model/mutable/lived-objects.ts';
+import { CopyGuard } from '../../../language/model/mutable/lived-objects.ts';
 import { caller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import {
   asyncRejection,
@@ -18,7 +18,7 @@ const ORDER = 'A mutable role keeps the order of insertion, unless it has unorde
 /** Follows the calls of the functions of roles: to test the objects of mutable roles, and to explain the rejection of pure ones. */
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
-  const guards = new Map(mutable.map(([name]) => [name, new LivedObjects()]));
+  const guards = new Map(mutable.map(([name]) => [name, new CopyGuard()]));
   /** The function of a pure role that ran last, and its result. */
   let last: { name: string; run: object; outcome?: unknown } | undefined;
   return {
@@ -53,7 +53,7 @@ export function watchRoles(model: ModelInstance) {
       if (outcome instanceof Promise)
         return asyncRejection(`${model.name}: "${name}"`, run, outcome);
       if (error instanceof Mutation && !('outcome' in last)) return adding(USE_MUTABLE_ROLE);
-      return alternativesAmong(outcome).some(
+      return toAlternatives(outcome).some(
         (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
       )
         ? adding(USE_MUTABLE_ROLE + definedAt(run))

@@ -1,6 +1,6 @@
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { suggestion } from '../../../language/nearest.ts';
-import { allOf } from '../../../language/values/readable.ts';
+import { joinNames } from '../../../language/values/readable.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';
 
 /** The roles to which each kind of message was sent. */
@@ -36,7 +36,7 @@ export function unhandledMessages(
     return unless(isHandled, {
       code: 'unhandled-message',
       subject: kind,
-      seen: `"${kind}" is sent only to ${allOf(receivers)}, ${handlers.length === 0 ? 'and no role has a handler for it' : `but its handler is in ${allOf(handlers)}`}.`,
+      seen: `"${kind}" is sent only to ${joinNames(receivers)}, ${handlers.length === 0 ? 'and no role has a handler for it' : `but its handler is in ${joinNames(handlers)}`}.`,
       why: 'The message is always ignored.',
       remedy:
         handlers.length === 0

@@ -2,16 +2,16 @@ import { isCollection, isRecord } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { isObject } from '../../../language/expected.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
-import { locationText, type SourceLocation } from '../../../language/findings/source-location.ts';
+import { formatLocation, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
 import type { Wrap } from '../../../language/model/altered.ts';
-import { prototypesOfShown } from '../../../language/model/mutable/shown.ts';
-import { misspelt } from '../../../language/nearest.ts';
+import { originalPrototypes } from '../../../language/model/mutable/shown.ts';
+import { intendedName } from '../../../language/nearest.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
-import { ownFieldsOf } from '../../../language/values/value.ts';
-import { type UnknownField, watching } from '../../../language/values/watched.ts';
+import { ownFieldCount } from '../../../language/values/value.ts';
+import { createFieldWatcher, type UnknownField } from '../../../language/values/watched.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
 import { misspeltWrite } from './misspelt-writes.ts';
@@ -52,7 +52,7 @@ export function unknownFields(
     refuseImpossible(configuration.spec, read);
     const subject = `${field.name} in ${property ?? read.name}`;
     if (field.misuse || findings.has(subject)) continue;
-    const meant = misspelt(field.name, fieldsOf(field.of));
+    const meant = intendedName(field.name, fieldsOf(field.of));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
     const isFixed = of === 'state' || !mayHaveAnyField(field.of);
     const isSuspect = meant !== undefined || (isFixed && !field.isAsked && !field.isWritten);
@@ -65,7 +65,7 @@ export function unknownFields(
 
 /** Whether an object is plain or made by `value`, so that its type may have optional fields. */
 const mayHaveAnyField = (of: object): boolean =>
-  isPlain(of) || (isRecord(of) && ownFieldsOf(of) === fieldsOf(of).length);
+  isPlain(of) || (isRecord(of) && ownFieldCount(of) === fieldsOf(of).length);
 
 const fieldsOf = (of: object): readonly string[] =>
   isRecord(of) ? recordTypeOf(of).fields : isPlain(of) ? Object.keys(of) : [];
@@ -81,7 +81,7 @@ function refuseImpossible(spec: string, read: Read): void {
   const error = read.field.misuse ? read.field.misuse() : impossibleRead(read);
   if (error === undefined || !read.field.isByUser()) return;
   const location = read.locate();
-  const where = location === undefined ? '' : `, at ${locationText(location)},`;
+  const where = location === undefined ? '' : `, at ${formatLocation(location)},`;
   throw new ModelError(`${spec}: ${callerOf(read)}${where} reads ${error}`);
 }
 
@@ -111,7 +111,7 @@ function findingOn(read: Read, subject: string, meant: string | undefined): Find
 /** Explains a read that confuses two types. Any other name may be read on purpose, as a type guard does. */
 function impossibleRead({ field: { name, of, isAsked }, of: kind }: Read): string | undefined {
   if (isAsked) return undefined;
-  if (name in (prototypesOfShown.get(of) ?? {}))
+  if (name in (originalPrototypes.get(of) ?? {}))
     return `"${name}", which is a getter or a method. Properties see only the fields of a mutable role, so expose it in the role's view.`;
   if (kind === 'envelope')
     return `"${name}" of a message in flight, which has from, to and message. Write message.${name}.`;
@@ -127,7 +127,7 @@ function readsIn(configuration: Configuration, states: readonly ModelState[]): r
   const kinds = new Map<unknown, Read['of']>();
   let current: Pick<Read, 'name' | 'property'> = { name: '', property: undefined };
   let readsBeforeCall = Infinity;
-  const watched = watching(
+  const watched = createFieldWatcher(
     (field) => {
       // Every call of some methods is noted as a possible misuse, and a stack for each would be too slow.
       const locate = field.misuse ? () => undefined : callerLocation();

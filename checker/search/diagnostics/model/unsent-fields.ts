@@ -4,7 +4,7 @@ import { callerLocation } from '../../../language/findings/stack.ts';
 import type { Message } from '../../../language/model/effects.ts';
 import type { Delivered } from '../../../language/model/role.ts';
 import { suggestion } from '../../../language/nearest.ts';
-import { watchingFields } from '../../../language/values/watched.ts';
+import { watchOwnFields } from '../../../language/values/watched.ts';
 
 /** A handler's read of a field that its message lacks. */
 interface MissingRead {
@@ -24,7 +24,7 @@ export class UnsentFields {
   /** Wraps a message so that reads of missing fields are recorded. */
   watched(message: Delivered<Message>): Delivered<Message> {
     const { kind } = message;
-    return watchingFields(message, ({ name: field, isByUser }) => {
+    return watchOwnFields(message, ({ name: field, isByUser }) => {
       const subject = `${kind}.${field}`;
       if (!this.#missingReads.has(subject))
         this.#missingReads.set(subject, { kind, field, isByUser, locate: callerLocation() });

@@ -1,6 +1,11 @@
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
-import { alternativesAmong, made, type Send, Step } from '../../../language/model/effects.ts';
+import {
+  createdEffects,
+  type Send,
+  Step,
+  toAlternatives,
+} from '../../../language/model/effects.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';
 import { callSites } from './call-sites.ts';
 
@@ -30,14 +35,14 @@ export class UnusedEffects {
 
   /** Calls the function. */
   follow<Result>(run: () => Result): Result {
-    const before = made.count;
-    if (this.#calls++ < FOLLOWED || this.#discardsEffects) made.note = this.#note;
+    const before = createdEffects.count;
+    if (this.#calls++ < FOLLOWED || this.#discardsEffects) createdEffects.note = this.#note;
     try {
       const result = run();
-      this.#discardsEffects ||= made.count - before > effectsIn(result);
+      this.#discardsEffects ||= createdEffects.count - before > effectsIn(result);
       return result;
     } finally {
-      made.note = undefined;
+      createdEffects.note = undefined;
     }
   }
 
@@ -87,6 +92,6 @@ export class UnusedEffects {
 
 /** The number of steps that a function has returned, plus the messages in them. */
 const effectsIn = (result: unknown): number =>
-  alternativesAmong(result)
+  toAlternatives(result)
     .filter((one) => one instanceof Step)
     .reduce((sum, { sends }) => sum + 1 + sends.length, 0);

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { answersInAny, distinct } from '../../../language/model/rules.ts';
+import { mergeRuleCoverage, uniqueForms } from '../../../language/model/rules.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CheckResult } from '../../engine/result.ts';
 import { nameOfAction } from '../../semantics/transition-text.ts';
@@ -60,9 +60,9 @@ function undecidingRules(
   { rules, replacedRules = [], variedRules = [] }: Configuration,
   results: readonly CheckResult[],
 ): readonly Finding[] {
-  const calls = answersInAny(results.map((result) => result.rules ?? {}));
+  const calls = mergeRuleCoverage(results.map((result) => result.rules ?? {}));
   return Object.entries(calls).flatMap(([name, callers]): readonly Finding[] => {
-    const values = distinct(Object.values(callers).flatMap(({ answers }) => answers));
+    const values = uniqueForms(Object.values(callers).flatMap(({ answers }) => answers));
     if (values.length > 1 || replacedRules.includes(name)) return [];
     const rule = rules[name];
     const isCalled = values.length > 0;

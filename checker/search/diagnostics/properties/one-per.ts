@@ -1,6 +1,6 @@
 import { Set as ImmutableSet } from 'immutable';
 import { isObject } from '../../../language/expected.ts';
-import type { NoteKeys } from '../../../language/property/predicates.ts';
+import type { OnePerListener } from '../../../language/property/predicates.ts';
 import { FactsByKey } from './facts-by-key.ts';
 import { isWholeKey } from './whole-key.ts';
 
@@ -23,7 +23,7 @@ export class OnePerWatch {
   readonly #uses = new Map<string, Use>();
 
   /** @param about the world, or an object that contains it */
-  note(about: unknown, ...[facts, all, keyOf]: Parameters<NoteKeys>): void {
+  note(about: unknown, ...[facts, all, keyOf]: Parameters<OnePerListener>): void {
     const source = String(keyOf);
     const use = this.#uses.get(source) ?? { wholeKeyCalls: 0, facts: new FactsByKey() };
     this.#uses.set(source, use);

@@ -1,8 +1,8 @@
 import { ModelError } from '../../../language/errors.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
-import { withFunction } from '../../../language/property/with-functions.ts';
-import { calling } from '../../../language/values/author.ts';
+import { wrapPredicate } from '../../../language/property/with-functions.ts';
+import { markAsWrapper } from '../../../language/values/author.ts';
 import { casesOf, isWitness } from '../../semantics/judge.ts';
 
 /** A situation that must occur for a property to be tested. */
@@ -67,7 +67,7 @@ function both(one: Predicate, other: Predicate): Predicate {
 
 /** A predicate that is true where another is not, or fails: one on the end of a run may not expect other states. */
 const opposite = (predicate: Predicate): Predicate =>
-  withFunction(predicate, (run) => {
+  wrapPredicate(predicate, (run) => {
     const isNot = (...given: never[]): boolean => {
       try {
         return run(...given) !== true;
@@ -77,7 +77,7 @@ const opposite = (predicate: Predicate): Predicate =>
       }
     };
     // It gets what the function gets.
-    return calling(isNot, run) as unknown as typeof run;
+    return markAsWrapper(isNot, run) as unknown as typeof run;
   });
 
 /** Why a predicate may have no case at all; undefined if every state is one. */

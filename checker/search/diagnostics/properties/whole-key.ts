@@ -1,7 +1,7 @@
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
-import { withParts } from '../../../language/values/with-parts.ts';
+import { mapParts } from '../../../language/values/with-parts.ts';
 
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
 export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
@@ -25,7 +25,7 @@ function* othersLike(value: unknown): Generator<unknown, void, void> {
     typeof value === 'object' &&
     value !== null &&
     !(value instanceof ProcessId || isRising(value)) &&
-    withParts(value, (part) => {
+    mapParts(value, (part) => {
       parts.push(part);
       return part;
     });
@@ -33,7 +33,7 @@ function* othersLike(value: unknown): Generator<unknown, void, void> {
   for (const [at, part] of parts.entries())
     for (const other of othersLike(part)) {
       let next = 0;
-      yield withParts(Object(value), (one) => (next++ === at ? other : one));
+      yield mapParts(Object(value), (one) => (next++ === at ? other : one));
     }
 }
 

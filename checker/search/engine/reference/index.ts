@@ -1,7 +1,7 @@
 import { FunctionFailed, ModelError } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { Twins } from '../../../language/values/twins.ts';
+import { CloneCache } from '../../../language/values/twins.ts';
 import { constantsOf } from '../../diagnostics/hidden-state/constants-in-scope.ts';
 import { refuseImpurity } from '../../diagnostics/hidden-state/purity.ts';
 import { actionNames } from '../../semantics/action-names.ts';
@@ -36,7 +36,7 @@ export const referenceEngine: Engine = {
     const search = new ReferenceSearch(configuration, undefined, system);
     const isEnough = isEnoughFor(configuration, options);
     const { states: maxStates = Infinity, depth: maxDepth = Infinity } = options.limits;
-    const clones = new Twins(constantsOf(configuration));
+    const clones = new CloneCache(constantsOf(configuration));
     let isSampled = false;
     const testPurity = (state: ModelState | undefined, turn: number) => {
       if (state === undefined) return;

@@ -1,4 +1,4 @@
-import { named } from '../../../language/errors.ts';
+import { callNamed } from '../../../language/errors.ts';
 import type { Envelope } from '../../../language/model/subject.ts';
 import type { SafetyKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -156,7 +156,7 @@ export class ReferenceSearch {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
       if (this.found.has(number) || DECIDED_BY[kind] !== by) continue;
-      const reason = named(
+      const reason = callNamed(
         () => `property "${property.name}"`,
         () => reasonOf(property, moment),
       );

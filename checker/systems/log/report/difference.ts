@@ -1,4 +1,4 @@
-import { readable } from '../../../language/values/readable.ts';
+import { formatForm } from '../../../language/values/readable.ts';
 import { clip } from '../../../output/report/layout.ts';
 import { closestTo } from '../../log/closest.ts';
 import type { Part } from '../../log/comparison.ts';
@@ -20,10 +20,10 @@ export const LONGEST = 300;
 /** A line for each field that differs from what comes closest in the model. */
 export function comparison(difference: Difference): readonly string[] {
   const { part, shown, instead } = difference;
-  if (part === 'act') return [`${readable(shown)} is not possible in this state.`];
+  if (part === 'act') return [`${formatForm(shown)} is not possible in this state.`];
   if (part === 'unshown')
     return [
-      `the model sends ${clip(instead.map(readable).join(' and '), LONGEST)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
+      `the model sends ${clip(instead.map(formatForm).join(' and '), LONGEST)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
     ];
   const { places, isGone } = closestTo(difference, part);
   if (isGone)
@@ -32,7 +32,7 @@ export function comparison(difference: Difference): readonly string[] {
     ];
   if (places === undefined)
     return [
-      `the log has ${clip(readable(shown), LONGEST)}, but the model has no message at this point.`,
+      `the log has ${clip(formatForm(shown), LONGEST)}, but the model has no message at this point.`,
     ];
   const whose = {
     unsent: 'the closest sent message has',

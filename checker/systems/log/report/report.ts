@@ -1,4 +1,4 @@
-import { allOf } from '../../../language/values/readable.ts';
+import { joinNames } from '../../../language/values/readable.ts';
 import { count, counted } from '../../../output/report/figures.ts';
 import { clip, hanging, section } from '../../../output/report/layout.ts';
 import type { Paint } from '../../../output/report/paint.ts';
@@ -32,7 +32,7 @@ export function differenceTrace(compared: Compared): Trace | undefined {
 function missingSenders({ explanation }: Compared): string | undefined {
   const { differences, silent } = explanation;
   return differences[0]?.part === 'unsent' && silent.length > 0
-    ? `the log has no lines from ${allOf(silent)}`
+    ? `the log has no lines from ${joinNames(silent)}`
     : undefined;
 }
 

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../../language/errors.ts';
-import { a, named, validateArguments } from '../../../../language/expected.ts';
+import { a, recordOf, validateArguments } from '../../../../language/expected.ts';
 import { caller, onCrash } from '../../../caller.ts';
 import { setDriver } from '../../../tasks/driver.ts';
 import { PRISMA_DRIVER, type TransactionOptions } from './client.ts';
@@ -17,7 +17,7 @@ import type { Isolation } from './transaction.ts';
 export function fakePrisma<Tables extends Readonly<Record<string, object>>>(
   tables: Tables,
 ): FakePrisma<Tables> & Tables {
-  validateArguments('fakePrisma', { tables: named(aTable) }, { tables });
+  validateArguments('fakePrisma', { tables: recordOf(aTable) }, { tables });
   return Object.assign(new FakePrisma<Tables>(), tables);
 }
 

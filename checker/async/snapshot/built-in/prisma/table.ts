@@ -2,8 +2,8 @@ import { ModelError } from '../../../../language/errors.ts';
 import {
   fields,
   listOf,
-  named,
   optional,
+  recordOf,
   validateArguments,
 } from '../../../../language/expected.ts';
 import { setDriver } from '../../../tasks/driver.ts';
@@ -128,9 +128,9 @@ export class FakeTable<Row extends object> {
 setDriver(FakeTable, TABLE_DRIVER);
 
 const OPTIONS = fields({
-  rows: optional(listOf(named(() => undefined))),
+  rows: optional(listOf(recordOf(() => undefined))),
   unique: optional(listOf(() => undefined)),
-  defaults: optional(named(() => undefined)),
+  defaults: optional(recordOf(() => undefined)),
 });
 
 /** Prisma turns an update without changes into a read, which takes no lock. */

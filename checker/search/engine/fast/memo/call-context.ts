@@ -1,9 +1,9 @@
-import type { Copier } from '../../../../language/values/twins.ts';
+import type { Cloner } from '../../../../language/values/twins.ts';
 
-let copier: Copier | undefined;
+let copier: Cloner | undefined;
 
 /** Clones the inputs of a model function during a purity test. Undefined during the real call, which gets read-tracking proxies. */
-export const currentCopier = (): Copier | undefined => copier;
+export const currentCopier = (): Cloner | undefined => copier;
 
 let isSpeculationAllowed = false;
 
@@ -44,7 +44,7 @@ export function withoutGuards<Result>(work: () => Result): Result {
   }
 }
 
-export function withCopier<Result>(another: Copier | undefined, run: () => Result): Result {
+export function withCopier<Result>(another: Cloner | undefined, run: () => Result): Result {
   const outer = copier;
   copier = another;
   try {

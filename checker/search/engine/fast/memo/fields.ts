@@ -1,7 +1,7 @@
 import { Record } from 'immutable';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
-import { REAL } from '../../../../language/values/state-value.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { currentCopier } from './call-context.ts';
 import { MAX_FIELDS } from './decision-tree.ts';
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
@@ -99,7 +99,7 @@ class FieldTracker implements ProxyHandler<object> {
       return Reflect.get(target, name);
     }
     this.#note();
-    if (name === REAL) return target;
+    if (name === PROXY_TARGET) return target;
     const member: unknown = Reflect.get(target, name);
     // Binding a class would hide its static members.
     const isMethod = typeof member === 'function' && name !== 'constructor';

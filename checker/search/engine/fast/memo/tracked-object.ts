@@ -1,4 +1,4 @@
-import { REAL } from '../../../../language/values/state-value.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 /**
  * A proxy handler for a read-only object whose fields are computed, and recorded as read, on access. A single handler serves a whole call
@@ -24,7 +24,7 @@ export abstract class TrackedObject implements ProxyHandler<object> {
 
   get(_: object, name: string | symbol): unknown {
     if (this.#isField(name)) return this.valueOf(name);
-    if (name === REAL)
+    if (name === PROXY_TARGET)
       return Object.fromEntries(this.names.map((field) => [field, this.valueOf(field)]));
     return Reflect.get(Object.prototype, name);
   }

@@ -1,5 +1,5 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
-import { textOf } from '../../../../language/values/canonical.ts';
+import { stringifyForm } from '../../../../language/values/canonical.ts';
 import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
@@ -40,7 +40,7 @@ export class AbstractStates {
 
   /** Returns equal strings exactly for equal states. */
   textOf(id: number): string {
-    return textOf(this.#states.formOf(id));
+    return stringifyForm(this.#states.formOf(id));
   }
 
   isInitial(id: number): boolean {

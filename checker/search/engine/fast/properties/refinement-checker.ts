@@ -1,5 +1,5 @@
 import type { Refinement } from '../../../../language/property/property.ts';
-import { readableValue } from '../../../../language/values/readable.ts';
+import { formatModelValue } from '../../../../language/values/readable.ts';
 import { componentsReadBy, countOfComponentsReadBy } from '../memo/decision-tree.ts';
 import { Memo } from '../memo/memo.ts';
 import type { Called, ModelCalls } from '../memo/model-calls.ts';
@@ -39,7 +39,7 @@ export class RefinementChecker {
       calls.call(
         called,
         () => this.#states.idOf(map(view.view(read), view.world(read))),
-        () => readableValue(view.view(read)),
+        () => formatModelValue(view.view(read)),
       ),
     );
   }

@@ -1,9 +1,9 @@
 import type { FaultsSoFar } from '../../../../language/model/subject.ts';
 import {
   FAULTS,
-  type Fault,
   type FaultBudget,
   NO_FAULTS,
+  type ProtocolFault,
 } from '../../../../language/spec/faults.ts';
 
 /** Encodes the fault counts within a budget as the digits of a mixed-radix id. The count of an unlimited fault stays 0. */
@@ -17,12 +17,12 @@ export class FaultCounts {
   }
 
   /** The id after one more occurrence of a fault, or -1 if its budget is spent. */
-  after(id: number, fault: Fault): number {
+  after(id: number, fault: ProtocolFault): number {
     if (this.budget[fault] === Infinity) return id;
     return this.countOf(id, fault) < this.budget[fault] ? id + this.#weight(fault) : -1;
   }
 
-  countOf(id: number, fault: Fault): number {
+  countOf(id: number, fault: ProtocolFault): number {
     return Math.floor(id / this.#weight(fault)) % radixOf(this.budget[fault]);
   }
 
@@ -31,7 +31,7 @@ export class FaultCounts {
     return { ...NO_FAULTS, ...Object.fromEntries(counts) };
   }
 
-  #weight(fault: Fault): number {
+  #weight(fault: ProtocolFault): number {
     return FAULTS.slice(0, FAULTS.indexOf(fault)).reduce(
       (product, before) => product * radixOf(this.budget[before]),
       1,

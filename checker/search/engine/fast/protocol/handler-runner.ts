@@ -1,15 +1,15 @@
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
 import {
-  alternativesAmong,
   type Message,
   Step,
   type TimerChange,
+  toAlternatives,
 } from '../../../../language/model/effects.ts';
 import {
   type AnyContext,
   type Delivered,
+  initialStepsOf,
   type Role,
-  startsOf,
 } from '../../../../language/model/role.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { afterCrash } from '../../../semantics/fault-transitions.ts';
@@ -173,7 +173,7 @@ export class HandlerRunner implements Handlers {
     if (known !== undefined) return known;
     const starts = this.#calls.call(
       { place: this.#place(process, 'initial'), keyOf: keyOfStarts },
-      () => startsOf(this.#role(process), this.#values.context(process, UP)),
+      () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
       () => String(this.#values.process(process).id),
     );
     this.#starts.set(process, starts);
@@ -206,7 +206,7 @@ export class HandlerRunner implements Handlers {
     before: number,
     returned: unknown,
   ): readonly HandlerResult[] {
-    return alternativesAmong(returned).map((step) => {
+    return toAlternatives(returned).map((step) => {
       checkDeadline();
       if (!(step instanceof Step)) {
         throw new ModelError(

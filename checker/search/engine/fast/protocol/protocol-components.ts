@@ -2,7 +2,7 @@ import { List, Map } from 'immutable';
 import { ticksOf } from '../../../../language/model/found-by-name.ts';
 import type { Envelope, World } from '../../../../language/model/subject.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
-import { REAL } from '../../../../language/values/state-value.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { numberOfProcess } from '../../../semantics/protocol-state.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import { type Components, type Reader, Renumbered } from '../memo/components.ts';
@@ -118,7 +118,7 @@ export class ProtocolComponents implements Components {
         list ??= List(
           currentCopier()?.reordered(this.#envelopes(reader)) ?? this.#envelopes(reader),
         );
-        if (name === REAL) return list;
+        if (name === PROXY_TARGET) return list;
         const member: unknown = Reflect.get(list, name);
         return typeof member === 'function' ? member.bind(list) : member;
       },

@@ -2,7 +2,7 @@ import { ModelError } from '../../../../language/errors.ts';
 import type { Finding } from '../../../../language/findings/finding.ts';
 import type { Message, Send } from '../../../../language/model/effects.ts';
 import { idsOfRole, ticksOf } from '../../../../language/model/found-by-name.ts';
-import type { Process, ProtocolInstance } from '../../../../language/model/instance.ts';
+import type { ProtocolInstance, ProtocolProcess } from '../../../../language/model/instance.ts';
 import {
   type AnyContext,
   type Delivered,
@@ -41,7 +41,7 @@ const NO_BATCHES: readonly MessageBatch[] = [];
 export class ProtocolValues {
   readonly name: string;
   readonly roles: ProtocolInstance['roles'];
-  readonly processes: readonly Process[];
+  readonly processes: readonly ProtocolProcess[];
   readonly locals = new Interner();
   readonly conditions = new Conditions();
   readonly messages = new Interner();
@@ -87,7 +87,7 @@ export class ProtocolValues {
     this.#contexts = processes.map(() => []);
   }
 
-  process(number: number): Process {
+  process(number: number): ProtocolProcess {
     return this.processes[number]!;
   }
 

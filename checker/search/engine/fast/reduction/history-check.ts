@@ -1,4 +1,4 @@
-import { textOf } from '../../../../language/values/canonical.ts';
+import { stringifyForm } from '../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { HistorySlots } from '../protocol/history-slots.ts';
 import type { ProtocolValues } from '../protocol/protocol-values.ts';
@@ -25,7 +25,7 @@ export class HistoryCheck {
       return image;
     };
     const historyText = (state: Int32Array) =>
-      textOf(history.formOf((slot) => state[firstSlot + slot]!) ?? null);
+      stringifyForm(history.formOf((slot) => state[firstSlot + slot]!) ?? null);
     this.#tested = {
       evaluate: ({ state, event }) => history.after(state, event),
       transformInput: ({ state, event }, transform) => ({

@@ -1,5 +1,5 @@
-import { LOOK_FOR_MEMORY, ModelError } from '../../../../language/errors.ts';
-import { firstOfEach } from '../../../../language/values/by-text.ts';
+import { HIDDEN_STATE_REMEDY, ModelError } from '../../../../language/errors.ts';
+import { uniqueBy } from '../../../../language/values/by-text.ts';
 import { areEqualForms } from '../../../../language/values/canonical.ts';
 import type { StateForm } from '../../../semantics/transition.ts';
 import { descriptionOf, textOfTransition } from '../../../semantics/transition-text.ts';
@@ -15,7 +15,7 @@ import { separateExpander } from './expander.ts';
 export function afterPrefix(compiled: CompiledModel, { initial, steps }: Path): CompiledModel {
   const expander = separateExpander(compiled);
   const withForm = (form: StateForm, candidates: readonly Int32Array[]) =>
-    firstOfEach(candidates, (state) => state.join()).filter((state) => {
+    uniqueBy(candidates, (state) => state.join()).filter((state) => {
       checkDeadline();
       return areEqualForms(compiled.formOf(state), form);
     });
@@ -38,7 +38,7 @@ export function afterPrefix(compiled: CompiledModel, { initial, steps }: Path): 
         : withForm(form, [...ends, ...successors.map(({ state }) => state)]);
     if (ends.length === 0)
       throw new ModelError(
-        `step ${at + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${LOOK_FOR_MEMORY}`,
+        `step ${at + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,
       );
   }
   compiled.propertyChecker.startMidway();

@@ -1,4 +1,4 @@
-import { textOf } from '../../../../language/values/canonical.ts';
+import { stringifyForm } from '../../../../language/values/canonical.ts';
 import type { Lasso } from '../../../liveness/decide.ts';
 import { type Graph, risesIn } from '../../../liveness/graph.ts';
 import type { Transition } from '../../../semantics/transition.ts';
@@ -126,7 +126,7 @@ function representative({ orbits }: CompiledModel, state: Int32Array): Int32Arra
 export const shapeOf = (transition: Transition | undefined): string =>
   transition === undefined
     ? ''
-    : textOf({
+    : stringifyForm({
         ...transition,
         ...('message' in transition ? { message: transition.message.kind } : {}),
       });

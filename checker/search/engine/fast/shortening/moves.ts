@@ -1,4 +1,4 @@
-import { textOf } from '../../../../language/values/canonical.ts';
+import { stringifyForm } from '../../../../language/values/canonical.ts';
 import { shapeOf } from '../search/path.ts';
 import type { Successor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
@@ -72,7 +72,7 @@ export class MoveMatcher {
     if (known !== undefined) return known;
     const transition = this.#graph.compiled.labels.transitionOf(label);
     const fields = transition && 'message' in transition ? Object.entries(transition.message) : [];
-    const content = fields.map((field) => textOf(field));
+    const content = fields.map((field) => stringifyForm(field));
     this.#contents.set(label, content);
     return content;
   }

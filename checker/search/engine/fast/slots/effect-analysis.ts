@@ -1,7 +1,7 @@
 import type { Reference } from 'eslint-scope';
 import type { CallExpression, Identifier, MemberExpression, Node } from 'estree';
 import { isCollection, isImmutable, isRecord } from 'immutable';
-import { ofAuthor } from '../../../../language/values/author.ts';
+import { unwrapFunction } from '../../../../language/values/author.ts';
 import { isPlain } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { type ScopesOf, withScopes } from '../../../diagnostics/hidden-state/closure-inspection.ts';
@@ -20,7 +20,7 @@ export const allowsSpeculation = (roots: readonly object[], others: readonly unk
   withScopes((scopesOf) => {
     const analysis = new Analysis(scopesOf);
     return (
-      roots.every((root) => analysis.isSafeFunction(ofAuthor(root), true)) &&
+      roots.every((root) => analysis.isSafeFunction(unwrapFunction(root), true)) &&
       others.every((one) => analysis.isSafe(one))
     );
   });
@@ -39,7 +39,7 @@ class Analysis {
     if (!isObject(value) || value instanceof ProcessId || this.#seen.has(value)) return true;
     this.#seen.add(value);
     if (isProxy(value)) return false;
-    if (typeof value === 'function') return this.isSafeFunction(ofAuthor(value), false);
+    if (typeof value === 'function') return this.isSafeFunction(unwrapFunction(value), false);
     if (isRecord(value)) return this.isSafe(value.toObject());
     // A lazy sequence may be endless, and a collection with an owner is mutable.
     if (isCollection(value))

@@ -1,8 +1,8 @@
 import { isOrdered, List, Map, Set } from 'immutable';
 import { isComparedByIdentity } from '../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
-import { flawOfArray, flawOfCollection } from '../../../../language/values/flaws.ts';
-import { stateValue } from '../../../../language/values/state-value.ts';
+import { arrayProblem, collectionProblem } from '../../../../language/values/flaws.ts';
+import { toStateValue } from '../../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { noteInterned } from '../memo/intern-counter.ts';
 
@@ -19,14 +19,14 @@ export interface Kind {
 export const SET: Kind = { make: (all) => Set(all.map(([key]) => key)) };
 export const MAP: Kind = { make: (all) => Map(all.map(([key, item]) => [key, item])) };
 export const LIST: Kind = { make: (all) => List(all.map(([, item]) => item)) };
-export const ARRAY: Kind = { make: (all) => stateValue(all.map(([, item]) => item)) };
+export const ARRAY: Kind = { make: (all) => toStateValue(all.map(([, item]) => item)) };
 
 /** Returns undefined for a value that cannot be split. */
 export function kindOf(value: unknown): Kind | undefined {
-  if (Array.isArray(value)) return flawOfArray(value) ? undefined : ARRAY;
+  if (Array.isArray(value)) return arrayProblem(value) ? undefined : ARRAY;
   const unordered = Set.isSet(value) ? SET : Map.isMap(value) ? MAP : undefined;
   const kind = List.isList(value) ? LIST : isOrdered(value) ? undefined : unordered;
-  return kind && flawOfCollection(Object(value)) === undefined ? kind : undefined;
+  return kind && collectionProblem(Object(value)) === undefined ? kind : undefined;
 }
 
 /** The entries of a value that has a `Kind`. The item of each member of a Set is `true`. */
@@ -76,7 +76,7 @@ export class KeySlots {
     if (this.keys.length === this.capacity) return FULL;
     noteInterned(canonicalKey(key));
     if (isComparedByIdentity(key)) return UNSUITABLE;
-    const kept = stateValue(key);
+    const kept = toStateValue(key);
     const index = this.keys.push(kept) - 1;
     this.#indices.set(kept, index);
     this.#counter.count++;

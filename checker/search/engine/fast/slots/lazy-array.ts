@@ -1,4 +1,4 @@
-import { REAL } from '../../../../language/values/state-value.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 export type Method = (...given: readonly unknown[]) => unknown;
 
@@ -29,7 +29,7 @@ export class LazyArray implements ProxyHandler<unknown[]> {
   }
 
   get(array: unknown[], name: string | symbol): unknown {
-    if (name === REAL) return [...this.#filled()];
+    if (name === PROXY_TARGET) return [...this.#filled()];
     const method =
       !this.#isFilled && typeof name === 'string' && name in array
         ? this.#shortcut(name, (given) => Reflect.get(this.#filled(), name).apply(array, given))

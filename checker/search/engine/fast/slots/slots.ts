@@ -1,7 +1,7 @@
 import { Map as ImmutableMap, isOrdered } from 'immutable';
 import { ModelError } from '../../../../language/errors.ts';
 import { unknownName } from '../../../../language/nearest.ts';
-import { canonicalForm, type Json, textOf } from '../../../../language/values/canonical.ts';
+import { canonicalForm, type Json, stringifyForm } from '../../../../language/values/canonical.ts';
 import { canonicalKey, fieldInKey } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
@@ -166,7 +166,7 @@ export class Slots {
       canonicalForm(key),
       values.formOf(idOf(slot + index)),
     ]);
-    return { '#map': entries.sort(([a], [b]) => (textOf(a) < textOf(b) ? -1 : 1)) };
+    return { '#map': entries.sort(([a], [b]) => (stringifyForm(a) < stringifyForm(b) ? -1 : 1)) };
   }
 }
 

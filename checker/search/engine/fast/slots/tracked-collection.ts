@@ -1,6 +1,6 @@
 import { is, List, Map, Set } from 'immutable';
-import { withoutRuleCalls } from '../../../../language/model/rules.ts';
-import { REAL } from '../../../../language/values/state-value.ts';
+import { runSpeculatively } from '../../../../language/model/rules.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { syntaxOf } from '../../function-syntax.ts';
 import { canSpeculate, currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
@@ -52,7 +52,7 @@ const IS_RELEVANT: Readonly<Record<string, (result: unknown) => boolean>> = {
 /** The value of a split field, as the model sees it. An array has no methods that read less than all of it. */
 export function trackedCollection(source: Source, reader: Reader): object {
   const { proxy } = new TrackedCollection(source, reader, [], { items: [], clones: [] });
-  return source.split.kind === ARRAY ? Reflect.get(proxy, REAL) : proxy;
+  return source.split.kind === ARRAY ? Reflect.get(proxy, PROXY_TARGET) : proxy;
 }
 
 /**
@@ -80,7 +80,7 @@ export class TrackedCollection implements ProxyHandler<object> {
 
   get(empty: object, name: string | symbol): unknown {
     if (name === HANDLER) return this;
-    if (name === REAL) return this.#whole();
+    if (name === PROXY_TARGET) return this.#whole();
     const { kind } = this.split;
     // Building a real Set would hash every member.
     if (name === Symbol.iterator && kind === SET) return () => this.#members().values();
@@ -316,7 +316,7 @@ function takesOnlyMember(callback: unknown): callback is Method {
  */
 function speculate(callback: Method, member: unknown, isPresent: () => boolean): unknown {
   try {
-    return withoutRuleCalls(() => callback(member));
+    return runSpeculatively(() => callback(member));
   } catch {
     return isPresent() ? callback(member) : ABSENT;
   }

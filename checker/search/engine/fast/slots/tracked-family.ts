@@ -1,6 +1,6 @@
 import { is, Map } from 'immutable';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
-import { REAL } from '../../../../language/values/state-value.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Field } from './slots.ts';
@@ -82,7 +82,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
 
   get(_: unknown, name: string | symbol): unknown {
     switch (name) {
-      case REAL:
+      case PROXY_TARGET:
         return this.#realMap();
       case FAMILY:
         return this;

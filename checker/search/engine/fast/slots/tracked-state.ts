@@ -1,4 +1,4 @@
-import { REAL } from '../../../../language/values/state-value.ts';
+import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
@@ -56,7 +56,7 @@ class TrackedState extends TrackedObject {
       );
       // Clones outlive the call, but the reader does not.
       return copier && this.#isForProperties
-        ? copier.oneOf(map, () => Reflect.get(map, REAL))
+        ? copier.oneOf(map, () => Reflect.get(map, PROXY_TARGET))
         : map;
     });
   }

@@ -1,6 +1,6 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { canonicalForm } from '../../../../language/values/canonical.ts';
-import { readableValue } from '../../../../language/values/readable.ts';
+import { formatModelValue } from '../../../../language/values/readable.ts';
 import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Components, Reader } from '../memo/components.ts';
@@ -109,7 +109,7 @@ function memoisedParts(
         calls.call(
           called,
           () => run(act, reader),
-          () => readableValue(trackedState(slots, reader)),
+          () => formatModelValue(trackedState(slots, reader)),
         ),
       ),
   );

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { behaviour, type Spec, spec, stepInvariant, system } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import type { Settings } from '../../../../../checker/language/spec/variant.ts';
+import type { SpecSettings } from '../../../../../checker/language/spec/variant.ts';
 import { check } from '../../../../../checker/search/check.ts';
 import { raftSpec } from '../../../../../specs/raft.ts';
 import {
@@ -96,7 +96,7 @@ describe('a complete search agrees with the reference engine', () => {
     (spec) => expectAgreementOf(configure(spec)),
   );
 
-  const onRaft = (set: Settings, variant?: string) =>
+  const onRaft = (set: SpecSettings, variant?: string) =>
     expectAgreementOf({ ...configure(raftSpec, { variant, set }), violates: undefined });
 
   test.each([

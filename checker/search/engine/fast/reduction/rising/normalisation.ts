@@ -1,6 +1,6 @@
 import { ModelError } from '../../../../../language/errors.ts';
-import { shifted, spansIn } from '../../../../../language/values/risen.ts';
-import { certainNumbers } from '../../../../../language/values/rising.ts';
+import { risingSpans, shiftRising } from '../../../../../language/values/risen.ts';
+import { literalRisingNumbers } from '../../../../../language/values/rising.ts';
 import type { Interner } from '../../memo/interner.ts';
 import type { Transformations, Violation } from '../transformations.ts';
 import type { Normaliser } from './normaliser.ts';
@@ -11,7 +11,7 @@ const TESTED_OFFSETS = [1, 2, 3, 4, 5, 6, 7, 8, 1000];
 
 /** The offsets that take a small number up to, or past, a constant that the model has compared with. */
 const offsetsToConstants = (): readonly number[] =>
-  certainNumbers().flatMap((number) =>
+  literalRisingNumbers().flatMap((number) =>
     number > 8 ? [number - 2, number - 1, number, number + 1] : [],
   );
 
@@ -63,14 +63,14 @@ export class Normalisation implements Transformations {
 
 /** Memoises the spans and the shifted images of an interner's values. */
 export const shiftedInterner = (families: readonly string[], interner: Interner): ShiftedValues => {
-  const spans: ReturnType<typeof spansIn>[] = [];
+  const spans: ReturnType<typeof risingSpans>[] = [];
   return new ShiftedValues(families.length, {
     spanOf: (id, family) => {
-      spans[id] ??= spansIn(interner.valueOf(id));
+      spans[id] ??= risingSpans(interner.valueOf(id));
       return spans[id].get(families[family]!);
     },
     shifted: (id, family, by) =>
-      interner.idOf(shifted(interner.valueOf(id), new Map([[families[family]!, by]]))),
+      interner.idOf(shiftRising(interner.valueOf(id), new Map([[families[family]!, by]]))),
   });
 };
 

@@ -3,14 +3,14 @@ import { canonicalKey, isMarkedFrozen } from '../../../../../language/values/can
 import { ProcessId } from '../../../../../language/values/process-id.ts';
 import { isRising } from '../../../../../language/values/rising.ts';
 import { isList } from '../../../../../language/values/shape.ts';
-import { withParts } from '../../../../../language/values/with-parts.ts';
+import { mapParts } from '../../../../../language/values/with-parts.ts';
 
 /** Replaces every process id in a value, at any depth. Frozen parts without ids are reused, along with their cached keys. */
 export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): unknown {
   if (typeof value !== 'object' || value === null || isRising(value)) return value;
   if (value instanceof ProcessId) return newName(value);
   if (isMarkedFrozen(value) && !canonicalKey(value).includes('{"#id":')) return value;
-  return withParts(value, (part) => rename(part, newName));
+  return mapParts(value, (part) => rename(part, newName));
 }
 
 /**

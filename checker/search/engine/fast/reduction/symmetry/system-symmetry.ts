@@ -1,7 +1,7 @@
 import { ModelError } from '../../../../../language/errors.ts';
 import type { SystemAction, SystemInstance } from '../../../../../language/model/instance.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
-import { readableValue } from '../../../../../language/values/readable.ts';
+import { formatModelValue } from '../../../../../language/values/readable.ts';
 import { placeOf } from '../../../../semantics/plain-system.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
@@ -71,7 +71,7 @@ export function permutationChecks(
     const number = numbers.get(keyOf({ name: action.name, member }));
     if (number !== undefined) return number;
     throw new ModelError(
-      `${name}: action "${action.name}" is defined for ${readableValue(action.member)}, but not for ${readableValue(member)}, which breaks the declared symmetry. Define the action for all of them, or remove the symmetry declaration.`,
+      `${name}: action "${action.name}" is defined for ${formatModelValue(action.member)}, but not for ${formatModelValue(member)}, which breaks the declared symmetry. Define the action for all of them, or remove the symmetry declaration.`,
     );
   };
   return actions.map((action) => {
