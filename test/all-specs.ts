@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Spec } from '../checker/index.ts';
-import { exportedSpecs } from '../checker/language/spec/specs-in.ts';
+import { exportedSpecs } from '../checker/language/spec/exported-specs.ts';
 
 /** Every spec in specs/ and its sub-folders, as the command line finds them. */
 export const allSpecs: readonly Spec[] = exportedSpecs(

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { pictureOf } from '../checker/commands/cli/counterexample-files.ts';
 import { commandOf } from '../checker/commands/cli/options.ts';
 import { resultsOnFile } from '../checker/commands/cli/results-files.ts';
-import { exportedSpecs } from '../checker/language/spec/specs-in.ts';
+import { exportedSpecs } from '../checker/language/spec/exported-specs.ts';
 import { withSpecTable } from '../checker/output/report/spec-table.ts';
 import { allSpecs } from './all-specs.ts';
 import { run } from './commands/cli/fake-io.ts';

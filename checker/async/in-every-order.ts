@@ -1,4 +1,6 @@
 import { ModelError } from '../language/errors.ts';
+import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
+import type { System } from '../language/model/system.ts';
 import {
   a,
   aString,
@@ -7,9 +9,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../language/expected.ts';
-import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
-import type { System } from '../language/model/system.ts';
+} from '../language/validators.ts';
 import { HIDDEN_FIELD } from '../language/values/shape.ts';
 import type {
   Client,

@@ -2,7 +2,7 @@ import { IMPURE_OR_BUG, ModelError } from '../language/errors.ts';
 import type { Subject } from '../language/model/subject.ts';
 import { isLiveness, type Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
-import { CloneCache } from '../language/values/twins.ts';
+import { CloneCache } from '../language/values/clones.ts';
 import { refuseImpurity } from './diagnostics/hidden-state/purity.ts';
 import type { Decision, Exploration } from './engine/engine.ts';
 import type { Deadline } from './engine/limits/deadline.ts';

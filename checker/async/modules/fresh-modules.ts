@@ -1,8 +1,8 @@
 import type { SourceMap } from 'node:module';
 import { ModelError } from '../../language/errors.ts';
-import { a, isObject, recordOf, validateArguments } from '../../language/expected.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { useSourceMapOf } from '../../language/findings/stack.ts';
+import { a, isObject, recordOf, validateArguments } from '../../language/validators.ts';
 import { outsideOfCode, refusing } from '../runtime/runtime.ts';
 import { builtIn, shared } from '../runtime/shared.ts';
 import { FreshClasses } from './fresh-classes.ts';

@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import { currentRuntime } from '../runtime/runtime.ts';
 
 /** The methods and getters that this module has installed. */

@@ -1,4 +1,4 @@
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { isAsyncGenerator, isPart, methodsOf } from '../tasks/values/fake-data.ts';
 

@@ -1,5 +1,5 @@
 import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { replaceObject } from '../modules/replaced-object.ts';
 import { isOwnServer } from '../servers/own-servers.ts';

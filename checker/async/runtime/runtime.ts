@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { providers } from '../../language/sources/sources.ts';
-import { withCallsAllowed } from '../../language/values/refused-calls.ts';
+import { withCallsAllowed } from '../../language/values/forbidden-calls.ts';
 import {
   abandonedRuntime,
   abandonRecentCode,

@@ -1,4 +1,4 @@
-import { aFunction, fields, optional, validateArguments } from '../../language/expected.ts';
+import { aFunction, fields, optional, validateArguments } from '../../language/validators.ts';
 import type { Actor, Scheduler, Servers } from './contract.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';

@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { aString, validateArguments } from '../../language/expected.ts';
+import { aString, validateArguments } from '../../language/validators.ts';
 
 /** The committed rows of each table. */
 export type Tables = Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>>;

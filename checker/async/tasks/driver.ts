@@ -1,4 +1,4 @@
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import type { Request } from '../snapshot/replay/event-log.ts';
 
 /** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */

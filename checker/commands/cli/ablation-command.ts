@@ -1,5 +1,5 @@
 import { LimitReached, ModelError } from '../../language/errors.ts';
-import { type Mutant, mutantsOf } from '../../language/spec/ablations.ts';
+import { type Mutant, mutantsOf } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import {
   type AblationRow,

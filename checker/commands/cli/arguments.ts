@@ -1,6 +1,6 @@
 import { CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import { COMMANDS, type CommandName, commandOf } from './options.ts';
 import { REQUESTS, type Request } from './request.ts';
 

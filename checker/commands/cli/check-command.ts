@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/visible.ts';
+import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
 import { reportPage } from '../../output/explorer/report-page.ts';
 import { suiteOfFault } from '../../output/render/formats/suite.ts';
 import {

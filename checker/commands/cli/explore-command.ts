@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { escapeInvisibleInLines } from '../../language/values/visible.ts';
+import { escapeInvisibleInLines } from '../../language/values/escape.ts';
 import { pageOf } from '../../output/explorer/html.ts';
 import type { Found } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';

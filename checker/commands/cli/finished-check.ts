@@ -1,9 +1,9 @@
 import { UsageError } from '../../language/errors.ts';
-import { unknownName } from '../../language/nearest.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { formatJsonFile } from '../../language/values/visible.ts';
+import { unknownName } from '../../language/suggestions.ts';
+import { formatJsonFile } from '../../language/values/escape.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { type Suite, suiteOfCheck } from '../../output/render/formats/suite.ts';
 import { causeToText, executionToText, traceToText } from '../../output/render/trace-text.ts';

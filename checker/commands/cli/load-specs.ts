@@ -1,9 +1,9 @@
 import { describeThrown, ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
 import { formatLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { exportedSpecs } from '../../language/spec/exported-specs.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { exportedSpecs } from '../../language/spec/specs-in.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
 import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 

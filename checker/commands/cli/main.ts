@@ -1,6 +1,6 @@
 import { UsageError } from '../../language/errors.ts';
-import { suggestion } from '../../language/nearest.ts';
-import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/visible.ts';
+import { suggestion } from '../../language/suggestions.ts';
+import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonListing, listing } from '../../output/report/listing.ts';
 import { check } from '../../search/check.ts';

@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { parseInteger as numberIn } from '../../language/model/parameters.ts';
-import { suggestion, unknownName } from '../../language/nearest.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { suggestion, unknownName } from '../../language/suggestions.ts';
+import { joinNames } from '../../language/values/format.ts';
 
 export const FORMATS = ['text', 'json'] as const;
 

@@ -1,4 +1,4 @@
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { count, counted, duration, perSecond } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
 import type { DiskProgress, Progress } from '../../search/engine/result.ts';

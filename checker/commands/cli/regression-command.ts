@@ -3,7 +3,7 @@ import { isDeep } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
-import { formatJsonFile } from '../../language/values/visible.ts';
+import { formatJsonFile } from '../../language/values/escape.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import {
   suiteOfFault,

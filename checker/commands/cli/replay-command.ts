@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
-import { suggestion } from '../../language/nearest.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { suggestion } from '../../language/suggestions.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';

@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
+import { formatJsonFile } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
-import { formatJsonFile } from '../../language/values/visible.ts';
 import { count } from '../../output/report/figures.ts';
 import type { SpecResults } from '../../output/report/spec-results.ts';
 import { withSpecTable } from '../../output/report/spec-table.ts';

@@ -1,7 +1,7 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
-import { formatJsonFile } from '../../language/values/visible.ts';
+import { formatJsonFile } from '../../language/values/escape.ts';
 import { isFault } from '../../output/report/check-error.ts';
 import { paintFor } from '../../output/report/paint.ts';
 import { subjectOf } from '../../output/report/regression.ts';

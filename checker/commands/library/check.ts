@@ -1,5 +1,9 @@
 import { replaceSavedFunctions } from '../../async/runtime/globals.ts';
 import { UsageError } from '../../language/errors.ts';
+import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
+import { isSpec } from '../../language/spec/exported-specs.ts';
+import type { Spec } from '../../language/spec/spec.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
 import {
   a,
   aNumber,
@@ -11,11 +15,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../../language/expected.ts';
-import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
-import type { Spec } from '../../language/spec/spec.ts';
-import { isSpec } from '../../language/spec/specs-in.ts';
-import type { SpecSettings } from '../../language/spec/variant.ts';
+} from '../../language/validators.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { notesOf } from '../../output/report/diagnostics.ts';

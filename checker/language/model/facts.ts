@@ -1,7 +1,7 @@
 import { isRecord, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { a, aFunction, fields, optional, recordOf, validateArguments } from '../expected.ts';
-import { unknownName } from '../nearest.ts';
+import { unknownName } from '../suggestions.ts';
+import { a, aFunction, fields, optional, recordOf, validateArguments } from '../validators.ts';
 import { isPlain } from '../values/canonical-key.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { value } from '../values/value.ts';

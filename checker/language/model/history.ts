@@ -7,7 +7,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../expected.ts';
+} from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { HistoryVariable, ProtocolInstance, StepKind } from './instance.ts';
 import { aModel } from './model.ts';

@@ -1,4 +1,4 @@
-import { a, isObject, type Validator } from '../expected.ts';
+import { a, isObject, type Validator } from '../validators.ts';
 import type { ModelInstance } from './instance.ts';
 import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
 import type { Rules } from './rules.ts';

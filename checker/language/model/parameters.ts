@@ -1,6 +1,6 @@
 import { describeValue, UsageError } from '../errors.ts';
-import { aNumber, aString, fields, listOf, validateArguments } from '../expected.ts';
-import { nearestName } from '../nearest.ts';
+import { nearestName } from '../suggestions.ts';
+import { aNumber, aString, fields, listOf, validateArguments } from '../validators.ts';
 
 export type ParameterValue = number | boolean | string;
 

@@ -1,4 +1,5 @@
 import { describeValue, ModelError } from '../errors.ts';
+import { unknownName } from '../suggestions.ts';
 import {
   a,
   aBoolean,
@@ -15,11 +16,10 @@ import {
   recordOf,
   type Validator,
   validateArguments,
-} from '../expected.ts';
-import { unknownName } from '../nearest.ts';
-import { unwrapFunction } from '../values/author.ts';
+} from '../validators.ts';
 import { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
+import { unwrapFunction } from '../values/wrappers.ts';
 import { type Message, recordEffect, type Send, Step, type TimerChange } from './effects.ts';
 import { type ProtocolInstance, type ProtocolProcess, rejectSharedIds } from './instance.ts';
 import type { Model } from './model.ts';

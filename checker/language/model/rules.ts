@@ -1,11 +1,11 @@
 import { is, mergeDeep } from 'immutable';
-import { aFunctionThatReturns, recordOf, validateArguments } from '../expected.ts';
-import { markAsWrapper } from '../values/author.ts';
-import { uniqueBy } from '../values/by-text.ts';
+import { aFunctionThatReturns, recordOf, validateArguments } from '../validators.ts';
 import { exactForm, formOfAnything, type Json, stringifyForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
-import { type Wrap, wrapModelFunctions } from './altered.ts';
+import { uniqueBy } from '../values/sort-by-key.ts';
+import { markAsWrapper } from '../values/wrappers.ts';
 import type { ModelInstance } from './instance.ts';
+import { type Wrap, wrapModelFunctions } from './transform.ts';
 
 /** A decision of a protocol, as a pure function. */
 export type Rule = (...input: never[]) => unknown;

@@ -1,6 +1,6 @@
-import { aFunction, aString, noExtraArguments, validateArguments } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import type { Subject } from '../model/subject.ts';
+import { aFunction, aString, noExtraArguments, validateArguments } from '../validators.ts';
 import type { Property } from './property.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { describeValue, ModelError } from '../errors.ts';
-import { markAsWrapper } from '../values/author.ts';
+import { markAsWrapper } from '../values/wrappers.ts';
 
 /** The reason why a predicate does not hold. Made by `because`. */
 export class Because {

@@ -1,6 +1,6 @@
 import { describeValue } from '../errors.ts';
-import { aFunction, aNumber, aString, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
+import { aFunction, aNumber, aString, validateArguments } from '../validators.ts';
 import { isRising, Rising } from '../values/rising.ts';
 
 /**

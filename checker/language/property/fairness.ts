@@ -7,9 +7,9 @@ import {
   listOf,
   type Validator,
   validateArguments,
-} from '../expected.ts';
+} from '../validators.ts';
 import { canonicalForm, type Json } from '../values/canonical.ts';
-import { formatForm } from '../values/readable.ts';
+import { formatForm } from '../values/format.ts';
 
 /** All steps of each process of a role. Made by `stepsOf`. */
 export interface RoleTerm {

@@ -1,8 +1,8 @@
 import { List, Map } from 'immutable';
-import { a, aFunction, aFunctionThatReturns, validateArguments } from '../expected.ts';
+import { a, aFunction, aFunctionThatReturns, validateArguments } from '../validators.ts';
 import { canonicalForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
-import { formatForm } from '../values/readable.ts';
+import { formatForm } from '../values/format.ts';
 import type { Rising } from '../values/rising.ts';
 import { because, type Verdict } from './because.ts';
 

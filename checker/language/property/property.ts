@@ -1,5 +1,8 @@
 import { isMap } from 'immutable';
 import { ModelError } from '../errors.ts';
+import { Declaration } from '../findings/declaration.ts';
+import type { ModelInstance, StepKind, SystemInstance } from '../model/instance.ts';
+import type { Subject } from '../model/subject.ts';
 import {
   a,
   aFunction,
@@ -12,12 +15,9 @@ import {
   optional,
   type Validator,
   validateArguments,
-} from '../expected.ts';
-import { Declaration } from '../findings/declaration.ts';
-import type { ModelInstance, StepKind, SystemInstance } from '../model/instance.ts';
-import type { Subject } from '../model/subject.ts';
-import { markAsWrapper } from '../values/author.ts';
+} from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
+import { markAsWrapper } from '../values/wrappers.ts';
 import { because, type Verdict, withVerdictCheck } from './because.ts';
 import type { CallsForm } from './calls-form.ts';
 import type { Fairness } from './fairness.ts';

@@ -1,3 +1,4 @@
+import type { Subject } from '../model/subject.ts';
 import {
   aString,
   fields,
@@ -5,8 +6,7 @@ import {
   noExtraArguments,
   optional,
   validateArguments,
-} from '../expected.ts';
-import type { Subject } from '../model/subject.ts';
+} from '../validators.ts';
 import { atEnd } from './at-end.ts';
 import type { Property } from './property.ts';
 

@@ -1,8 +1,15 @@
 import { ModelError } from '../errors.ts';
-import { a, aFunction, aString, isObject, type Validator, validateArguments } from '../expected.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
-import { unknownName } from '../nearest.ts';
+import { unknownName } from '../suggestions.ts';
+import {
+  a,
+  aFunction,
+  aString,
+  isObject,
+  type Validator,
+  validateArguments,
+} from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { type Verdict, withVerdictCheck } from './because.ts';
 import { type Formula, negate, type StateAtom } from './formula.ts';

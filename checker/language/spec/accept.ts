@@ -1,7 +1,7 @@
 import { ModelError } from '../errors.ts';
 import { CODES } from '../findings/codes.ts';
 import type { Finding } from '../findings/finding.ts';
-import { unknownName } from '../nearest.ts';
+import { unknownName } from '../suggestions.ts';
 
 /** The reasons for accepting findings, by `CODE` or `CODE: SUBJECT`. */
 export type Accepted = Readonly<Record<string, string>>;

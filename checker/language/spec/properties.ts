@@ -1,11 +1,11 @@
 import { ModelError } from '../errors.ts';
-import { validateArguments } from '../expected.ts';
 import type { Model } from '../model/model.ts';
 import { parameterOf } from '../model/parameters.ts';
 import type { Rules } from '../model/rules.ts';
 import type { Subject } from '../model/subject.ts';
 import type { Declared } from '../property/property.ts';
-import { PROPERTIES } from './stray-fields.ts';
+import { validateArguments } from '../validators.ts';
+import { PROPERTIES } from './validate-fields.ts';
 
 /** An element may be an array: one made with `map` keeps its types there, but not after `...`. */
 export type DeclaredProperties<S extends Subject, Parameters> = readonly (

@@ -1,5 +1,4 @@
 import { describeValue, ModelError } from '../errors.ts';
-import { a, isObject, validateArguments } from '../expected.ts';
 import { Declaration } from '../findings/declaration.ts';
 import { aModel, type Model } from '../model/model.ts';
 import {
@@ -12,9 +11,10 @@ import {
 } from '../model/parameters.ts';
 import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
 import type { Subject } from '../model/subject.ts';
-import { suggestion, unknownName } from '../nearest.ts';
 import type { Bound } from '../property/bound.ts';
 import type { Declared, Property } from '../property/property.ts';
+import { suggestion, unknownName } from '../suggestions.ts';
+import { a, isObject, validateArguments } from '../validators.ts';
 import { type Accepted, validateAccept } from './accept.ts';
 import {
   type EnvironmentChoices,
@@ -26,7 +26,7 @@ import {
 import { FAULTS } from './faults.ts';
 import { type DeclaredProperties, propertiesOf } from './properties.ts';
 import { type Storyboard, type StoryboardDefinition, storyboardOf } from './storyboard.ts';
-import { validateSpecFields } from './stray-fields.ts';
+import { validateSpecFields } from './validate-fields.ts';
 import {
   replacementsOf,
   type SpecSettings,

@@ -1,8 +1,8 @@
-import { a, validateArguments } from '../expected.ts';
 import type { Subject } from '../model/subject.ts';
 import type { About, EachStep, OverState, Predicate } from '../property/property.ts';
+import { a, validateArguments } from '../validators.ts';
 import { canonicalForm } from '../values/canonical.ts';
-import { formatForm } from '../values/readable.ts';
+import { formatForm } from '../values/format.ts';
 
 /** The storyboard at the beginning of the picture of a long trace: the important steps, and the display of processes in them. */
 export interface StoryboardDefinition<S extends Subject> {

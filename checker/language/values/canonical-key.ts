@@ -6,7 +6,7 @@ import {
   isLiteral,
   objectProblem,
   recordProblem,
-} from './flaws.ts';
+} from './malformed-values.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, type RecordType, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';

@@ -11,18 +11,18 @@ import {
 } from 'immutable';
 import stringify from 'json-stable-stringify';
 import { ModelError, NotImmutable } from '../errors.ts';
-import { sortedBy } from './by-text.ts';
 import {
   arrayProblem,
   collectionProblem,
   isLiteral,
   objectProblem,
   recordProblem,
-} from './flaws.ts';
+} from './malformed-values.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising, Rising } from './rising.ts';
 import { escapeFieldName, HIDDEN_FIELD, type Json } from './shape.ts';
+import { sortedBy } from './sort-by-key.ts';
 
 export type { Json };
 

@@ -1,8 +1,8 @@
 import { List, Map, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { a, type Validator, validateArguments } from '../expected.ts';
-import { sortedBy } from './by-text.ts';
+import { a, type Validator, validateArguments } from '../validators.ts';
 import { canonicalKey } from './canonical-key.ts';
+import { sortedBy } from './sort-by-key.ts';
 
 /** The longest list that these functions return. A model with more initial states or choices is too large to search. */
 const MOST = 10_000;

@@ -1,5 +1,5 @@
 import { type Json, stringifyForm } from './canonical.ts';
-import { formatForm } from './readable.ts';
+import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */

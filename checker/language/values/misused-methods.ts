@@ -1,6 +1,6 @@
 import { Map, Seq } from 'immutable';
 import { describeValue } from '../errors.ts';
-import { isObject, lacksReturn } from '../expected.ts';
+import { isObject, lacksReturn } from '../validators.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
 

@@ -1,6 +1,6 @@
 import { Record } from 'immutable';
 import { ModelError } from '../errors.ts';
-import { speedUpRecords } from './quick-records.ts';
+import { speedUpRecords } from './fast-records.ts';
 
 /** The type of an Immutable.js record. */
 export interface RecordType {

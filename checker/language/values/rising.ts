@@ -1,4 +1,4 @@
-import { aNumber, aString, fields, optional, validateArguments } from '../expected.ts';
+import { aNumber, aString, fields, optional, validateArguments } from '../validators.ts';
 
 /** A key that models cannot access. Not a private name, so that tests that compare objects by their keys see it. */
 const NUMBER = Symbol('number');

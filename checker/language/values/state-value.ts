@@ -1,10 +1,10 @@
 import { isCollection, Record } from 'immutable';
 import { canonicalKey, isPlain, markFrozen, unmarkFrozen } from './canonical-key.ts';
-import { isLiteral } from './flaws.ts';
+import { isLiteral } from './malformed-values.ts';
+import { mapParts } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
-import { mapParts } from './with-parts.ts';
 
 /** The property by which a tracked object (see `engine/fast/memo/`) returns the value that it stands for. */
 export const PROXY_TARGET: unique symbol = Symbol('real');

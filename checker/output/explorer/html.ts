@@ -1,4 +1,4 @@
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PageData } from './page-data.ts';
 
 /** The explorer's program for the browser, which contains the models, and its style sheet. */

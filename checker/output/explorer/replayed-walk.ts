@@ -1,8 +1,8 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
-import { unknownName } from '../../language/nearest.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import { startsOf } from '../../search/trace/run.ts';
 import { Position } from './position.ts';
 import type { Walk } from './walk.ts';

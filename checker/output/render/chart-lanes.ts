@@ -1,6 +1,6 @@
+import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
-import { formatAbbreviated } from '../../language/values/shortened.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';

@@ -1,7 +1,7 @@
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { headingSettings } from '../../language/spec/settings-to-show.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { headingSettings } from '../../language/spec/heading-settings.ts';
+import { joinNames } from '../../language/values/format.ts';
 import type { Scene } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { brokenRules, lengthText } from '../../search/trace/wording.ts';

@@ -1,6 +1,6 @@
 import type { Json } from '../../language/values/canonical.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
 
 const WIDTH = 100;
 

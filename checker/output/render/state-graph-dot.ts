@@ -1,8 +1,8 @@
 import type { Json } from '../../language/values/canonical.ts';
 import { varyingFields } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { isList } from '../../language/values/shape.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/journeys.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';

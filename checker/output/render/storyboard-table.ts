@@ -1,5 +1,5 @@
 import { differences } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { isFault } from '../../search/semantics/system-of.ts';
 import {
   type Column,

@@ -10,7 +10,7 @@ import {
   optional,
   recordOf,
   type Validator,
-} from '../../language/expected.ts';
+} from '../../language/validators.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';

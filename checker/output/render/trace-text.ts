@@ -1,6 +1,6 @@
 import { formatFrame } from '../../language/findings/source-location.ts';
-import { formatRecordFields } from '../../language/values/readable.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
+import { formatRecordFields } from '../../language/values/format.ts';
 import { eventText } from '../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
 import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/frames-to-draw.ts';

@@ -1,6 +1,6 @@
-import type { Mutant } from '../../language/spec/ablations.ts';
+import type { Mutant } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { Widened } from '../../search/widening/widen.ts';
 import { scopeLine } from './beyond.ts';

@@ -2,7 +2,7 @@ import type { ParameterValue, ParameterValues } from '../../language/model/param
 import { configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/format.ts';
 import { frontierOf, type Reach, unfinishedIn } from '../../search/widening/frontier.ts';
 import { changedFrom } from '../../search/widening/guided-targets.ts';
 import type { Searched } from '../../search/widening/results.ts';

@@ -1,4 +1,4 @@
-import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/visible.ts';
+import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/escape.ts';
 import { folded } from './layout.ts';
 import type { Paint } from './paint.ts';
 

@@ -1,7 +1,7 @@
 import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/format.ts';
 import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';

@@ -1,6 +1,6 @@
 import type { FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { counted } from './figures.ts';

@@ -1,4 +1,4 @@
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import type { Paint } from './paint.ts';
 
 /** The widest line of a report, in columns. */

@@ -1,4 +1,4 @@
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 
 /** A table in Markdown, whose cells may have several lines. */
 export const markdownTable = (

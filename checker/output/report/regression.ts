@@ -1,5 +1,5 @@
 import type { Selection } from '../../language/spec/selection.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { type CheckError, faultLines, isFault, jsonFault } from './check-error.ts';
 import { diagnosticText } from './diagnostics.ts';

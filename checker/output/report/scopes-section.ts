@@ -1,6 +1,6 @@
 import { UNLIMITED } from '../../language/model/parameters.ts';
-import { formatSetting, headingSettings } from '../../language/spec/settings-to-show.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
+import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
 import { count, counted, duration } from './figures.ts';

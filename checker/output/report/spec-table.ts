@@ -1,4 +1,4 @@
-import { formatSetting, headingSettings } from '../../language/spec/settings-to-show.ts';
+import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
 import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import { count, counted } from './figures.ts';
 import { markdownTable, markdownText, withText } from './markdown.ts';

@@ -1,6 +1,6 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { type CheckError, isFault } from './check-error.ts';
 import { count } from './figures.ts';
 import { hanging, table } from './layout.ts';

@@ -1,4 +1,4 @@
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { circumstances } from './circumstances.ts';
 import { checklist, coverage, cuts, figures, properties, rules } from './details.ts';
 import { diagnosticLines } from './diagnostics.ts';

@@ -1,6 +1,6 @@
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/format.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';

@@ -1,7 +1,7 @@
 import { callNamed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
-import { markAsWrapper } from '../../language/values/author.ts';
+import { markAsWrapper } from '../../language/values/wrappers.ts';
 import { casesOf } from '../semantics/judge.ts';
 import type { StateView } from '../semantics/state-view.ts';
 

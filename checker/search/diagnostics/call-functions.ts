@@ -1,7 +1,7 @@
-import { type Wrap, wrapModelFunctions } from '../../language/model/altered.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
+import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts';
 import { type Predicate, predicatesOf } from '../../language/property/property.ts';
-import { wrapPredicate } from '../../language/property/with-functions.ts';
+import { wrapPredicate } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { casesOf, type Moment } from '../semantics/judge.ts';

@@ -1,6 +1,6 @@
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { locationInBundle } from '../../language/findings/stack.ts';
-import { unwrapFunction } from '../../language/values/author.ts';
+import { unwrapFunction } from '../../language/values/wrappers.ts';
 import { positionOf } from './hidden-state/closure-inspection.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { unwrapFunction } from '../../language/values/author.ts';
+import { unwrapFunction } from '../../language/values/wrappers.ts';
 import { syntaxOf } from '../engine/function-syntax.ts';
 
 /** Whether the user's function declares no parameters. Its `length` would not count rest parameters and those with defaults. */

@@ -1,5 +1,5 @@
 import type { Finding } from '../../language/findings/finding.ts';
-import { joinNames } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult } from '../engine/result.ts';
 
 /** The findings about what memoisation and symmetry reduction assume of a model. */

@@ -1,10 +1,10 @@
-import { wrapModelFunctions } from '../../language/model/altered.ts';
 import type { Subject } from '../../language/model/subject.ts';
+import { wrapModelFunctions } from '../../language/model/transform.ts';
 import { withOnePerListener } from '../../language/property/predicates.ts';
 import type { Property } from '../../language/property/property.ts';
-import { wrapProperty } from '../../language/property/with-functions.ts';
+import { wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { markAsWrapper } from '../../language/values/author.ts';
+import { markAsWrapper } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type Evidence, joined, unless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';

@@ -1,12 +1,12 @@
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import { exactForm, type Json } from '../../language/values/canonical.ts';
+import { mapParts } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising, Rising } from '../../language/values/rising.ts';
 import { unescapeFieldName } from '../../language/values/shape.ts';
 import { value as comparable, ownFieldCount } from '../../language/values/value.ts';
-import { mapParts } from '../../language/values/with-parts.ts';
 
 type AnyRecord = Record<{ [field: string]: unknown }>;
 

@@ -1,4 +1,4 @@
-import { formatModelValue } from '../../language/values/readable.ts';
+import { formatModelValue } from '../../language/values/format.ts';
 import { OK } from './objects.ts';
 
 /** A call as text: `write A`, `put x 3`, `read`. */

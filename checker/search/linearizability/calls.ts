@@ -1,3 +1,9 @@
+import { withHistoryVariable } from '../../language/model/history.ts';
+import type { HistoryVariable, ProtocolInstance } from '../../language/model/instance.ts';
+import { aModel } from '../../language/model/model.ts';
+import type { Protocol } from '../../language/model/protocol.ts';
+import type { Rules } from '../../language/model/rules.ts';
+import type { ProcessStep, ProcessTrace } from '../../language/property/property.ts';
 import {
   a,
   aBoolean,
@@ -7,13 +13,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../../language/expected.ts';
-import { withHistoryVariable } from '../../language/model/history.ts';
-import type { HistoryVariable, ProtocolInstance } from '../../language/model/instance.ts';
-import { aModel } from '../../language/model/model.ts';
-import type { Protocol } from '../../language/model/protocol.ts';
-import type { Rules } from '../../language/model/rules.ts';
-import type { ProcessStep, ProcessTrace } from '../../language/property/property.ts';
+} from '../../language/validators.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import {
   type CallEvent,

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
-import { aString, createdWith, validateArguments } from '../../language/expected.ts';
 import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
+import { aString, createdWith, validateArguments } from '../../language/validators.ts';
 import type { CallHistory } from './call-history.ts';
 import { callsOf, clientsIn, type ProtocolWithCalls } from './calls.ts';
 import { callsFormOf, reasonOf } from './explanation.ts';

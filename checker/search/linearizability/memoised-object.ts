@@ -1,6 +1,6 @@
 import { ImpurityError, ModelError } from '../../language/errors.ts';
+import { CloneCache, type Cloner, findImpurity } from '../../language/values/clones.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { CloneCache, type Cloner, findImpurity } from '../../language/values/twins.ts';
 import { callText } from './call-text.ts';
 import { Interned } from './interned.ts';
 import { keyOf } from './same.ts';

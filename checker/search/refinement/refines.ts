@@ -1,11 +1,4 @@
 import { ModelError } from '../../language/errors.ts';
-import {
-  aFunction,
-  aString,
-  fields,
-  optional,
-  validateArguments,
-} from '../../language/expected.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
 import {
@@ -22,6 +15,13 @@ import {
   type ParameterisedProperty,
   type Refinement,
 } from '../../language/property/property.ts';
+import {
+  aFunction,
+  aString,
+  fields,
+  optional,
+  validateArguments,
+} from '../../language/validators.ts';
 import { refuseUnknownTerms } from '../semantics/fairness-class.ts';
 import { keptFairness } from './kept-fairness.ts';
 

@@ -1,6 +1,6 @@
 import type { Refinement } from '../../language/property/property.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
-import { formatForm, joinNames } from '../../language/values/readable.ts';
+import { formatForm, joinNames } from '../../language/values/format.ts';
 import { alternativesIn, formOfSystemState, transitionOf } from './plain-system.ts';
 import type { StateForm, Transition } from './transition.ts';
 import { briefDescriptionOf } from './transition-text.ts';

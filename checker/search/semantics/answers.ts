@@ -1,7 +1,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { formatForm } from '../../language/values/readable.ts';
 import { type Moment, reasonOf } from './judge.ts';
 import { brokenBound, transitionSystemOf } from './system-of.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';

@@ -1,7 +1,7 @@
 import { isOrdered, Map } from 'immutable';
 import { isPlain } from '../../language/values/canonical-key.ts';
+import type { Cloner } from '../../language/values/clones.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import type { Cloner } from '../../language/values/twins.ts';
 
 /**
  * A copy of the state of a plain system, or of a history. Its maps from processes keep their order as long as that is the initial one,

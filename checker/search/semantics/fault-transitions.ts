@@ -5,8 +5,8 @@ import type { Durable } from '../../language/model/role.ts';
 import type { OverriddenCall } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { isAmong } from '../../language/spec/faults.ts';
-import { uniqueBy } from '../../language/values/by-text.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { inboxOf, isFull, isOverConnection } from './inbox.ts';
 import { aboutMessage, distinct } from './process-transitions.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Envelope } from '../../language/model/subject.ts';
 import { type Environment, isAmong } from '../../language/spec/faults.ts';
-import { sortedBy } from '../../language/values/by-text.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { sortedBy } from '../../language/values/sort-by-key.ts';
 
 /**
  * Sorts an inbox, so that equal states are equal values: in a FIFO network by sender, else by sender and message. Messages with the same

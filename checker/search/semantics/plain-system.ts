@@ -4,7 +4,7 @@ import type { MemberChanges, SystemAction, SystemInstance } from '../../language
 import { collectOverriddenCalls, type OverriddenCall } from '../../language/model/rules.ts';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
-import { formatModelValue } from '../../language/values/readable.ts';
+import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { copyOfFields } from './copy-of-fields.ts';

@@ -1,6 +1,6 @@
 import type { Envelope } from '../../language/model/subject.ts';
-import { uniqueBy } from '../../language/values/by-text.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { formOfMessage, isLinkCut, type ProtocolState } from './protocol-state.ts';
 import type { Transition } from './transition.ts';
 import type { Successor } from './transition-system.ts';

@@ -1,18 +1,18 @@
 import { List, Map } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
-import { ticksOf } from '../../language/model/found-by-name.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
+import { ticksOf } from '../../language/model/lookup.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
 import {
   type Environment,
   type FaultBudget,
   reportedFaultCounts,
 } from '../../language/spec/faults.ts';
-import { sortedBy } from '../../language/values/by-text.ts';
 import { canonicalForm, type Json, stringifyForm } from '../../language/values/canonical.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { Rising } from '../../language/values/rising.ts';
+import { sortedBy } from '../../language/values/sort-by-key.ts';
 import type { Listener, StateView } from './state-view.ts';
 import type { Cut, MessageForm, StateForm } from './transition.ts';
 

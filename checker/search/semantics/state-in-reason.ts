@@ -1,9 +1,9 @@
 import { Map as ImmutableMap, List, Record } from 'immutable';
+import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
+import { formatForm } from '../../language/values/format.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { formatForm } from '../../language/values/readable.ts';
 import { isObject } from '../../language/values/shape.ts';
-import { formatAbbreviated } from '../../language/values/shortened.ts';
 import type { StateView } from './state-view.ts';
 
 /** The most characters of all parts together, before they are shortened. */

@@ -1,8 +1,8 @@
 import { callNamed, ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration, Limit } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { formatForm } from '../../language/values/readable.ts';
-import { risingSpans } from '../../language/values/risen.ts';
+import { formatForm } from '../../language/values/format.ts';
+import { risingSpans } from '../../language/values/rising-spans.ts';
 import { plainSystem } from './plain-system.ts';
 import { protocolSystem } from './protocol-system.ts';
 import type { StateView } from './state-view.ts';

@@ -1,7 +1,7 @@
 import type { OverriddenCall } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import type { ProcessStep } from '../../language/property/property.ts';
-import type { Cloner } from '../../language/values/twins.ts';
+import type { Cloner } from '../../language/values/clones.ts';
 import type { ProtocolState } from './protocol-state.ts';
 import type { StateView } from './state-view.ts';
 import type { StateForm, Transition } from './transition.ts';

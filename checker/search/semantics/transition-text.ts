@@ -1,6 +1,6 @@
 import { FAULTS } from '../../language/spec/faults.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
-import { formatForm, formatRecordFields } from '../../language/values/readable.ts';
+import { formatForm, formatRecordFields } from '../../language/values/format.ts';
 import type { Cut, MessageForm, Transition } from './transition.ts';
 
 /** Equal for equal transitions, whatever the order of their fields. */

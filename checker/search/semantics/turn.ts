@@ -1,7 +1,7 @@
 import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { Step, toAlternatives } from '../../language/model/effects.ts';
-import { idsOfRole, ticksOf } from '../../language/model/found-by-name.ts';
 import type { ProtocolInstance, ProtocolProcess, StepKind } from '../../language/model/instance.ts';
+import { idsOfRole, ticksOf } from '../../language/model/lookup.ts';
 import {
   type AnyContext,
   type Context,

@@ -1,5 +1,5 @@
 import { List } from 'immutable';
-import { joinNames } from '../../language/values/readable.ts';
+import { joinNames } from '../../language/values/format.ts';
 import type { Listener, StateView } from './state-view.ts';
 
 /** What each process waits for in a deadlock: `client-1, client-2: waiting for granted`, `server: down`. */

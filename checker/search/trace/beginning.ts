@@ -1,5 +1,5 @@
+import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { varyingFields } from '../../language/values/differences.ts';
-import { formatAbbreviated } from '../../language/values/shortened.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
 import { messageText } from '../semantics/transition-text.ts';
 import { journeysOf } from './journeys.ts';

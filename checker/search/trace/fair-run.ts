@@ -5,8 +5,8 @@ import {
   termName,
 } from '../../language/property/fairness.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { joinNames } from '../../language/values/readable.ts';
-import { risingSpans } from '../../language/values/risen.ts';
+import { joinNames } from '../../language/values/format.ts';
+import { risingSpans } from '../../language/values/rising-spans.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';

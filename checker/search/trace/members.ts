@@ -1,5 +1,5 @@
 import type { Json } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';

@@ -1,5 +1,5 @@
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
 
 /** A place where a trace and the model differ, with the value of each. */

@@ -1,6 +1,6 @@
 import type { ProcessTrace } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { uniqueBy } from '../../language/values/by-text.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';

@@ -1,7 +1,7 @@
 import { List } from 'immutable';
 import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';

@@ -1,5 +1,5 @@
 import { differences } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/format.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
 import { type Members, memberIn, nameOf, ownFields, sharedFields } from './members.ts';

@@ -3,15 +3,15 @@ import type { Envelope, Subject } from '../../language/model/subject.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
 import type { Predicate, Property, Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { uniqueBy } from '../../language/values/by-text.ts';
 import {
   areEqualForms,
   canonicalForm,
   formOfAnything,
   stringifyForm,
 } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/readable.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { shapeOf } from '../../language/values/shape.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { abstractForm, abstractStep, changedSlots } from '../semantics/abstract-step.ts';
 import { isWitness } from '../semantics/judge.ts';

@@ -1,5 +1,5 @@
 import { differences } from '../../language/values/differences.ts';
-import { formatForm, joinNames } from '../../language/values/readable.ts';
+import { formatForm, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageForm, Transition } from '../semantics/transition.ts';
 import { messageText } from '../semantics/transition-text.ts';

@@ -1,6 +1,6 @@
 import { thrownMessage, UsageError } from '../../language/errors.ts';
-import { isObject } from '../../language/expected.ts';
 import type { Selection } from '../../language/spec/selection.ts';
+import { isObject } from '../../language/validators.ts';
 import { readingsSoFar } from '../diagnostics/hidden-state/outside-world.ts';
 import { type GuidedProgress, unsearched } from './guided-plan.ts';
 import { keyOf, type Searched } from './results.ts';

@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance, ProtocolProcess } from '../../language/model/instance.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import { stepsToText } from '../../output/render/trace-text.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
 import type { Transition } from '../../search/semantics/transition.ts';

@@ -1,10 +1,10 @@
 import { isCollection, Record } from 'immutable';
-import { isObject } from '../../language/expected.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
+import { isObject } from '../../language/validators.ts';
 import { canonicalForm } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
+import { formatForm } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { formatForm } from '../../language/values/readable.ts';
 import type { Covers, Taken } from '../../search/engine/covers.ts';
 
 /** A part of the local state of each role whose changes are to be covered. */

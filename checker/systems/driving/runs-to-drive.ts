@@ -1,4 +1,10 @@
 import { UsageError } from '../../language/errors.ts';
+import type { Message } from '../../language/model/effects.ts';
+import { aModel, type Model } from '../../language/model/model.ts';
+import type { Rules } from '../../language/model/rules.ts';
+import type { Subject } from '../../language/model/subject.ts';
+import { isSpec } from '../../language/spec/exported-specs.ts';
+import type { Spec } from '../../language/spec/spec.ts';
 import {
   a,
   aBoolean,
@@ -9,13 +15,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../../language/expected.ts';
-import type { Message } from '../../language/model/effects.ts';
-import { aModel, type Model } from '../../language/model/model.ts';
-import type { Rules } from '../../language/model/rules.ts';
-import type { Subject } from '../../language/model/subject.ts';
-import type { Spec } from '../../language/spec/spec.ts';
-import { isSpec } from '../../language/spec/specs-in.ts';
+} from '../../language/validators.ts';
 import { type CoverOptions, coveringRuns } from './covering-runs.ts';
 import { difference, drive } from './drive.ts';
 import type { Driver } from './driver.ts';

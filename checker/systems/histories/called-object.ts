@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { createdWith } from '../../language/expected.ts';
+import { createdWith } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { answeredText } from '../../search/linearizability/call-text.ts';
 import { isSame, keyOf } from '../../search/linearizability/same.ts';

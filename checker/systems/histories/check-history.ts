@@ -7,9 +7,9 @@ import {
   listOf,
   optional,
   validateArguments,
-} from '../../language/expected.ts';
-import { formatModelValue } from '../../language/values/readable.ts';
-import { guardBuiltIns } from '../../language/values/refused-calls.ts';
+} from '../../language/validators.ts';
+import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
+import { formatModelValue } from '../../language/values/format.ts';
 import { count, counted } from '../../output/report/figures.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { answeredText } from '../../search/linearizability/call-text.ts';

@@ -1,5 +1,5 @@
 import { thrownMessage, UsageError } from '../../language/errors.ts';
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
 import { exactJson, exactNumber, jsonLine } from '../log/exact-json.ts';
 import { type Form, fieldsOf, formsIn, isOpen, partsOf, valueOf } from './edn.ts';

@@ -1,5 +1,5 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
-import { aFunction, optional, validateArguments } from '../../language/expected.ts';
+import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { isSame } from '../../search/linearizability/same.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import { anObject, idOf, type RecordedCall, type SomeObject } from './called-object.ts';

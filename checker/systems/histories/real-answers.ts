@@ -1,10 +1,10 @@
 import { types } from 'node:util';
 import { isImmutable } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
-import { isLiteral } from '../../language/values/flaws.ts';
+import { formatModelValue } from '../../language/values/format.ts';
+import { isLiteral } from '../../language/values/malformed-values.ts';
+import { mapParts } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { formatModelValue } from '../../language/values/readable.ts';
-import { mapParts } from '../../language/values/with-parts.ts';
 import { callText } from '../../search/linearizability/call-text.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';

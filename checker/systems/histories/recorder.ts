@@ -1,5 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
-import { validateArguments } from '../../language/expected.ts';
+import { validateArguments } from '../../language/validators.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { anObject, type RecordedCall, type SomeObject } from './called-object.ts';
 import { asData, meaningOf } from './real-answers.ts';

@@ -1,6 +1,6 @@
 import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isStep, type Mismatch } from './comparison.ts';
 import type { Sent } from './flights.ts';

@@ -1,4 +1,11 @@
 import { ModelError } from '../../language/errors.ts';
+import type { Message } from '../../language/model/effects.ts';
+import { aModel } from '../../language/model/model.ts';
+import type { Protocol } from '../../language/model/protocol.ts';
+import type { Rules } from '../../language/model/rules.ts';
+import { isSpec } from '../../language/spec/exported-specs.ts';
+import type { Spec } from '../../language/spec/spec.ts';
+import type { SpecSettings } from '../../language/spec/variant.ts';
 import {
   a,
   aFunction,
@@ -11,14 +18,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../../language/expected.ts';
-import type { Message } from '../../language/model/effects.ts';
-import { aModel } from '../../language/model/model.ts';
-import type { Protocol } from '../../language/model/protocol.ts';
-import type { Rules } from '../../language/model/rules.ts';
-import type { Spec } from '../../language/spec/spec.ts';
-import { isSpec } from '../../language/spec/specs-in.ts';
-import type { SpecSettings } from '../../language/spec/variant.ts';
+} from '../../language/validators.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { jsonLine } from './exact-json.ts';
 

@@ -1,14 +1,14 @@
 import { callNamed, ModelError } from '../../language/errors.ts';
-import { isObject } from '../../language/expected.ts';
 import { Step, type TimerChange } from '../../language/model/effects.ts';
 import { type InputProvider, withInput } from '../../language/model/input.ts';
 import type { ProtocolInstance, StepKind } from '../../language/model/instance.ts';
 import type { AnyContext } from '../../language/model/role.ts';
 import type { Envelope } from '../../language/model/subject.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { unknownName } from '../../language/suggestions.ts';
+import { isObject } from '../../language/validators.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
+import { mapParts } from '../../language/values/map-parts.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { mapParts } from '../../language/values/with-parts.ts';
 import { afterCrash } from '../../search/semantics/fault-transitions.ts';
 import type { Timers } from '../../search/semantics/protocol-state.ts';
 import { initialTimers } from '../../search/semantics/protocol-system.ts';

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { JsonObject } from '../../language/values/shape.ts';
 import type { LogMapping } from './mapping.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../language/expected.ts';
+import { isObject } from '../../language/validators.ts';
 import type { Shown } from './mapping.ts';
 
 /** The readings that a mapping has returned for a line. Many loggers write null for a field that does not apply, so null counts as absent. */

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
-import { unknownName } from '../../language/nearest.ts';
+import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { StoredForm } from '../../search/engine/stored-form.ts';
 import type { ProcessSteps, Reached } from '../log/process-steps.ts';

@@ -1,5 +1,5 @@
-import { a, isObject, listOf, validateArguments } from '../../language/expected.ts';
-import { escapeInvisible } from '../../language/values/visible.ts';
+import { a, isObject, listOf, validateArguments } from '../../language/validators.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
 import { counted } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';

@@ -1,5 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
-import { validateArguments } from '../../language/expected.ts';
+import { validateArguments } from '../../language/validators.ts';
 import { type Entry, entriesIn, readingOf } from '../histories/entries-in.ts';
 import { pairedEntries, timed } from '../histories/paired-entries.ts';
 import { aLevel } from './check-transactions.ts';

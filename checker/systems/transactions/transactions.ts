@@ -6,7 +6,7 @@ import {
   fields,
   optional,
   validateArguments,
-} from '../../language/expected.ts';
+} from '../../language/validators.ts';
 import { counted } from '../../output/report/figures.ts';
 import { randomTransactions } from './random-transactions.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';

@@ -4,7 +4,7 @@ import { ClassTable } from '../../../checker/async/tasks/values/class-table.ts';
 import { formatExactly, formatValue } from '../../../checker/async/tasks/values/format-value.ts';
 import { dataOf, restore, snapshotOf } from '../../../checker/async/tasks/values/snapshot.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { formatForm } from '../../../checker/language/values/readable.ts';
+import { formatForm } from '../../../checker/language/values/format.ts';
 
 function copyOf<Value>(value: Value): Value {
   const classes = new ClassTable();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
 import { canonicalForm } from '../../../checker/language/values/canonical.ts';
 import { differences } from '../../../checker/language/values/differences.ts';
-import { formatForm } from '../../../checker/language/values/readable.ts';
+import { formatForm } from '../../../checker/language/values/format.ts';
 
 const [one, two, three] = processes('server', 3);
 

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { rising } from '../../../checker/index.ts';
 import { canonicalForm } from '../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
+import { CloneCache } from '../../../checker/language/values/clones.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
-import { CloneCache } from '../../../checker/language/values/twins.ts';
 import { Interner } from '../../../checker/search/engine/fast/memo/interner.ts';
 
 const Term = rising('term');

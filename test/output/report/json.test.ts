@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatJsonFile } from '../../../checker/language/values/visible.ts';
+import { formatJsonFile } from '../../../checker/language/values/escape.ts';
 import { jsonReport } from '../../../checker/output/report/json.ts';
 import { stopped, surprising } from './results.ts';
 

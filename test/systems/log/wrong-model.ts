@@ -1,6 +1,6 @@
 import type { Message } from '../../../checker/index.ts';
-import { wrapModelFunctions } from '../../../checker/language/model/altered.ts';
 import { Step } from '../../../checker/language/model/effects.ts';
+import { wrapModelFunctions } from '../../../checker/language/model/transform.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 
 /** A mapping whose model sends other messages. @param change the message that is sent instead */

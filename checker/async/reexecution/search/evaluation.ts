@@ -4,7 +4,7 @@ import { userFrames } from '../../../language/findings/stack.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { Because } from '../../../language/property/because.ts';
 import type { Property } from '../../../language/property/property.ts';
-import { formatAbbreviated } from '../../../language/values/shortened.ts';
+import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
 import { abbreviated } from '../../tasks/endings.ts';

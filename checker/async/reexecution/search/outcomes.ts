@@ -1,6 +1,6 @@
-import { isObject } from '../../../language/expected.ts';
+import { isObject } from '../../../language/validators.ts';
+import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { areEqualForms, type Json, stringifyForm } from '../../../language/values/canonical.ts';
-import { formatAbbreviated } from '../../../language/values/shortened.ts';
 
 /** The data of the world, and the results of the tasks that have succeeded, by name. */
 export type Outcome = Readonly<Record<string, Json>>;

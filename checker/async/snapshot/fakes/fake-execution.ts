@@ -1,5 +1,5 @@
 import { ModelError, thrownMessage } from '../../../language/errors.ts';
-import { isObject } from '../../../language/expected.ts';
+import { isObject } from '../../../language/validators.ts';
 import { onCrash } from '../../caller.ts';
 import { refuse, within } from '../../runtime/runtime.ts';
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';

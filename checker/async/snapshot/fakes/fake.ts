@@ -1,6 +1,6 @@
 import { ModelError } from '../../../language/errors.ts';
-import { isObject } from '../../../language/expected.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
+import { isObject } from '../../../language/validators.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { onCrash } from '../../caller.ts';
 import { START } from '../../runtime/virtual-host.ts';

@@ -1,6 +1,6 @@
 import { isImmutable } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
-import { isLiteral } from '../../../language/values/flaws.ts';
+import { isLiteral } from '../../../language/values/malformed-values.ts';
 import { type Identity, nameOf } from './class-table.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './kinds.ts';
 import { flaws, type Leaf, type ObjectTree, type Property, type Tree, UNDEFINED } from './tree.ts';

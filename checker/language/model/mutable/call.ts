@@ -8,7 +8,7 @@ import { asyncRejection } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
 import type { Commands } from './definition.ts';
 import { reject } from './form.ts';
-import { processLists } from './shown.ts';
+import { processLists } from './plain-data.ts';
 
 /** Everything besides the object and the input that determines what a function of a mutable role does. */
 export interface Script {

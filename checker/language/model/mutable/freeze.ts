@@ -1,12 +1,12 @@
 import * as immutable from 'immutable';
 import { currentInspector } from '../../inspector.ts';
-import { sortedBy } from '../../values/by-text.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/shape.ts';
+import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
 import { define, formField, isAtom, pathText, reject, USE_REPLAY } from './form.ts';
-import { hexOf, originalPrototypes, processLists, toPlainData } from './shown.ts';
+import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
 
 /** Immutable.js orders more members by their hashes, so the purity test could not try other orders. */
 const MOST_UNORDERED = 8;

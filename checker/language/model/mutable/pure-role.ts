@@ -1,16 +1,16 @@
 import { thrownMessage } from '../../errors.ts';
 import { VirtualSources } from '../../sources/sources.ts';
-import { markAsWrapper, unwrapFunction } from '../../values/author.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
+import { markAsWrapper, unwrapFunction } from '../../values/wrappers.ts';
 import { Step } from '../effects.ts';
 import type { AnyContext, Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
 import { callOf, during, type HandlerCall, type Script } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
+import type { CopyGuard } from './copy-guard.ts';
 import { type FormFields, formField, reject } from './form.ts';
-import type { CopyGuard } from './lived-objects.ts';
-import { toPlainData } from './shown.ts';
+import { toPlainData } from './plain-data.ts';
 import {
   type AnyMutableRole,
   type HandlerTable,

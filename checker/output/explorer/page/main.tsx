@@ -1,6 +1,6 @@
 import { type ComponentChildren, options, render } from 'preact';
-import { exportedSpecs } from '../../../language/spec/specs-in.ts';
-import { escapeInvisibleInLines } from '../../../language/values/visible.ts';
+import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
+import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import type { PageData } from '../page-data.ts';
 import { WalkReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';

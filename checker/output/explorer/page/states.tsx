@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
-import { formatForm } from '../../../language/values/readable.ts';
+import { formatForm } from '../../../language/values/format.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { messageText } from '../../../search/semantics/transition-text.ts';

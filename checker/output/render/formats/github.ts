@@ -1,4 +1,4 @@
-import { escapeInvisibleInLines } from '../../../language/values/visible.ts';
+import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { counted, duration } from '../../report/figures.ts';
 import { traceToText } from '../trace-text.ts';

@@ -1,5 +1,5 @@
 import { acceptKey } from '../../../language/spec/accept.ts';
-import { escapeInvisibleInLines } from '../../../language/values/visible.ts';
+import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { isUntested } from '../../report/outcome.ts';
 import { traceToText } from '../trace-text.ts';

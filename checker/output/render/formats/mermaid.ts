@@ -1,4 +1,4 @@
-import { escapeInvisible } from '../../../language/values/visible.ts';
+import { escapeInvisible } from '../../../language/values/escape.ts';
 import { briefDescriptionOf, messageText } from '../../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../../search/trace/beginning.ts';
 import { effectsOf, lanesOf, type Scene, storyOf } from '../../../search/trace/story.ts';

@@ -1,5 +1,5 @@
 import { CODES, type FindingCode } from '../../../language/findings/codes.ts';
-import { escapeInvisible } from '../../../language/values/visible.ts';
+import { escapeInvisible } from '../../../language/values/escape.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { effectsOf, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';

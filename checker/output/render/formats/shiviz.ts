@@ -1,5 +1,5 @@
 import { mergeWith } from 'immutable';
-import { escapeInvisible } from '../../../language/values/visible.ts';
+import { escapeInvisible } from '../../../language/values/escape.ts';
 import { eventText } from '../../../search/semantics/transition-text.ts';
 import { effectsOf, type Scene, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';

@@ -1,4 +1,4 @@
-import { escapeInvisible, escapeInvisibleInLines } from '../../../language/values/visible.ts';
+import { escapeInvisible, escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';

@@ -1,5 +1,5 @@
 import { formatLocation } from '../../../language/findings/source-location.ts';
-import { formatAbbreviated } from '../../../language/values/shortened.ts';
+import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { eventText } from '../../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';

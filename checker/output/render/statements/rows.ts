@@ -1,6 +1,6 @@
 import { areEqualForms } from '../../../language/values/canonical.ts';
 import { differences } from '../../../language/values/differences.ts';
-import { formatForm } from '../../../language/values/readable.ts';
+import { formatForm } from '../../../language/values/format.ts';
 import { isObject, type Json, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';

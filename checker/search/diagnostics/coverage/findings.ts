@@ -1,7 +1,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { joinNames } from '../../../language/values/readable.ts';
+import { joinNames } from '../../../language/values/format.ts';
 import type { Guard } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
 import { hitsIn, probesAround, type Unreached, unreachedIn } from './branches.ts';

@@ -1,11 +1,11 @@
-import { wrapModelFunctions } from '../../../language/model/altered.ts';
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
 import { abandonSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
+import { wrapModelFunctions } from '../../../language/model/transform.ts';
 import type { Property } from '../../../language/property/property.ts';
-import { wrapProperty } from '../../../language/property/with-functions.ts';
+import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { markAsWrapper } from '../../../language/values/author.ts';
+import { markAsWrapper } from '../../../language/values/wrappers.ts';
 import { type Moment, reasonOf } from '../../semantics/judge.ts';
 import type { Run } from '../../trace/run.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';

@@ -1,9 +1,9 @@
 import { isCollection, isImmutable, isRecord } from 'immutable';
-import type { Wrap } from '../../../language/model/altered.ts';
+import type { Wrap } from '../../../language/model/transform.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isMarkedFrozen, isPlain } from '../../../language/values/canonical-key.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
-import { createFieldWatcher } from '../../../language/values/watched.ts';
+import { createFieldWatcher } from '../../../language/values/watch-fields.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
 

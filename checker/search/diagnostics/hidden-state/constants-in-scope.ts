@@ -1,9 +1,9 @@
 import { isCollection, isImmutable, isRecord } from 'immutable';
-import { unwrapFunction } from '../../../language/values/author.ts';
 import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
+import type { ModelConstants } from '../../../language/values/clones.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
-import type { ModelConstants } from '../../../language/values/twins.ts';
+import { unwrapFunction } from '../../../language/values/wrappers.ts';
 import { checkDeadline } from '../../engine/limits/deadline.ts';
 import { withScopes } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../../language/expected.ts';
+import { isObject } from '../../../language/validators.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';
 import { isOfBundle, isOfCall, type ScopesOf } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';

@@ -2,7 +2,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List } from 'imm
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation, isCalledByUser } from '../../../language/findings/stack.ts';
-import type { Wrap } from '../../../language/model/altered.ts';
+import type { Wrap } from '../../../language/model/transform.ts';
 import { isMethod } from '../../../language/values/record-fields.ts';
 import { callFunctions } from '../call-functions.ts';
 import { discardingCallsOf, siteOfCall } from './discarding-calls.ts';

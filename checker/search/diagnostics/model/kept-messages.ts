@@ -1,6 +1,6 @@
-import { isObject } from '../../../language/expected.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { isObject } from '../../../language/validators.ts';
 
 /** Finds what `ignored: 'kept'` distorts: ignored messages stay in flight forever, where properties and bounds count them. */
 export class KeptMessages {

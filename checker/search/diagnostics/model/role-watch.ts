@@ -2,7 +2,7 @@ import { Asymmetry, ModelError, Mutation } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { CopyGuard } from '../../../language/model/mutable/lived-objects.ts';
+import { CopyGuard } from '../../../language/model/mutable/copy-guard.ts';
 import { caller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import {
   asyncRejection,

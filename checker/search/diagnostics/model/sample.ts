@@ -1,6 +1,6 @@
 import { isImmutable } from 'immutable';
-import { isObject } from '../../../language/expected.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { isObject } from '../../../language/validators.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
 import { transitionSystemOf } from '../../semantics/system-of.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';

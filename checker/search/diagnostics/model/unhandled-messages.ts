@@ -1,6 +1,6 @@
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { suggestion } from '../../../language/nearest.ts';
-import { joinNames } from '../../../language/values/readable.ts';
+import { suggestion } from '../../../language/suggestions.ts';
+import { joinNames } from '../../../language/values/format.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';
 
 /** The roles to which each kind of message was sent. */

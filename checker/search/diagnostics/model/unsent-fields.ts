@@ -3,8 +3,8 @@ import type { SourceLocation } from '../../../language/findings/source-location.
 import { callerLocation } from '../../../language/findings/stack.ts';
 import type { Message } from '../../../language/model/effects.ts';
 import type { Delivered } from '../../../language/model/role.ts';
-import { suggestion } from '../../../language/nearest.ts';
-import { watchOwnFields } from '../../../language/values/watched.ts';
+import { suggestion } from '../../../language/suggestions.ts';
+import { watchOwnFields } from '../../../language/values/watch-fields.ts';
 
 /** A handler's read of a field that its message lacks. */
 interface MissingRead {

@@ -1,6 +1,6 @@
 import { Set as ImmutableSet } from 'immutable';
-import { isObject } from '../../../language/expected.ts';
 import type { OnePerListener } from '../../../language/property/predicates.ts';
+import { isObject } from '../../../language/validators.ts';
 import { FactsByKey } from './facts-by-key.ts';
 import { isWholeKey } from './whole-key.ts';
 

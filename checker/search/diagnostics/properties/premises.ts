@@ -1,8 +1,8 @@
 import { ModelError } from '../../../language/errors.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
-import { wrapPredicate } from '../../../language/property/with-functions.ts';
-import { markAsWrapper } from '../../../language/values/author.ts';
+import { wrapPredicate } from '../../../language/property/wrap-predicates.ts';
+import { markAsWrapper } from '../../../language/values/wrappers.ts';
 import { casesOf, isWitness } from '../../semantics/judge.ts';
 
 /** A situation that must occur for a property to be tested. */

@@ -1,7 +1,7 @@
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { mapParts } from '../../../language/values/map-parts.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
-import { mapParts } from '../../../language/values/with-parts.ts';
 
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
 export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {

@@ -1,7 +1,7 @@
 import { FunctionFailed, ModelError } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { CloneCache } from '../../../language/values/twins.ts';
+import { CloneCache } from '../../../language/values/clones.ts';
 import { constantsOf } from '../../diagnostics/hidden-state/constants-in-scope.ts';
 import { refuseImpurity } from '../../diagnostics/hidden-state/purity.ts';
 import { actionNames } from '../../semantics/action-names.ts';

@@ -1,4 +1,4 @@
-import { formatForm } from '../../../language/values/readable.ts';
+import { formatForm } from '../../../language/values/format.ts';
 import { clip } from '../../../output/report/layout.ts';
 import { closestTo } from '../../log/closest.ts';
 import type { Part } from '../../log/comparison.ts';

@@ -1,4 +1,4 @@
-import { joinNames } from '../../../language/values/readable.ts';
+import { joinNames } from '../../../language/values/format.ts';
 import { count, counted } from '../../../output/report/figures.ts';
 import { clip, hanging, section } from '../../../output/report/layout.ts';
 import type { Paint } from '../../../output/report/paint.ts';

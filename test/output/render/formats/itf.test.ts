@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/language/values/canonical.ts';
-import { formatForm } from '../../../../checker/language/values/readable.ts';
+import { formatForm } from '../../../../checker/language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../../../checker/language/values/shape.ts';
 import { expressionOf, traceToItf } from '../../../../checker/output/render/formats/itf.ts';
 import { committed, golden } from './committed.ts';

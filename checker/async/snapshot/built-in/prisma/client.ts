@@ -1,4 +1,4 @@
-import { isObject } from '../../../../language/expected.ts';
+import { isObject } from '../../../../language/validators.ts';
 import { currentRuntime, refuse } from '../../../runtime/runtime.ts';
 import { type Driver, EXECUTE, type Link, type Send } from '../../../tasks/driver.ts';
 import { isRead, type Mode, WAITS } from './database.ts';

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../../language/errors.ts';
-import { isObject } from '../../../../language/expected.ts';
+import { isObject } from '../../../../language/validators.ts';
 import { shared } from '../../../runtime/shared.ts';
 
 const IMITATION = Symbol.for('holds.prismaError');

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../../language/errors.ts';
-import { a, recordOf, validateArguments } from '../../../../language/expected.ts';
+import { a, recordOf, validateArguments } from '../../../../language/validators.ts';
 import { caller, onCrash } from '../../../caller.ts';
 import { setDriver } from '../../../tasks/driver.ts';
 import { PRISMA_DRIVER, type TransactionOptions } from './client.ts';

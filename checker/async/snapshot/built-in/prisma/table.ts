@@ -5,7 +5,7 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../../../../language/expected.ts';
+} from '../../../../language/validators.ts';
 import { setDriver } from '../../../tasks/driver.ts';
 import { type Change, changeOf, projectionOf, type Select } from './columns.ts';
 import { imitatePrismaErrors, invalid, notFound, unsupported } from './errors.ts';

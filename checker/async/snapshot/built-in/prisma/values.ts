@@ -1,4 +1,4 @@
-import { isObject } from '../../../../language/expected.ts';
+import { isObject } from '../../../../language/validators.ts';
 
 export type Columns = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../../language/errors.ts';
-import { isObject } from '../../../../language/expected.ts';
+import { isObject } from '../../../../language/validators.ts';
 
 /** An argument as ioredis accepts it. */
 export type Argument = string | number | Uint8Array;

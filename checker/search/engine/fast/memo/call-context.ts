@@ -1,4 +1,4 @@
-import type { Cloner } from '../../../../language/values/twins.ts';
+import type { Cloner } from '../../../../language/values/clones.ts';
 
 let copier: Cloner | undefined;
 

@@ -1,5 +1,5 @@
 import type { Refinement } from '../../../../language/property/property.ts';
-import { formatModelValue } from '../../../../language/values/readable.ts';
+import { formatModelValue } from '../../../../language/values/format.ts';
 import { componentsReadBy, countOfComponentsReadBy } from '../memo/decision-tree.ts';
 import { Memo } from '../memo/memo.ts';
 import type { Called, ModelCalls } from '../memo/model-calls.ts';

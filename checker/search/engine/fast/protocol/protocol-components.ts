@@ -1,5 +1,5 @@
 import { List, Map } from 'immutable';
-import { ticksOf } from '../../../../language/model/found-by-name.ts';
+import { ticksOf } from '../../../../language/model/lookup.ts';
 import type { Envelope, World } from '../../../../language/model/subject.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';

@@ -1,8 +1,8 @@
 import { ModelError } from '../../../../language/errors.ts';
 import type { Finding } from '../../../../language/findings/finding.ts';
 import type { Message, Send } from '../../../../language/model/effects.ts';
-import { idsOfRole, ticksOf } from '../../../../language/model/found-by-name.ts';
 import type { ProtocolInstance, ProtocolProcess } from '../../../../language/model/instance.ts';
+import { idsOfRole, ticksOf } from '../../../../language/model/lookup.ts';
 import {
   type AnyContext,
   type Delivered,

@@ -1,9 +1,9 @@
 import { ModelError } from '../../../../language/errors.ts';
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
-import { unknownName } from '../../../../language/nearest.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { rolesNamed } from '../../../../language/spec/environment.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
+import { unknownName } from '../../../../language/suggestions.ts';
 import { byzantineCandidates } from './fault-states.ts';
 import { MAX_PROCESSES } from './partitions.ts';
 

@@ -1,6 +1,6 @@
 import { HIDDEN_STATE_REMEDY, ModelError } from '../../../../language/errors.ts';
-import { uniqueBy } from '../../../../language/values/by-text.ts';
 import { areEqualForms } from '../../../../language/values/canonical.ts';
+import { uniqueBy } from '../../../../language/values/sort-by-key.ts';
 import type { StateForm } from '../../../semantics/transition.ts';
 import { descriptionOf, textOfTransition } from '../../../semantics/transition-text.ts';
 import type { Path } from '../../../trace/trace.ts';

@@ -1,9 +1,9 @@
 import type { Reference } from 'eslint-scope';
 import type { CallExpression, Identifier, MemberExpression, Node } from 'estree';
 import { isCollection, isImmutable, isRecord } from 'immutable';
-import { unwrapFunction } from '../../../../language/values/author.ts';
 import { isPlain } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
+import { unwrapFunction } from '../../../../language/values/wrappers.ts';
 import { type ScopesOf, withScopes } from '../../../diagnostics/hidden-state/closure-inspection.ts';
 import { isObject } from '../../../diagnostics/hidden-state/constants-in-scope.ts';
 import { isProxy } from '../../../diagnostics/hidden-state/hidden-contents.ts';

@@ -1,7 +1,7 @@
 import { isOrdered, List, Map, Set } from 'immutable';
 import { isComparedByIdentity } from '../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
-import { arrayProblem, collectionProblem } from '../../../../language/values/flaws.ts';
+import { arrayProblem, collectionProblem } from '../../../../language/values/malformed-values.ts';
 import { toStateValue } from '../../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { noteInterned } from '../memo/intern-counter.ts';

@@ -1,6 +1,6 @@
 import { Map as ImmutableMap, isOrdered } from 'immutable';
 import { ModelError } from '../../../../language/errors.ts';
-import { unknownName } from '../../../../language/nearest.ts';
+import { unknownName } from '../../../../language/suggestions.ts';
 import { canonicalForm, type Json, stringifyForm } from '../../../../language/values/canonical.ts';
 import { canonicalKey, fieldInKey } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';

@@ -1,6 +1,6 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { canonicalForm } from '../../../../language/values/canonical.ts';
-import { formatModelValue } from '../../../../language/values/readable.ts';
+import { formatModelValue } from '../../../../language/values/format.ts';
 import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Components, Reader } from '../memo/components.ts';

@@ -1,6 +1,6 @@
 import { ModelError } from '../../../../../language/errors.ts';
-import { risingSpans, shiftRising } from '../../../../../language/values/risen.ts';
 import { literalRisingNumbers } from '../../../../../language/values/rising.ts';
+import { risingSpans, shiftRising } from '../../../../../language/values/rising-spans.ts';
 import type { Interner } from '../../memo/interner.ts';
 import type { Transformations, Violation } from '../transformations.ts';
 import type { Normaliser } from './normaliser.ts';

@@ -1,9 +1,9 @@
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey, isMarkedFrozen } from '../../../../../language/values/canonical-key.ts';
+import { mapParts } from '../../../../../language/values/map-parts.ts';
 import { ProcessId } from '../../../../../language/values/process-id.ts';
 import { isRising } from '../../../../../language/values/rising.ts';
 import { isList } from '../../../../../language/values/shape.ts';
-import { mapParts } from '../../../../../language/values/with-parts.ts';
 
 /** Replaces every process id in a value, at any depth. Frozen parts without ids are reused, along with their cached keys. */
 export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): unknown {

@@ -1,7 +1,7 @@
 import { ModelError } from '../../../../../language/errors.ts';
 import type { SystemAction, SystemInstance } from '../../../../../language/model/instance.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
-import { formatModelValue } from '../../../../../language/values/readable.ts';
+import { formatModelValue } from '../../../../../language/values/format.ts';
 import { placeOf } from '../../../../semantics/plain-system.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';

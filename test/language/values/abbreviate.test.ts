@@ -1,7 +1,7 @@
 import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
+import { formatAbbreviated } from '../../../checker/language/values/abbreviate.ts';
 import { canonicalForm } from '../../../checker/language/values/canonical.ts';
-import { formatAbbreviated } from '../../../checker/language/values/shortened.ts';
 
 const entry = (index: number) => ({ term: 1, command: `set ${index}` });
 const ten = Array.from({ length: 10 }, (_, index) => entry(index));

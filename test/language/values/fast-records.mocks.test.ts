@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import fc from 'fast-check';
 import * as immutable from 'immutable';
 import { expect, test } from 'vitest';
-import { speedUpRecords } from '../../../checker/language/values/quick-records.ts';
+import { speedUpRecords } from '../../../checker/language/values/fast-records.ts';
 
 type Copy = typeof immutable;
 

@@ -1,5 +1,5 @@
 import { ProcessId } from './process-id.ts';
-import { replaceOpaqueValues } from './replace.ts';
+import { replaceOpaqueValues } from './replace-opaque.ts';
 import { Rising } from './rising.ts';
 
 /** The least and the greatest rising number of a family in some values. */

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { is, List, Map, OrderedMap, Record, Set, Stack } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
+import { CloneCache, Cloner, findImpurity } from '../../../checker/language/values/clones.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
-import { CloneCache, Cloner, findImpurity } from '../../../checker/language/values/twins.ts';
 
 const Pair = Record<{ left: Set<number>; right: List<Map<string, number>> }>({
   left: Set(),

@@ -1,8 +1,8 @@
 /** Validators for the arguments of the API. */
 
 import { describeValue, ModelError } from './errors.ts';
-import { unknownName } from './nearest.ts';
-import { isLiteral } from './values/flaws.ts';
+import { unknownName } from './suggestions.ts';
+import { isLiteral } from './values/malformed-values.ts';
 
 /**
  * What a value given to the API must be: returns what is wrong with it, with its place, or undefined. The compiler finds the same

@@ -1,5 +1,5 @@
 import type { Json } from './canonical.ts';
-import { formatForm } from './readable.ts';
+import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The least room for a part, in characters. */

@@ -1,11 +1,11 @@
 import { Map as ImmutableMap, Set as ImmutableSet, Record } from 'immutable';
 import type { Impurity } from '../errors.ts';
 import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical-key.ts';
+import { withLookupCheck } from './forbidden-calls.ts';
+import { mapParts, type Reorder } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
-import { withLookupCheck } from './refused-calls.ts';
 import { isRising } from './rising.ts';
 import { ownFieldCount } from './value.ts';
-import { mapParts, type Reorder } from './with-parts.ts';
 
 const asGiven: Reorder = (items) => items;
 

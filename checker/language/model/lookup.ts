@@ -1,5 +1,5 @@
 import { ModelError } from '../errors.ts';
-import { intendedName } from '../nearest.ts';
+import { intendedName } from '../suggestions.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { ProtocolInstance } from './instance.ts';
 

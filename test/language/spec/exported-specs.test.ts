@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exportedSpecs } from '../../../checker/language/spec/specs-in.ts';
+import { exportedSpecs } from '../../../checker/language/spec/exported-specs.ts';
 import { mildSpec, roomSpec } from '../../commands/cli/small-specs.ts';
 
 test('specs are found alone and in lists, each once, with the module that exports it alone', () => {

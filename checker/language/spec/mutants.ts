@@ -1,6 +1,6 @@
-import { durableFields } from '../model/altered.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { type Rule, type RuleCoverage, type RuleResults, uniqueForms } from '../model/rules.ts';
+import { durableFields } from '../model/transform.ts';
 import type { Json } from '../values/canonical.ts';
 import { isObject } from '../values/shape.ts';
 import type { ModelChange, ModelMutation, MutantRule } from './variant.ts';

@@ -1,6 +1,6 @@
+import { mapParts } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising, type Rising } from './rising.ts';
-import { mapParts } from './with-parts.ts';
 
 /** Maps a process id or a rising number to its replacement. */
 type Leaf = (one: ProcessId | Rising) => unknown;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   guardBuiltIns,
   withCallsForbidden,
-} from '../../../checker/language/values/refused-calls.ts';
+} from '../../../checker/language/values/forbidden-calls.ts';
 
 test('the clock is refused until the last of several searches has ended', () => {
   const ask = () => withCallsForbidden('a function', () => Date.now());

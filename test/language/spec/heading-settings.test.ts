@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatSetting, headingSettings } from '../../../checker/language/spec/settings-to-show.ts';
+import { formatSetting, headingSettings } from '../../../checker/language/spec/heading-settings.ts';
 
 const shown = (parameters: Record<string, number | boolean | string>) =>
   headingSettings(parameters).map(formatSetting);

@@ -4,7 +4,7 @@ import {
   escapeInvisible,
   escapeWorkflowCommands,
   formatJsonFile,
-} from '../../../checker/language/values/visible.ts';
+} from '../../../checker/language/values/escape.ts';
 
 test('what cannot be seen becomes an escape, and other texts stay as they are', () => {
   expect(escapeInvisible('a\u001b[31m\n\u202eb\ud800\u{1ffff}\u200b')).toBe(

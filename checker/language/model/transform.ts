@@ -1,8 +1,8 @@
 import { isImmutable, isRecord, Seq } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { isHiddenField } from '../values/shape.ts';
-import { idsOfRole } from './found-by-name.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
+import { idsOfRole } from './lookup.ts';
 import { formField } from './mutable/form.ts';
 import { initialStepsOf, NO_TIMERS, type Role } from './role.ts';
 

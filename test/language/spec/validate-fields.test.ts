@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { validateSpecFields } from '../../../checker/language/spec/stray-fields.ts';
+import { validateSpecFields } from '../../../checker/language/spec/validate-fields.ts';
 
 test.each([
   [{ bound: {} }, 'There is no spec field named "bound". Did you mean bounds?'],

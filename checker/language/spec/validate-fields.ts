@@ -1,4 +1,6 @@
 import { describeValue, ModelError } from '../errors.ts';
+import type { Model } from '../model/model.ts';
+import { unknownName } from '../suggestions.ts';
 import {
   a,
   aBoolean,
@@ -14,9 +16,7 @@ import {
   recordOf,
   type Validator,
   validateArguments,
-} from '../expected.ts';
-import type { Model } from '../model/model.ts';
-import { unknownName } from '../nearest.ts';
+} from '../validators.ts';
 import type { EnvironmentDefinition } from './environment.ts';
 import { FAULTS } from './faults.ts';
 import { STRATEGY_NAMES } from './variant.ts';

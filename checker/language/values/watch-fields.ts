@@ -1,11 +1,11 @@
 import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
 import { describeValue } from '../errors.ts';
 import { isCalledByUser } from '../findings/stack.ts';
+import { mapParts } from './map-parts.ts';
 import { describeMisuse, MUST_BE_CALLED } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { PROXY_TARGET } from './state-value.ts';
-import { mapParts } from './with-parts.ts';
 
 /** A name that a function reads of an object that has no such field, which gives undefined. */
 export interface UnknownField {
