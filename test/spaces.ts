@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { ParameterValue } from '../checker/language/model/parameters.ts';
 import { configure } from '../checker/language/spec/configuration.ts';
 import type { Spec } from '../checker/language/spec/spec.ts';
-import { check } from '../checker/search/check.ts';
+import { checkConfiguration } from '../checker/search/check.ts';
 import { searching } from './reference/agreement.ts';
 
 export type Settings = Readonly<Record<string, ParameterValue>>;
@@ -22,7 +22,7 @@ export interface Space {
 /** Expects that a state space has its size, that all properties hold in it, and that exactly the named witnesses are unreachable. */
 export async function expectSpace(space: Space, symmetry = false): Promise<void> {
   const { spec, set, unreachable, states, transitions } = space;
-  const result = await check(configure(spec, { set }), searching('bfs', { symmetry }));
+  const result = await checkConfiguration(configure(spec, { set }), searching('bfs', { symmetry }));
   expect(result).toMatchObject({
     complete: true,
     states,
@@ -41,7 +41,10 @@ export async function expectLength(
   length: number | undefined,
   symmetry = false,
 ): Promise<void> {
-  const { properties } = await check(configure(spec, { variant }), searching('bfs', { symmetry }));
+  const { properties } = await checkConfiguration(
+    configure(spec, { variant }),
+    searching('bfs', { symmetry }),
+  );
   const target = properties.find(({ name }) => name === spec.variants[variant]?.violates);
   expect([target?.status, target?.path?.steps.length]).toEqual(['violated', length]);
 }

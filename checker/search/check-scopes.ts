@@ -39,7 +39,7 @@ export async function checkScopes(
     const isCutShort = !result.complete && result.outcome === 'inconclusive';
     if (isCutShort || (!keepGoing && violates(result, configuration.violates))) break;
   }
-  return drawn(
+  return combineScopeResults(
     configurations,
     results,
     keepGoing,
@@ -48,7 +48,7 @@ export async function checkScopes(
 }
 
 /** Combines the results of scopes, diagnoses them, and builds their traces. */
-export async function drawn(
+export async function combineScopeResults(
   configurations: readonly Configuration[],
   results: readonly CheckResult[],
   keepGoing = false,

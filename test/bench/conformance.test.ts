@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { paxosRegisterSpec, paxosRegisterThat } from './models/paxos-register.ts';
 import { singleCopyRegisterSpec, singleCopyThat } from './models/single-copy-register.ts';
 import { twoPhaseCommitSpec } from './models/two-phase-commit.ts';
@@ -14,7 +14,10 @@ describe('two-phase commit has exactly the states that other checkers count', ()
     [6, 50_816, 402_305, 20],
     [7, 296_448, 2_744_705, 23],
   ])('with %i managers', async (managers, states, transitions, levels) => {
-    const result = await check(configure(twoPhaseCommitSpec, { set: { managers } }), OPTIONS);
+    const result = await checkConfiguration(
+      configure(twoPhaseCommitSpec, { set: { managers } }),
+      OPTIONS,
+    );
     expect(result.outcome).toBe('holds');
     expect([result.states, result.transitions, result.depth + 1]).toEqual([
       states,
@@ -33,7 +36,7 @@ describe('two-phase commit has exactly the states that other checkers count', ()
     { timeout: 60_000 },
     async (managers, states, transitions, group, unreduced) => {
       const configuration = configure(twoPhaseCommitSpec, { set: { managers } });
-      const result = await check(configuration, { ...OPTIONS, symmetry: true });
+      const result = await checkConfiguration(configuration, { ...OPTIONS, symmetry: true });
       expect(result.outcome).toBe('holds');
       expect([result.states, result.transitions]).toEqual([states, transitions]);
       expect(result.symmetry).toEqual({ group, unreduced, isProven: group === 120 });
@@ -42,7 +45,10 @@ describe('two-phase commit has exactly the states that other checkers count', ()
 
   test('in at most 24 bytes a state', async () => {
     // In smaller searches, the room for keys that fall unevenly weighs more.
-    const result = await check(configure(twoPhaseCommitSpec, { set: { managers: 8 } }), OPTIONS);
+    const result = await checkConfiguration(
+      configure(twoPhaseCommitSpec, { set: { managers: 8 } }),
+      OPTIONS,
+    );
     expect(result.bytesPerState).toBeLessThan(24);
   });
 });
@@ -55,14 +61,17 @@ describe('registers have exactly the states that other checkers count', () => {
     [singleCopyRegisterSpec, { clients: 2 }, [93, 120, 9]],
     [singleCopyRegisterSpec, { clients: 3 }, [4_243, 6_777, 13]],
   ])('$name, $1', { timeout: 60_000 }, async (spec, settings, counts) => {
-    const result = await check(configure(spec, { set: settings }), OPTIONS);
+    const result = await checkConfiguration(configure(spec, { set: settings }), OPTIONS);
     expect(result.outcome).toBe('holds');
     expect([result.states, result.transitions, result.depth + 1]).toEqual(counts);
   });
 
   test('a monitor instead of the history gives fewer states', async () => {
     const settings = { clients: 3 };
-    const result = await check(configure(singleCopyThat('monitor'), { set: settings }), OPTIONS);
+    const result = await checkConfiguration(
+      configure(singleCopyThat('monitor'), { set: settings }),
+      OPTIONS,
+    );
     expect(result.outcome).toBe('holds');
     expect(result.states).toBeLessThan(4_243);
   });
@@ -73,7 +82,7 @@ describe('a register with two copies is not linearizable', () => {
     ['history', singleCopyRegisterSpec],
     ['monitor', singleCopyThat('monitor')],
   ])('the %s finds a shortest counterexample', async (_, spec) => {
-    const result = await check(configure(spec, { set: { servers: 2 } }), OPTIONS);
+    const result = await checkConfiguration(configure(spec, { set: { servers: 2 } }), OPTIONS);
     const [linearizability] = result.properties;
     expect(linearizability?.status).toBe('violated');
     // A put and its reply, a get and its reply: there is no shorter run with a wrong answer.
@@ -88,7 +97,7 @@ describe('a register with two copies is not linearizable', () => {
 });
 
 test('a monitor and a history give the same verdict on Paxos', async () => {
-  const result = await check(configure(paxosRegisterThat('monitor')), OPTIONS);
+  const result = await checkConfiguration(configure(paxosRegisterThat('monitor')), OPTIONS);
   expect(result.outcome).toBe('holds');
   expect(result.states).toBeLessThanOrEqual(16_668);
 });

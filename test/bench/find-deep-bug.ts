@@ -1,7 +1,7 @@
 // A program that searches for one deep bug on one core, and prints an `Attempt` as JSON. Its arguments are a `Task` as JSON.
 import { configure } from '../../checker/language/spec/configuration.ts';
 import type { StrategyName } from '../../checker/language/spec/variant.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { DEEP_BUGS } from './deep-bug-cases.ts';
 
 export interface Task {
@@ -29,7 +29,7 @@ async function attempt({ bug, strategy, seed, cpuSeconds: limit }: Task): Promis
   const { spec, known: _, ...selection } = DEEP_BUGS[bug]!;
   const configuration = configure(spec, selection);
   const overrun = new AbortController();
-  const { states, properties } = await check(configuration, {
+  const { states, properties } = await checkConfiguration(configuration, {
     ...{ engine: 'auto', strategy, seed, symmetry: true, limits: {}, watchesHiddenState: true },
     signal: overrun.signal,
     onProgress: () => void (usedSeconds() > limit && overrun.abort()),

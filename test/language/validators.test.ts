@@ -4,7 +4,7 @@ import { check as checkSpec } from '../../checker/commands/library/check.ts';
 import * as api from '../../checker/index.ts';
 import { ModelError } from '../../checker/language/errors.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 const {
@@ -158,7 +158,7 @@ const untyped = (word: keyof typeof api, ...given: readonly unknown[]) =>
 
 /** Checks a spec of the counter, with the given definition. */
 const checked = async (definition: object, model: unknown = counter) =>
-  check(
+  checkConfiguration(
     configure(untyped('spec', model, { about: '', properties: [], ...definition })),
     searching('bfs'),
   );

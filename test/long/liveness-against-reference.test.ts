@@ -10,7 +10,7 @@ import type {
 } from '../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { traceOf } from '../../checker/search/trace/trace-of.ts';
 import { searching } from '../reference/agreement.ts';
@@ -81,7 +81,7 @@ function withLiveness(spec: Spec, drawn: readonly Draw[]): Configuration {
 async function expectAgreement(configuration: Configuration, seen: Set<string>): Promise<void> {
   const expected = statusesOf(configuration, MOST_STATES);
   fc.pre(expected !== undefined && expected.length > 0);
-  const result = await check(configuration, searching('bfs'));
+  const result = await checkConfiguration(configuration, searching('bfs'));
   expect(result.properties.map(({ status }) => status)).toEqual(expected);
   for (const { name, kind, path, reason, fairness } of result.properties) {
     if (path === undefined || reason === undefined) continue;
@@ -139,7 +139,7 @@ test(
           const expected = statusesOf(configuration, MOST_STATES);
           fc.pre(expected !== undefined);
           const limits = strategy === 'random' ? { seconds: 0.05 } : { states };
-          const result = await check(configuration, searching(strategy, { limits }));
+          const result = await checkConfiguration(configuration, searching(strategy, { limits }));
           fc.pre(!result.complete);
           for (const [index, { status }] of result.properties.entries()) {
             expect(status).not.toBe('holds');

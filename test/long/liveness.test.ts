@@ -9,7 +9,7 @@ import type {
 import type { Property } from '../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import type { Server } from '../../models/raft.ts';
 import { paxosProgressSpec } from '../../specs/paxos-progress.ts';
 import { raftSpec } from '../../specs/raft.ts';
@@ -34,7 +34,7 @@ interface Commit {
 test('two-phase commit of seven managers, of 296,448 states, ends under fairness', async () => {
   const isDone = ({ rm }: Commit) => rm.every((at) => at === 'committed' || at === 'aborted');
   const messages = weak('receivesCommit', 'receivesAbort');
-  const result = await check(
+  const result = await checkConfiguration(
     asking(
       configure(plainTwoPhaseCommitSpec, { set: { managers: 7 } }),
       eventually<SystemSubject<Commit>>('all are told', isDone, {
@@ -57,7 +57,7 @@ test('that Raft elects a leader is not decided within bounded terms, in 3,028 st
     ({ server }) => server.some(({ role }) => role === 'leader'),
     { fairness: [weak('timeout'), strong('deliver', 'restart')] },
   );
-  const result = await check(
+  const result = await checkConfiguration(
     asking(configure(raftSpec, { set: { maxTerm: 1 } }), elected),
     searching('bfs'),
   );
@@ -82,7 +82,10 @@ const PROGRESS: readonly {
 test.each(PROGRESS)(
   '$spec.name holds with $set',
   async ({ spec, set, states, unreachable = [] }) => {
-    const result = await check(configure(spec, { set }), searching('bfs', { keepGoing: true }));
+    const result = await checkConfiguration(
+      configure(spec, { set }),
+      searching('bfs', { keepGoing: true }),
+    );
     expect(result).toMatchObject({ complete: true, states });
     for (const { name, kind, status } of result.properties) {
       const sought = unreachable.includes(name) ? 'unreachable' : 'reached';
@@ -164,7 +167,7 @@ describe.each(ASSUMED)('$spec.name', ({ spec, set, terms }) => {
   const { properties } = configuration;
   const live = properties.filter(({ fairness }) => fairness !== undefined);
   const statuses = async (some: readonly Property<Subject>[]) => {
-    const result = await check(asking(configuration, ...some), searching('bfs'));
+    const result = await checkConfiguration(asking(configuration, ...some), searching('bfs'));
     return result.properties.map(({ status }) => status);
   };
 

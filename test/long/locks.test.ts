@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isLiveness } from '../../checker/language/property/property.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { capRegisterSpec } from '../../specs/cap-register.ts';
 import { fencingSpec } from '../../specs/fencing.ts';
 import { lostUpdateSpec } from '../../specs/lost-update.ts';
@@ -31,7 +31,7 @@ test.each(SMALL)('$spec.name: search and reference explorer agree, with $set', (
 /** The status of mutual exclusion, with one request each and only the given faults. */
 async function excludes(set: Settings): Promise<string | undefined> {
   const configuration = configure(redisLockExclusionSpec, { set: { requests: 1, ...set } });
-  const { properties } = await check(configuration, searching('bfs'));
+  const { properties } = await checkConfiguration(configuration, searching('bfs'));
   return properties.find(({ name }) => name === 'critical sections exclude each other')?.status;
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { expectAgreement, searching } from '../reference/agreement.ts';
 import { explore } from '../reference/explorer.ts';
 import { twoPhaseCommitSpec } from '../reference/known-systems.ts';
@@ -24,7 +24,10 @@ test('memo tables that are cleared all the time change no result', { timeout: 12
 
 test('with symmetry too; the model only runs more often', async () => {
   const searched = () =>
-    check(configure(twoPhaseCommitSpec), searching('bfs', { symmetry: true, keepGoing: true }));
+    checkConfiguration(
+      configure(twoPhaseCommitSpec),
+      searching('bfs', { symmetry: true, keepGoing: true }),
+    );
   const cleared = await withSizeLimits(LIMITS, searched);
   const { states, transitions, actions, symmetry, modelRuns = 0 } = await searched();
   expect(cleared).toMatchObject({ states, transitions, actions, symmetry });

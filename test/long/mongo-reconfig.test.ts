@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { atMostOverall, invariant, spec } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { mongoReconfig } from '../../models/mongo-reconfig.ts';
 import { mongoReconfigSpec } from '../../specs/mongo-reconfig.ts';
 import {
@@ -23,7 +23,7 @@ test.each([
   { timeout: 120_000 },
   async ({ servers, oplog, states, depth }) => {
     const configuration = configure(mongoReconfigSpec, { set: { ...BOUNDS, servers, oplog } });
-    const result = await check(configuration, searching('bfs', { symmetry: true }));
+    const result = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));
     expect(result).toMatchObject({ complete: true, states, depth });
     const invariants = result.properties.filter(({ kind }) => kind === 'invariant');
     expect(invariants.map(({ status }) => status)).toEqual(['holds', 'holds', 'holds']);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Fairness } from '../../checker/language/property/fairness.ts';
 import type { LivenessKind } from '../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { traceOf } from '../../checker/search/trace/trace-of.ts';
 import { expectAgreement, searching } from '../reference/agreement.ts';
@@ -38,8 +38,8 @@ test('properties have the same results with and without normalisation', LONGEST,
       fc.pre(exploreShifted(modulo, MOST_STATES) !== undefined);
       const all = searching('bfs', { keepGoing: true });
       const [shifted, absolute] = await Promise.all([
-        check(modulo, all),
-        check(configure(risingSpecOf(table), { set: { rising: false } }), all),
+        checkConfiguration(modulo, all),
+        checkConfiguration(configure(risingSpecOf(table), { set: { rising: false } }), all),
       ]);
       for (const [index, { status, path }] of absolute.properties.entries()) {
         if (path === undefined) continue;
@@ -100,7 +100,7 @@ test(
           const configuration = withLiveness(table, drawn);
           const expected = statusesOf(configuration, 160, table.spread + 3);
           fc.pre(expected !== undefined);
-          const result = await check(configuration, searching('bfs'));
+          const result = await checkConfiguration(configuration, searching('bfs'));
           expect(result.properties.map(({ status }) => status)).toEqual(expected);
           for (const { name, kind, path, reason, fairness, rises } of result.properties) {
             if (path === undefined || reason === undefined) continue;

@@ -8,7 +8,7 @@ import {
   spec,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { raft } from '../../models/raft.ts';
 import { paxosProgressSpec } from '../../specs/paxos-progress.ts';
 import { raftProgressSpec } from '../../specs/raft-progress.ts';
@@ -16,7 +16,7 @@ import { expectAgreement, searching } from '../reference/agreement.ts';
 import { exploreShifted } from '../reference/explorer.ts';
 
 test('with rising terms, votes can be split for ever', async () => {
-  const result = await check(
+  const result = await checkConfiguration(
     configure(raftProgressSpec, { variant: 'split-votes' }),
     searching('bfs'),
   );
@@ -26,7 +26,7 @@ test('with rising terms, votes can be split for ever', async () => {
 
 test('with bounded terms, the election of a leader is undecided', async () => {
   const absolute = configure(raftProgressSpec, { variant: 'split-votes', set: { rising: false } });
-  const result = await check(absolute, searching('bfs'));
+  const result = await checkConfiguration(absolute, searching('bfs'));
   expect(result).toMatchObject({ outcome: 'inconclusive', complete: true });
   expect(result.properties[0]).toMatchObject({
     status: 'undecided',
@@ -35,12 +35,12 @@ test('with bounded terms, the election of a leader is undecided', async () => {
 });
 
 test('with rising ballots, two proposers can duel for ever, and a single one decides', async () => {
-  const duel = await check(
+  const duel = await checkConfiguration(
     configure(paxosProgressSpec, { variant: 'duelling-proposers' }),
     searching('bfs'),
   );
   expect(duel.properties[0]).toMatchObject({ status: 'violated', rises: { ballot: 2 } });
-  const alone = await check(
+  const alone = await checkConfiguration(
     configure(paxosProgressSpec, { set: { proposers: 1, crash: 1 } }),
     searching('bfs'),
   );
@@ -79,7 +79,10 @@ describe('Raft has the same verdicts with rising and with bounded terms', () => 
   test.each([undefined, 'vote-not-durable'])('variant %s', async (variant) => {
     const [modulo, absolute] = await Promise.all(
       [true, false].map((rising) =>
-        check(configure(small, { variant, set: { rising, maxLog: 0, inFlight: 3 } }), all),
+        checkConfiguration(
+          configure(small, { variant, set: { rising, maxLog: 0, inFlight: 3 } }),
+          all,
+        ),
       ),
     );
     // With one term there cannot be leaders of two terms, so only the invariant is compared.

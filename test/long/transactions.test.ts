@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { bankTransferSpec } from '../../specs/bank-transfer.ts';
 import { sagaOrchestrationSpec } from '../../specs/saga-orchestration.ts';
 import { expectAgreementOf, searching } from '../reference/agreement.ts';
@@ -25,8 +25,8 @@ test.each(SMALL)(
 
 test('orders are interchangeable', async () => {
   const configuration = configure(sagaOrchestrationSpec, { set: { crash: 1, restart: 1 } });
-  const all = await check(configuration, searching('bfs'));
-  const reduced = await check(configuration, searching('bfs', { symmetry: true }));
+  const all = await checkConfiguration(configuration, searching('bfs'));
+  const reduced = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));
   expect(reduced.symmetry).toMatchObject({ unreduced: all.states });
   expect(reduced.states).toBeLessThan(all.states);
 });

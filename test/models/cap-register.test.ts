@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import type { Spec } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { capRegisterSpec } from '../../specs/cap-register.ts';
 import { capRegisterAvailabilitySpec } from '../../specs/cap-register-availability.ts';
 import { expectOnPage } from '../page-table.ts';
@@ -11,7 +11,7 @@ import { searching } from '../reference/agreement.ts';
 async function holds(spec: Spec, name: string, mode: string, partition: number): Promise<boolean> {
   const properties = spec.properties.filter((property) => property.name === name);
   const configuration = configure({ ...spec, properties }, { set: { mode, partition } });
-  const { outcome } = await check(configuration, searching('bfs'));
+  const { outcome } = await checkConfiguration(configuration, searching('bfs'));
   return outcome === 'holds';
 }
 

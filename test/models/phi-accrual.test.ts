@@ -2,7 +2,7 @@ import { List } from 'immutable';
 import { expect, test } from 'vitest';
 import { invariant, reachable, spec } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { HIGHEST_PHI, phiAccrual, phiOf } from '../../models/phi-accrual.ts';
 import { searching } from '../reference/agreement.ts';
 
@@ -73,7 +73,7 @@ const thresholdsSpec = spec(phiAccrual, {
 
 // `docs/specs.md` says so.
 test('up to threshold 4 a slow node may be suspected; a crashed one is after 4 to 8 ticks', async () => {
-  const { properties } = await check(
+  const { properties } = await checkConfiguration(
     configure(thresholdsSpec),
     searching('bfs', { keepGoing: true }),
   );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { quorumSpec } from '../../specs/quorum.ts';
 import { searching } from '../reference/agreement.ts';
 
@@ -17,7 +17,7 @@ test('reads of three replicas are consistent exactly if W + R > 3', {
         set: { w, r, inFlight },
       });
       const options = searching('bfs', { keepGoing: true, symmetry: true });
-      const { outcome } = await check(configuration, options);
+      const { outcome } = await checkConfiguration(configuration, options);
       expect([w, r, outcome]).toEqual([w, r, w + r > 3 ? 'holds' : 'violated']);
     }
 });

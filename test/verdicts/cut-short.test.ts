@@ -10,7 +10,7 @@ import {
   weak,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import type { Progress } from '../../checker/search/engine/result.ts';
 import { folder, interruptAt, programOf, started } from '../commands/cli/started.ts';
 import { searching } from '../reference/agreement.ts';
@@ -46,7 +46,7 @@ test.each([
 ] as const)(
   'liveness is judged on the states of an endless search (%s)',
   async (stopped, options) => {
-    const result = await check(configure(countingSpec), searching('bfs', options));
+    const result = await checkConfiguration(configure(countingSpec), searching('bfs', options));
     expect(result).toMatchObject({ outcome: 'violated', complete: false, stopped });
     expect(result.properties[0]?.path?.steps.length).toBe(6);
     expect(result.parts?.[0]).toMatchObject({ name: 'x' });
@@ -61,7 +61,7 @@ test('a search that is cut short never shows that liveness holds', async () => {
       eventually('it begins', ({ x }) => x > 0, { fairness: weak('increase') }),
     ],
   });
-  const { outcome, properties } = await check(
+  const { outcome, properties } = await checkConfiguration(
     configure(never),
     searching('bfs', { limits: { seconds: 0.2 } }),
   );

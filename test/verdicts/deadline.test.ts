@@ -5,8 +5,8 @@ import { configure } from '../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../checker/output/render/trace-json.ts';
 import { paintFor } from '../../checker/output/report/paint.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
-import { check } from '../../checker/search/check.ts';
-import { drawn } from '../../checker/search/check-scopes.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
+import { combineScopeResults } from '../../checker/search/check-scopes.ts';
 import { checkDeadline, Deadline } from '../../checker/search/engine/limits/deadline.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { searching } from '../reference/agreement.ts';
@@ -38,7 +38,10 @@ test('a search stops in the middle of a state with many slow actions', async () 
   });
   const lottery = system({ name: 'lottery', define: () => behaviour({ drawn: -1 }, { draw }) });
   const configuration = configure(spec(lottery, { about: 'draws a ticket', properties: [] }));
-  const result = await check(configuration, searching('bfs', { limits: { seconds: 0.1 } }));
+  const result = await checkConfiguration(
+    configuration,
+    searching('bfs', { limits: { seconds: 0.1 } }),
+  );
   expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'time' });
   expect(result.modelRuns ?? 0).toBeLessThan(tickets.length);
 });
@@ -64,9 +67,9 @@ function interruptedAfterSearch(limit: number): { counter: Spec; signal: AbortSi
 async function checkInterrupted(limit: number) {
   const { counter, signal } = interruptedAfterSearch(limit);
   const configuration = configure(counter);
-  const found = await drawn(
+  const found = await combineScopeResults(
     [configuration],
-    [await check(configuration, searching('bfs', { signal }))],
+    [await checkConfiguration(configuration, searching('bfs', { signal }))],
   );
   const answer = { ...found, violates: undefined, hasDeclaredSettings: true, limits: {}, seed: 1 };
   return {

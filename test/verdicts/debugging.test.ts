@@ -17,7 +17,7 @@ import { configure, configureScopes } from '../../checker/language/spec/configur
 import { traceFromJson, traceToJson } from '../../checker/output/render/trace-json.ts';
 import { paintFor } from '../../checker/output/report/paint.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { checkScopes } from '../../checker/search/check-scopes.ts';
 import type { SearchOptions } from '../../checker/search/engine/result.ts';
 import { NO_EXCEPTION } from '../../checker/search/trace/failure.ts';
@@ -27,7 +27,7 @@ import { searching } from '../reference/agreement.ts';
 /** The result of a check, and its report without line breaks. */
 async function checked(checkedSpec: Spec, options: Partial<SearchOptions> = {}) {
   const run = (configuration: ReturnType<typeof configure>) =>
-    check(configuration, searching('bfs', options));
+    checkConfiguration(configuration, searching('bfs', options));
   const found = await checkScopes(configureScopes(checkedSpec, {}), {}, run, options.keepGoing);
   const answer = { ...found, violates: undefined, hasDeclaredSettings: true, limits: {}, seed: 1 };
   const report = terminalReport({ ...answer, kind: 'system' }, paintFor(false));

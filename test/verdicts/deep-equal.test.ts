@@ -4,7 +4,7 @@ import { List, Map } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 const row = system({
@@ -42,7 +42,7 @@ describe.each(['fast', 'reference'] as const)('engine %s', (engine) => {
     part: 'row' | 'box' | 'places',
     to: unknown,
   ) =>
-    check(
+    checkConfiguration(
       configure(
         spec(row, {
           about: 'parts of a state that are compared by their content',

@@ -18,14 +18,14 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'never' }, 'node'>();
 
 /** The number of steps to a violation; undefined if there is none. */
 async function stepsTo(one: ReturnType<typeof spec>): Promise<number | undefined> {
-  const { properties } = await check(configure(one), searching('bfs'));
+  const { properties } = await checkConfiguration(configure(one), searching('bfs'));
   return properties.find(({ status }) => status === 'violated')?.path?.steps.length;
 }
 

@@ -10,7 +10,7 @@ import {
   weak,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 test('an execution does not stop in an unexpanded state whose only step a bound prunes', async () => {
@@ -25,7 +25,10 @@ test('an execution does not stop in an unexpanded state whose only step a bound 
       bounds: { most: atMostOverall(2, ({ n }) => n) },
     }),
   );
-  const { outcome } = await check(configuration, searching('bfs', { limits: { depth: 2 } }));
+  const { outcome } = await checkConfiguration(
+    configuration,
+    searching('bfs', { limits: { depth: 2 } }),
+  );
   expect(outcome).toBe('inconclusive');
 });
 
@@ -49,6 +52,6 @@ test('random walks check a property of two states in a model with rising numbers
     }),
   );
   const options = searching('random', { limits: { states: 100, seconds: 20 } });
-  const { properties } = await check(configuration, options);
+  const { properties } = await checkConfiguration(configuration, options);
   expect(properties[0]?.path?.steps).toHaveLength(1);
 });

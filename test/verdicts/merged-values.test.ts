@@ -11,13 +11,13 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 const ENGINES = ['fast', 'reference'] as const;
 
 const checked = (of: Spec, engine: (typeof ENGINES)[number] = 'fast') =>
-  check(configure(of), searching('bfs', { engine, keepGoing: true }));
+  checkConfiguration(configure(of), searching('bfs', { engine, keepGoing: true }));
 
 /** A system whose state is any of some values. */
 const holder = (values: readonly unknown[], holds: (held: unknown) => boolean): Spec =>

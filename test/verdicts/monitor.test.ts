@@ -9,7 +9,7 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 type Message =
@@ -110,8 +110,8 @@ test.each([
   ['objects in a queue', queueSpec, { writers: 2, readers: 0, crash: 2, restart: 1 }],
 ])('a monitor of calls by symmetric clients: %s', async (_, specOf, settings) => {
   const configuration = configure(specOf(), { set: settings });
-  const reduced = await check(configuration, searching('bfs', { symmetry: true }));
-  const { states } = await check(configuration, searching('bfs'));
+  const reduced = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));
+  const { states } = await checkConfiguration(configuration, searching('bfs'));
   expect(reduced).toMatchObject({ outcome: 'holds', symmetry: { unreduced: states } });
   expect(reduced.states).toBeLessThan(states);
 });

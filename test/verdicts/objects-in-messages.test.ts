@@ -2,7 +2,7 @@ import { Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import * as api from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import type { EngineName } from '../../checker/search/engine/result.ts';
 import { shownForm } from '../../checker/systems/log/shown-form.ts';
 import { searching } from '../reference/agreement.ts';
@@ -29,7 +29,7 @@ async function saidOf(model: unknown, engine: EngineName): Promise<string> {
   const properties = [untyped('invariant', 'p', () => true)];
   try {
     const one = untyped('spec', model, { about: '', properties });
-    const result = await check(configure(one), searching('bfs', { engine }));
+    const result = await checkConfiguration(configure(one), searching('bfs', { engine }));
     return result.properties.map(({ reason }) => reason).join('');
   } catch (error) {
     return String(error);

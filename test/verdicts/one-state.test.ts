@@ -2,7 +2,7 @@ import { List, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { behaviour, invariant, type SubjectOf, spec, system } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 const IDLE = { at: 'idle' };
@@ -44,7 +44,10 @@ test.each<[string, (state: State) => boolean, string]>([
   ],
 ])('a property that %s, in one state of 9,000, is refused by its name', async (_, holds, why) => {
   const properties = [invariant<SubjectOf<typeof counter>>('one state', holds)];
-  const checked = check(configure(spec(counter, { about: '', properties })), searching('bfs'));
+  const checked = checkConfiguration(
+    configure(spec(counter, { about: '', properties })),
+    searching('bfs'),
+  );
   await expect(checked).rejects.toThrow('counter: property "one state"');
   await expect(checked).rejects.toThrow(why);
 });
@@ -57,6 +60,6 @@ test('the plain engine tests each of the first states, too', async () => {
     ),
   ];
   const options = searching('bfs', { engine: 'plain' });
-  const checked = check(configure(spec(counter, { about: '', properties })), options);
+  const checked = checkConfiguration(configure(spec(counter, { about: '', properties })), options);
   await expect(checked).rejects.toThrow('may iterate in different orders');
 });

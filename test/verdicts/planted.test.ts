@@ -15,7 +15,7 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 /** The result of both engines: the number of states, and the length of the counterexample to the only property. */
@@ -23,7 +23,7 @@ async function verdictOf(about: Spec) {
   const [fast, reference] = await Promise.all(
     (['fast', 'reference'] as const).map(async (engine) => {
       const options = searching('bfs', { engine, keepGoing: true });
-      const { states, properties } = await check(configure(about), options);
+      const { states, properties } = await checkConfiguration(configure(about), options);
       return { states, steps: properties[0]?.path?.steps.length };
     }),
   );
@@ -120,7 +120,7 @@ const lamps = protocol({
 
 test('symmetric processes may start in several ways: 4 states each, 20 orbits of three', async () => {
   const configuration = configure(spec(lamps, { about: 'lamps', properties: counted(true) }));
-  const result = await check(configuration, searching('bfs', { symmetry: true }));
+  const result = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));
   expect(result).toMatchObject({ states: 20, symmetry: { unreduced: 64, isProven: true } });
 });
 
@@ -161,7 +161,9 @@ test('a ring of processes is not symmetric', async () => {
     }),
   });
   const configuration = configure(spec(ring, { about: 'a ring', properties: [] }));
-  await expect(check(configuration, searching('bfs', { symmetry: true }))).rejects.toThrow(
+  await expect(
+    checkConfiguration(configuration, searching('bfs', { symmetry: true })),
+  ).rejects.toThrow(
     'ring: action "greet" of role lamp treats lamp-1, lamp-2 and lamp-3 differently',
   );
 });

@@ -10,7 +10,7 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 /** Calls a function, and returns 0 if it throws. */
@@ -36,7 +36,7 @@ describe('a forbidden call is reported though the model catches the exception', 
       define: () =>
         behaviour({ at: -1 }, { stamp: ({ at }) => at < 0 && { at: orZero(ask) > 0 ? 1 : 0 } }),
     });
-    const checked = check(
+    const checked = checkConfiguration(
       configure(spec(stamped, { about: '', properties: [] })),
       searching('bfs'),
     );
@@ -49,7 +49,7 @@ describe('a forbidden call is reported though the model catches the exception', 
       define: () => behaviour({ at: 0 }, { count: ({ at }) => at < 3 && { at: at + 1 } }),
     });
     const withProperty = (holds: () => boolean) =>
-      check(
+      checkConfiguration(
         configure(spec(counter, { about: '', properties: [invariant('early', holds)] })),
         searching('bfs'),
       );
@@ -82,7 +82,7 @@ describe('a forbidden call is reported though the model catches the exception', 
       }),
     });
     await expect(
-      check(configure(spec(pings, { about: '', properties: [] })), searching('bfs')),
+      checkConfiguration(configure(spec(pings, { about: '', properties: [] })), searching('bfs')),
     ).rejects.toThrow('pings: handler "ping" of role node uses Date.now');
   });
 });
@@ -128,7 +128,9 @@ describe('an answer that changes after the search is reported', () => {
     ['bfs', asked],
     ['dfs', asked],
   ] as const)('of an action, %s', async (strategy, memory) => {
-    await expect(check(configure(counters(memory())), searching(strategy))).rejects.toThrow(
+    await expect(
+      checkConfiguration(configure(counters(memory())), searching(strategy)),
+    ).rejects.toThrow(
       /^prices: step \d+ \(pay\).*different state than it did during the search\.\n {2}from: .*\n {2}found: .*\n {2}now: /,
     );
   });
@@ -138,7 +140,7 @@ describe('an answer that changes after the search is reported', () => {
     const early = (state: number) =>
       seen.add(state).size < 25 || (seen.size === 25 && state === 44);
     const options = searching('bfs', { audit: true });
-    const { properties } = await check(configure(counters(() => 0, early)), options);
+    const { properties } = await checkConfiguration(configure(counters(() => 0, early)), options);
     expect(properties).toMatchObject([{ status: 'violated', foundByAudit: true }]);
   });
 });
@@ -160,7 +162,7 @@ test('a state that an action stores for another action is reported', async () =>
       ),
   });
   await expect(
-    check(configure(spec(keeper, { about: '', properties: [] })), searching('bfs')),
+    checkConfiguration(configure(spec(keeper, { about: '', properties: [] })), searching('bfs')),
   ).rejects.toThrow('keeper: action "use": reads a state that was passed to an earlier call');
 });
 
@@ -173,7 +175,7 @@ test('a promise is neither an answer of a property nor the members of forEach', 
       define: () => behaviour({ at: 0 }, { count: forEach(members, (_, at) => ({ at })) }),
     });
   const checked = (members: () => readonly number[], holds: () => boolean) =>
-    check(
+    checkConfiguration(
       configure(spec(counter(members), { about: '', properties: [invariant('it counts', holds)] })),
       searching('bfs'),
     );
@@ -210,7 +212,10 @@ test('a property that depends on the order of the messages in flight is reported
       inFlight.size < 2 || JSON.stringify(inFlight.first()?.message).includes('0'),
   );
   await expect(
-    check(configure(spec(counting, { about: '', properties: [isFirst] })), searching('bfs')),
+    checkConfiguration(
+      configure(spec(counting, { about: '', properties: [isFirst] })),
+      searching('bfs'),
+    ),
   ).rejects.toThrow('counting: property "the first is not 1" returned different results');
 });
 
@@ -230,7 +235,10 @@ test.each([300, 301, 302, 303, 304])(
       ({ n, names }) => n !== last || names.first() === 'a',
     );
     await expect(
-      check(configure(spec(counter, { about: '', properties: [isFirst] })), searching('bfs')),
+      checkConfiguration(
+        configure(spec(counter, { about: '', properties: [isFirst] })),
+        searching('bfs'),
+      ),
     ).rejects.toThrow(
       /"a comes first" returned different results.*may iterate in different orders/s,
     );

@@ -2,7 +2,7 @@ import { Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { reductionFindings } from '../../checker/search/diagnostics/reductions.ts';
 import { searching } from '../reference/agreement.ts';
 
@@ -51,7 +51,7 @@ test.each(['fast', 'plain', 'reference'] as const)(
   { timeout: 60_000 },
   async (engine) => {
     const shifts = shiftsWith((ready) => ready.find((one) => one !== 'one'));
-    const checked = check(configure(shifts), searching('bfs', { engine }));
+    const checked = checkConfiguration(configure(shifts), searching('bfs', { engine }));
     await expect(checked).rejects.toThrow(
       /choose"? returned different results for the same input[\s\S]*may iterate in different orders/,
     );
@@ -60,7 +60,10 @@ test.each(['fast', 'plain', 'reference'] as const)(
 
 test('a report names a function of which not all calls were tested', async () => {
   const shifts = shiftsWith((ready) => ready.sort().first());
-  const result = await check(configure(shifts), searching('bfs', { engine: 'reference' }));
+  const result = await checkConfiguration(
+    configure(shifts),
+    searching('bfs', { engine: 'reference' }),
+  );
   expect(result.outcome).toBe('holds');
   expect(reductionFindings([result])).toMatchObject([
     { code: 'sampled-purity', seen: expect.stringContaining('sleep') },

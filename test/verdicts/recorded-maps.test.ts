@@ -13,7 +13,7 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 const ENGINES = ['fast', 'reference'] as const;
@@ -57,7 +57,7 @@ test.each(ENGINES)('a vote added to a copy of the votes counts: %s', async (engi
       ],
     }),
   );
-  const { properties } = await check(configuration, searching('bfs', { engine }));
+  const { properties } = await checkConfiguration(configuration, searching('bfs', { engine }));
   expect(properties[0]).toMatchObject({ status: 'violated' });
   expect(properties[0]?.path?.steps).toHaveLength(4);
 });
@@ -122,7 +122,7 @@ test.each(Object.keys(COPIES))('a snapshot of a map does not change: %s', async 
     }),
   );
   const [fast, reference] = await Promise.all(
-    ENGINES.map((engine) => check(configuration, searching('bfs', { engine }))),
+    ENGINES.map((engine) => checkConfiguration(configuration, searching('bfs', { engine }))),
   );
   expect(fast).toMatchObject({ outcome: 'holds', states: reference?.states });
   expect(reference).toMatchObject({ outcome: 'holds' });
@@ -173,7 +173,7 @@ test.each(ENGINES)('a history keeps copies of itself and of its maps: %s', async
       ],
     }),
   );
-  expect(await check(configuration, searching('bfs', { engine }))).toMatchObject({
+  expect(await checkConfiguration(configuration, searching('bfs', { engine }))).toMatchObject({
     outcome: 'holds',
   });
 });
@@ -198,7 +198,10 @@ describe.each(ENGINES)('a map that is keyed by process ids at the start: %s engi
       ),
     ];
     const configuration = configure(spec(group, { about: 'a group of servers', properties }));
-    const result = await check(configuration, searching('bfs', { engine, keepGoing: true }));
+    const result = await checkConfiguration(
+      configuration,
+      searching('bfs', { engine, keepGoing: true }),
+    );
     return [result.states, result.outcome];
   };
 

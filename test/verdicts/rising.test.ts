@@ -11,7 +11,7 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 type Term = Rising<'term'>;
@@ -72,7 +72,7 @@ describe('a function that depends on an absolute number is refused', () => {
     ['the key of a map', (term) => known.has(term)],
     ['a member of a set', (term) => Set([Term.at(70)]).has(term)],
   ])('%s', async (_, fails) => {
-    const checked = check(configure(campaigns(fails)), searching('bfs'));
+    const checked = checkConfiguration(configure(campaigns(fails)), searching('bfs'));
     await expect(checked).rejects.toThrow(
       'campaigns: action "campaign" of role server depends on the absolute values of the rising numbers of term',
     );
@@ -93,7 +93,7 @@ describe('a function that depends on an absolute number is refused', () => {
       protocol({ name: 'fragile', roles: () => ({ server: { count: 1, role: fragile } }) }),
       { about: 'a server that looks at its term', rising: { term: 2 }, properties: [] },
     );
-    await expect(check(configure(fragileSpec), searching('bfs'))).rejects.toThrow(
+    await expect(checkConfiguration(configure(fragileSpec), searching('bfs'))).rejects.toThrow(
       'action "look" of role server depends on the absolute values of the rising numbers of term',
     );
   });
@@ -104,7 +104,7 @@ describe('a function that depends on an absolute number is refused', () => {
       campaigns((term) => term >= Term.at(7)),
       { set: settings },
     );
-    const { properties } = await check(configuration, searching('bfs'));
+    const { properties } = await checkConfiguration(configuration, searching('bfs'));
     expect(properties[0]).toMatchObject({ status: 'violated', path: { steps: { length: 8 } } });
   });
 
@@ -121,7 +121,7 @@ describe('a function that depends on an absolute number is refused', () => {
       rising: { term: 2 },
       properties: [invariant('never that one', holds)],
     });
-    await expect(check(configure(clockSpec), searching('bfs'))).rejects.toThrow(
+    await expect(checkConfiguration(configure(clockSpec), searching('bfs'))).rejects.toThrow(
       'clock: property "never that one" depends on the absolute values of the rising numbers of term',
     );
   });
@@ -142,7 +142,7 @@ test('the difference of two numbers is allowed', async () => {
     }),
     { about: 'one is ahead', rising: { term: 3 }, properties: [] },
   );
-  expect(await check(configure(races), searching('bfs'))).toMatchObject({
+  expect(await checkConfiguration(configure(races), searching('bfs'))).toMatchObject({
     outcome: 'holds',
     states: 3,
   });

@@ -17,7 +17,7 @@ import {
 } from '../../checker/index.ts';
 import type { ProtocolSubject } from '../../checker/language/model/subject.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 type Message = { readonly kind: 'ask' } | { readonly kind: 'ticket'; readonly number: number };
@@ -53,7 +53,7 @@ const tickets = protocol({
 });
 
 const checked = (property: Property<Subject>, clients: number) =>
-  check(
+  checkConfiguration(
     configure(
       spec(tickets, {
         about: 'tickets',
@@ -123,9 +123,9 @@ test('an action of a plain system that is not symmetric is refused', async () =>
     about: 'workers leave in some order',
     properties: [invariant('it is never odd', ({ odd }) => !odd)],
   });
-  await expect(check(configure(queueSpec), searching('bfs', { symmetry: true }))).rejects.toThrow(
-    'queue: action "look" treats',
-  );
+  await expect(
+    checkConfiguration(configure(queueSpec), searching('bfs', { symmetry: true })),
+  ).rejects.toThrow('queue: action "look" treats');
 });
 
 test('a map may have one symmetric id as its first key, if every other id is possible, too', async () => {
@@ -148,7 +148,7 @@ test('a map may have one symmetric id as its first key, if every other id is pos
   const properties = [
     invariant<SubjectOf<typeof locks>>('one joins', ({ holders }) => holders.size < 3),
   ];
-  const result = await check(
+  const result = await checkConfiguration(
     configure(spec(locks, { about: 'locks', properties })),
     searching('bfs', { symmetry: true, keepGoing: true }),
   );

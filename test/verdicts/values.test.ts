@@ -2,12 +2,12 @@ import { List, Map, Record, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system, value } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { check } from '../../checker/search/check.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
 
 /** Checks a system in which one action puts a value into the state. */
 const checked = (value: unknown, engine: 'fast' | 'reference' = 'fast') =>
-  check(
+  checkConfiguration(
     configure(
       spec(
         system({
@@ -82,7 +82,7 @@ test.each([
     }),
   );
   for (const engine of ['fast', 'reference'] as const)
-    await expect(check(configuration, searching('bfs', { engine }))).rejects.toThrow(
+    await expect(checkConfiguration(configuration, searching('bfs', { engine }))).rejects.toThrow(
       /action "take" returned .*Return an object with the changed fields/,
     );
 });

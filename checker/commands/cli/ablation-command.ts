@@ -24,7 +24,7 @@ import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
 import { type Loaded, specsFor } from './load-specs.ts';
 import { inShard } from './option-values.ts';
 import { ProgressLine } from './progress.ts';
-import type { AblationRequest } from './request.ts';
+import type { MutationRequest } from './request.ts';
 import {
   begin,
   configuredScopes,
@@ -45,8 +45,8 @@ interface Row extends AblationRow {
 }
 
 /** `check --ablate`: replaces each rule and each durable field of the models in turn, and prints which property breaks. */
-export async function runAblation(
-  request: AblationRequest,
+export async function runMutation(
+  request: MutationRequest,
   all: Loaded,
   tools: Tools,
 ): Promise<ExitCode> {
@@ -99,7 +99,7 @@ export async function runAblation(
 /** With `--for`: looks for larger settings in which ablations break a property. Each gets an equal part of the time. */
 async function widenRows(
   rows: readonly Row[],
-  request: AblationRequest,
+  request: MutationRequest,
   { io, check, lanes }: Tools,
   signal: AbortSignal,
   seconds: number,
@@ -138,7 +138,7 @@ function exitCode(rows: readonly AblationRow[]): ExitCode {
  * @throws ModelError if the unchanged model does not hold
  * @throws LimitReached if the search of the unchanged model is inconclusive
  */
-async function planOf(spec: Spec, request: AblationRequest, tools: Tools, signal: AbortSignal) {
+async function planOf(spec: Spec, request: MutationRequest, tools: Tools, signal: AbortSignal) {
   const configurations = configuredScopes(spec);
   const answer = await searchScopes(configurations, request, tools, signal, `${spec.name}  `);
   const { result } = answer;
@@ -167,7 +167,7 @@ async function planOf(spec: Spec, request: AblationRequest, tools: Tools, signal
 async function effectOf(
   spec: Spec,
   { subject, removal, changes }: Mutant,
-  request: AblationRequest,
+  request: MutationRequest,
   tools: Tools,
   signal: AbortSignal,
 ): Promise<Effect> {

@@ -2,14 +2,14 @@ import { CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { COMMANDS, type CommandName, commandOf } from './options.ts';
-import { REQUESTS, type Request } from './request.ts';
+import { type CommandRequest, REQUESTS } from './request.ts';
 
 /**
  * Parses a command and its arguments.
  * @param takenByNpm the options that npm took, see `optionsTakenByNpm`
  * @throws UsageError in one line, with the most similar valid choice if there is one
  */
-export function requestOf(args: readonly string[], takenByNpm: readonly string[]): Request {
+export function requestOf(args: readonly string[], takenByNpm: readonly string[]): CommandRequest {
   const [name = '', ...rest] = args;
   if (takenByNpm.length > 0) {
     const options = takenByNpm.join(' ');
@@ -50,7 +50,7 @@ const HELP = [
 ].join('\n');
 
 /** Parses the arguments of a command with commander. */
-function parsed(name: CommandName, args: readonly string[]): Request {
+function parsed(name: CommandName, args: readonly string[]): CommandRequest {
   const command = commandOf(name);
   let help = '';
   command.exitOverride().configureOutput({

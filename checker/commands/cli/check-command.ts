@@ -13,7 +13,7 @@ import {
 import { duration } from '../../output/report/figures.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { paintFor } from '../../output/report/paint.ts';
-import { drawn, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
+import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
@@ -76,7 +76,7 @@ export async function runCheck(
   notLoaded.forEach(fail);
   for (const spec of specs) {
     try {
-      done.push(await checkSpec(spec, request, saved, tools, seconds));
+      done.push(await checkAndReport(spec, request, saved, tools, seconds));
     } catch (error) {
       fail(faultOf(error, spec, request.variant));
     }
@@ -124,7 +124,7 @@ const textOfFault = (fault: CheckError, format: Format): string =>
  * Checks a spec or variant in its scopes and, with `--for`, spends the rest of the time budget.
  * @param seconds returns the time since the command began
  */
-async function checkSpec(
+async function checkAndReport(
   spec: Spec,
   request: CheckRequest,
   saved: Saved | undefined,
@@ -242,7 +242,7 @@ async function violationOf(
 ): Promise<Finished> {
   const configuration = configure(spec, result);
   const { hasDeclaredSettings } = configuration;
-  const found = await drawn([configuration], [result]);
+  const found = await combineScopeResults([configuration], [result]);
   return finished(
     spec,
     [configuration],

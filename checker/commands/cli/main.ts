@@ -3,14 +3,14 @@ import { suggestion } from '../../language/suggestions.ts';
 import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonListing, listing } from '../../output/report/listing.ts';
-import { check } from '../../search/check.ts';
+import { checkConfiguration } from '../../search/check.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
 import type { Io } from '../outside/io.ts';
-import { Processors } from '../queue/processors.ts';
+import { SearchPool } from '../queue/processors.ts';
 import { type Counts, Submission } from '../queue/submit.ts';
-import { runAblation } from './ablation-command.ts';
+import { runMutation } from './ablation-command.ts';
 import { requestOf } from './arguments.ts';
 import { runCheck } from './check-command.ts';
 import { distinguish } from './counterexample-files.ts';
@@ -23,7 +23,7 @@ import { FORMER_OPTIONS } from './options.ts';
 import { ProgressLine, queueLine } from './progress.ts';
 import { runRegression } from './regression-command.ts';
 import { runReplay } from './replay-command.ts';
-import type { Request } from './request.ts';
+import type { CommandRequest } from './request.ts';
 import type { Tools } from './search-scopes.ts';
 import { runSweep } from './sweep-command.ts';
 
@@ -36,7 +36,7 @@ export async function main(
   args: readonly string[],
   specs: Specs,
   io: Io,
-  checker: typeof check = check,
+  checker: typeof checkConfiguration = checkConfiguration,
 ): Promise<ExitCode> {
   try {
     const request = requestOf(args, io.takenByNpm);
@@ -48,14 +48,14 @@ export async function main(
     distinguish(all.specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (tools) => run(request, all, tools));
-    const here: typeof check = (configuration, options) => {
+    const here: typeof checkConfiguration = (configuration, options) => {
       io.endsWithin(options.limits.seconds);
       return checker(configuration, options);
     };
     const most = searchesAtOnce(request, io);
     const { script = '', megabytes, err } = io;
     const onOutput = (text: string) => err.write(text);
-    const processors = new Processors({ script, most, megabytes, onOutput }, here);
+    const processors = new SearchPool({ script, most, megabytes, onOutput }, here);
     try {
       const lanes = { most, served: () => most };
       return await run(request, all, { io, check: processors.check, lanes });
@@ -75,7 +75,7 @@ function refuseMissing(spec: string | undefined, { files }: Io): void {
 }
 
 /** The most searches at a time on this machine: one if there is a memory limit, since the limit is for one process. */
-function searchesAtOnce(request: Request, { script, cores }: Io): number {
+function searchesAtOnce(request: CommandRequest, { script, cores }: Io): number {
   if (!('workers' in request) || request.command === 'explore' || script === undefined) return 1;
   const { disk, limits, workers = cores } = request;
   return disk === undefined && limits.megabytes === undefined ? workers : 1;
@@ -86,7 +86,7 @@ const QUEUED = 16;
 
 /** Runs a command whose searches are made by the workers of a queue. @throws UsageError if there is no such queue */
 async function withQueue<Result>(
-  request: Request & { readonly disk?: string | undefined },
+  request: CommandRequest & { readonly disk?: string | undefined },
   url: string,
   io: Io,
   command: (tools: Tools) => Promise<Result>,
@@ -118,7 +118,7 @@ async function withQueue<Result>(
 }
 
 /** Runs a command. One that checks everything reports what could not be loaded; the others mention it here. */
-async function run(request: Request, all: Loaded, tools: Tools): Promise<ExitCode> {
+async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<ExitCode> {
   const { io } = tools;
   const { specs, faults } = all;
   if (!['log', 'history'].includes(request.command) && (!('spec' in request) || !isForAll(request)))
@@ -131,7 +131,7 @@ async function run(request: Request, all: Loaded, tools: Tools): Promise<ExitCod
     case 'regression':
       return runRegression(request, all, tools);
     case 'ablation':
-      return runAblation(request, all, tools);
+      return runMutation(request, all, tools);
     case 'sweep':
       return runSweep(request, all, tools);
     case 'explore':

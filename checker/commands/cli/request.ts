@@ -80,14 +80,14 @@ const regressionOf = (spec: string | undefined, options: Options<'check'>) => {
 };
 
 /** `check --ablate`: takes each rule away from one model, or from all. */
-const ablationOf = (spec: string | undefined, options: Options<'check'>) => {
+const mutationRequest = (spec: string | undefined, options: Options<'check'>) => {
   refuseOthers(options, 'ablate');
   const { for: time, shard = WHOLE, ...others } = options;
   return { command: 'ablation', ...searchOf(others), spec, shard, time } as const;
 };
 
 function checkRequest(options: Options<'check'>, spec?: string) {
-  if (options.ablate) return ablationOf(spec, options);
+  if (options.ablate) return mutationRequest(spec, options);
   if (options.all) return regressionOf(spec, options);
   refuse(options.shard, '--shard requires --all or --ablate.');
   refuse(options.update, '--update requires --all.');
@@ -199,16 +199,16 @@ export const REQUESTS = {
     ({ command: 'history', spec, files, states }) as const,
 };
 
-export type SearchRequest = ReturnType<typeof searchOf>;
+export type SearchFlags = ReturnType<typeof searchOf>;
 export type CheckRequest = ReturnType<typeof checkOf>;
 export type SweepRequest = ReturnType<typeof sweepOf>;
 export type RegressionRequest = ReturnType<typeof regressionOf>;
-export type AblationRequest = ReturnType<typeof ablationOf>;
+export type MutationRequest = ReturnType<typeof mutationRequest>;
 export type ExploreRequest = ReturnType<(typeof REQUESTS)['explore']>;
 export type LogRequest = ReturnType<(typeof REQUESTS)['log']>;
 export type HistoryRequest = ReturnType<(typeof REQUESTS)['history']>;
 
 /** A parsed command line. */
-export type Request =
+export type CommandRequest =
   | ReturnType<(typeof REQUESTS)[keyof typeof REQUESTS]>
   | { readonly command: 'help'; readonly text: string };

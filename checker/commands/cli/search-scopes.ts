@@ -8,7 +8,7 @@ import {
   type VariantSearch,
 } from '../../language/spec/variant.ts';
 import { type CheckReport, failed, failureToShow } from '../../output/report/outcome.ts';
-import type { check } from '../../search/check.ts';
+import type { checkConfiguration } from '../../search/check.ts';
 import { checkScopes, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { noted } from '../../search/engine/limits/running-call.ts';
@@ -22,12 +22,12 @@ import type { Lanes } from '../../search/widening/schedule.ts';
 import type { Io } from '../outside/io.ts';
 import { MEMORY_SHARE } from './options.ts';
 import { ProgressDisplay } from './progress.ts';
-import type { SearchRequest } from './request.ts';
+import type { SearchFlags } from './request.ts';
 
 /** The functions that commands use. */
 export interface Tools {
   readonly io: Io;
-  readonly check: typeof check;
+  readonly check: typeof checkConfiguration;
   readonly lanes: Lanes;
 }
 
@@ -61,7 +61,7 @@ export async function stoppable<Result>(
  */
 export async function searchScopes(
   configurations: readonly Configuration[],
-  request: SearchRequest & { readonly prefix?: Path | undefined } & Pick<SearchOptions, 'show'>,
+  request: SearchFlags & { readonly prefix?: Path | undefined } & Pick<SearchOptions, 'show'>,
   { io, check, lanes }: Tools,
   signal: AbortSignal,
   prefix = '',
@@ -144,7 +144,7 @@ function rejectOptions(
     disk,
     limits,
     prefix,
-  }: SearchRequest & { readonly prefix?: Path | undefined },
+  }: SearchFlags & { readonly prefix?: Path | undefined },
 ): void {
   if (queue !== undefined && configurations.some((one) => executorOf(one) !== undefined))
     throw needsStates(configurations[0]!.spec, '--queue');
@@ -166,17 +166,14 @@ const limitsFor = ({ removal, environment }: Configuration, limits: SearchLimits
     : limits;
 
 /** An explicit option overrides what a variant declares, which overrides the default. */
-const chosenSearch = (
-  { explicit, strategy, seed }: SearchRequest,
-  declared: VariantSearch = {},
-) => ({
+const chosenSearch = ({ explicit, strategy, seed }: SearchFlags, declared: VariantSearch = {}) => ({
   strategy: explicit.strategy ?? declared.strategy ?? strategy,
   seed: explicit.seed ?? declared.seed ?? seed,
   declaredLimit: explicit.hasLimit ? undefined : declared.maxStates,
 });
 
 /** The limits of a search, with that of the memory. The workers of a queue know their own memory. */
-export const limitsOf = ({ queue, limits }: SearchRequest, { megabytes }: Io): SearchLimits => ({
+export const limitsOf = ({ queue, limits }: SearchFlags, { megabytes }: Io): SearchLimits => ({
   ...(queue === undefined && { megabytes: Math.max(1, Math.floor(megabytes * MEMORY_SHARE)) }),
   ...limits,
 });
@@ -202,7 +199,7 @@ const CONTROL_STATES = 20_000;
 export async function failsAnyway(
   spec: Spec,
   answer: CheckReport,
-  request: SearchRequest,
+  request: SearchFlags,
   tools: Tools,
   signal: AbortSignal,
 ): Promise<boolean> {

@@ -24,7 +24,7 @@ import {
   continuationOf,
   missesDeclaredLimit,
 } from '../../output/report/outcome.ts';
-import { check as checkOne } from '../../search/check.ts';
+import { checkConfiguration as checkOne } from '../../search/check.ts';
 import {
   checkScopes,
   rejectOptionsForAnyNetwork,

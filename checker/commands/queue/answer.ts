@@ -2,7 +2,7 @@ import { parentPort } from 'node:worker_threads';
 import { LimitReached, ModelError, messageWithStack, UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { check } from '../../search/check.ts';
+import { checkConfiguration } from '../../search/check.ts';
 import type { Progress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from './job.ts';
 
@@ -13,7 +13,7 @@ interface Tools {
 }
 
 /** Runs the searches that another process sends to this thread. */
-export function answerSearches(specs: readonly Spec[], tools: Tools): void {
+export function serveSearches(specs: readonly Spec[], tools: Tools): void {
   parentPort?.on('message', async (question: SearchRequest | 'interrupt') => {
     // `onInterrupt` handles it.
     if (question === 'interrupt') return;
@@ -45,7 +45,9 @@ async function answerTo(
       throw new Error(`the submitted program has no spec named ${question.spec}`);
     const configuration = configure(spec, question);
     const { signal } = controller;
-    return { result: await check(configuration, { ...question.options, onProgress, signal }) };
+    return {
+      result: await checkConfiguration(configuration, { ...question.options, onProgress, signal }),
+    };
   } catch (error) {
     return failureFrom(error);
   } finally {

@@ -1,13 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
-import type { check } from '../../search/check.ts';
+import type { checkConfiguration } from '../../search/check.ts';
 import { type CheckResult, NEEDLESS, type SearchOptions } from '../../search/engine/result.ts';
 import { executorOf } from '../../search/executor.ts';
 import { resultOf, type SearchResponse } from './job.ts';
-import { Searchers } from './searcher.ts';
+import { SearchProcesses } from './searcher.ts';
 
-type Check = typeof check;
+type Check = typeof checkConfiguration;
 
 /** A search that waits longer gets a new process, in milliseconds. Starting one takes about as long, so small searches never need it. */
 const LONGEST_WAIT = 500;
@@ -39,10 +39,10 @@ interface Machine {
 }
 
 /** Runs the searches of a command in parallel: one in this thread and, if searches take long, others in child processes. */
-export class Processors {
+export class SearchPool {
   readonly #machine: Machine;
   readonly #mostProcesses: number;
-  readonly #processes: Searchers;
+  readonly #processes: SearchProcesses;
   /** How many searches may run in child processes now. */
   #lanes = 0;
   readonly #waiting: Waiting[] = [];
@@ -56,7 +56,7 @@ export class Processors {
   /** @param checker runs a search in this thread */
   constructor(machine: Machine, checker: Check) {
     this.#machine = machine;
-    this.#processes = new Searchers(machine.onOutput);
+    this.#processes = new SearchProcesses(machine.onOutput);
     const { most, megabytes } = machine;
     this.#mostProcesses = Math.min(most - 1, Math.floor((SHARE * megabytes) / LEAST_MEMORY));
     this.#searchHere = (configuration, options) => {

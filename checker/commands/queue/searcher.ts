@@ -35,10 +35,10 @@ interface Reply {
  * The child processes of a command or a worker. Each has loaded a program, and runs one search of it at a time. Each search so has its own
  * memory, and the thread of a worker stays free to renew its locks in Redis.
  */
-export class Searchers {
+export class SearchProcesses {
   readonly #onOutput: (text: string) => void;
-  readonly #idle: Searcher[] = [];
-  readonly #busy = new Set<Searcher>();
+  readonly #idle: SearchProcess[] = [];
+  readonly #busy = new Set<SearchProcess>();
   #isOver = false;
 
   /** @param onOutput receives error output after which a process went on */
@@ -62,7 +62,7 @@ export class Searchers {
     const at = this.#idle.findIndex((one) => one.script === script && one.isRunning);
     const [known] = at < 0 ? [] : this.#idle.splice(at, 1);
     if (known === undefined) this.#idle.shift()?.end();
-    const searcher = known ?? new Searcher(script, this.#onOutput);
+    const searcher = known ?? new SearchProcess(script, this.#onOutput);
     const stop = () => (signal?.reason === NEEDLESS ? searcher.end() : searcher.interrupt());
     signal?.addEventListener('abort', stop);
     this.#busy.add(searcher);
@@ -94,7 +94,7 @@ export class Searchers {
 export const ranOutOfMemory = (answer: string): boolean => answer.includes('"stopped":"memory"');
 
 /** One child process. */
-class Searcher {
+class SearchProcess {
   readonly script: string;
   readonly #process: ChildProcess;
   #errorOutput = '';

@@ -7,7 +7,7 @@ import {
   type SearchRequest,
   type SearchResponse,
 } from './job.ts';
-import { ranOutOfMemory, type Searchers } from './searcher.ts';
+import { ranOutOfMemory, type SearchProcesses } from './searcher.ts';
 import { Shares } from './shares.ts';
 
 /** The time between checks whether a command still waits, in milliseconds. */
@@ -20,7 +20,7 @@ export class Searches {
   readonly #atOnce: number;
   readonly #megabytes: number;
   readonly #shares: Shares;
-  readonly #processes: Searchers;
+  readonly #processes: SearchProcesses;
   /** The script of the last program, and its digest. */
   #last: { readonly program: string; readonly script: string } | undefined;
 
@@ -33,7 +33,7 @@ export class Searches {
     version: string,
     atOnce: number,
     megabytes: number,
-    processes: Searchers,
+    processes: SearchProcesses,
   ) {
     this.#redis = redis;
     this.#version = version;

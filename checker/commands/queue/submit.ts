@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue, QueueEvents } from 'bullmq';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
-import type { check } from '../../search/check.ts';
+import type { checkConfiguration } from '../../search/check.ts';
 import type { CheckResult, Progress, SearchOptions, Stop } from '../../search/engine/result.ts';
 import { type Connection, connect } from './connection.ts';
 import {
@@ -121,7 +121,10 @@ export class Submission {
   }
 
   /** Submits a search, and returns its result; an unfinished one if it was interrupted or given up. */
-  readonly check: typeof check = async (configuration, { signal, onProgress, ...options }) => {
+  readonly check: typeof checkConfiguration = async (
+    configuration,
+    { signal, onProgress, ...options },
+  ) => {
     const id = this.#idOf(++this.#submitted);
     const job: SearchJob = {
       version: this.#version,

@@ -7,7 +7,7 @@ import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-places.mjs';
 import { connect } from './connection.ts';
 import { MAX_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
 import { allowedCores, allowedMegabytes } from './machine.ts';
-import { Searchers } from './searcher.ts';
+import { SearchProcesses } from './searcher.ts';
 import { Searches } from './searches.ts';
 import { ownVersion } from './version.ts';
 
@@ -41,7 +41,7 @@ async function work(args: readonly string[]): Promise<void> {
   const atOnce =
     searches ?? Math.max(1, Math.min(allowedCores(), Math.floor(megabytes / LEAST_MEMORY)));
   const { bullmq, redis, options, place, refusal } = await connect(url, say);
-  const processes = new Searchers((text) => say(text.trimEnd()));
+  const processes = new SearchProcesses((text) => say(text.trimEnd()));
   const running = new Searches(redis, ownVersion(), atOnce, Math.floor(megabytes), processes);
   const worker = new bullmq.Worker<SearchJob, string>(
     QUEUE,

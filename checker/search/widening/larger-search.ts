@@ -10,7 +10,10 @@ import { refuseInitialBeyond } from '../semantics/system-of.ts';
 import type { Searched } from './results.ts';
 
 /** Checks a configured model. */
-export type Check = (configuration: Configuration, options: SearchOptions) => Promise<CheckResult>;
+export type SearchRunner = (
+  configuration: Configuration,
+  options: SearchOptions,
+) => Promise<CheckResult>;
 
 /** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
 export interface Subject extends Pick<Selection, 'variant' | 'removal'> {
@@ -21,7 +24,7 @@ export interface Subject extends Pick<Selection, 'variant' | 'removal'> {
 
 /** Everything that a search needs besides its settings. */
 export interface SearchContext extends Subject {
-  readonly check: Check;
+  readonly check: SearchRunner;
   readonly options: SearchOptions;
 }
 
@@ -73,7 +76,10 @@ export function configured(
 }
 
 /** Runs one search within its time limit. */
-export async function runSearch(context: SearchContext, search: PlannedSearch): Promise<Ended> {
+export async function runPlannedSearch(
+  context: SearchContext,
+  search: PlannedSearch,
+): Promise<Ended> {
   const { check, options } = context;
   const { parameters, seconds, guided } = search;
   const none = { parameters, states: 0, seconds: 0, cuts: {} };

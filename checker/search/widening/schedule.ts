@@ -1,7 +1,7 @@
 import { violates } from '../engine/combined-result.ts';
 import { type CheckResult, NEEDLESS } from '../engine/result.ts';
 import type { GuidedPlan } from './guided-plan.ts';
-import { type Ended, runSearch, type SearchContext } from './larger-search.ts';
+import { type Ended, runPlannedSearch, type SearchContext } from './larger-search.ts';
 import { type NextSearch, nextSearch, type Situation } from './plan.ts';
 import type { Searched } from './results.ts';
 
@@ -107,7 +107,7 @@ export class Schedule {
     if (search === undefined) return undefined;
     this.#running.add(search);
     this.#exhaustiveSeconds += search.seconds;
-    return runSearch(this.#context, search).then((ended) =>
+    return runPlannedSearch(this.#context, search).then((ended) =>
       this.#finish(ended, this.#context.options.seed, () => {
         this.#running.delete(search);
         this.#exhaustiveSeconds += (ended.result ?? ended.searched).seconds - search.seconds;
@@ -125,7 +125,7 @@ export class Schedule {
     if (left < MIN_SECONDS || guided.running > lanes) return undefined;
     const round = guided.start(Math.min(left, GUIDED_SHARE * this.#total * Math.max(1, lanes)));
     if (round === undefined) return undefined;
-    return runSearch(this.#context, round).then((ended) =>
+    return runPlannedSearch(this.#context, round).then((ended) =>
       this.#finish(ended, round.guided.seed, () => {
         guided.record(round, ended);
         return guided.resultIn(round);

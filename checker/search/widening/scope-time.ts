@@ -1,5 +1,5 @@
 import type { Progress } from '../engine/result.ts';
-import type { Check } from './larger-search.ts';
+import type { SearchRunner } from './larger-search.ts';
 
 /** How many times the frontier is measured within a time budget. */
 const MEASUREMENTS = 40;
@@ -11,7 +11,11 @@ type Measurement = Pick<Progress, 'seconds' | 'frontier'>;
  * result is that of a search that reached its time limit.
  * @param left returns the seconds that are left of the budget
  */
-export function stoppingIfHopeless(check: Check, budget: number, left: () => number): Check {
+export function stoppingIfHopeless(
+  check: SearchRunner,
+  budget: number,
+  left: () => number,
+): SearchRunner {
   // Once one scope has been stopped, the time that is left belongs to guided search.
   let hasStopped = false;
   return async (configuration, options) => {

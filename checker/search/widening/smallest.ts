@@ -3,7 +3,7 @@ import { FAULTS } from '../../language/spec/faults.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
-import { runSearch, type SearchContext } from './larger-search.ts';
+import { runPlannedSearch, type SearchContext } from './larger-search.ts';
 import type { Situation } from './plan.ts';
 
 /** The minimum time limit of a search with smaller settings than those of a violation, in seconds. */
@@ -35,7 +35,7 @@ export async function smallestViolation(
     if (context.options.signal?.aborted || (isDeep && patience <= 0)) return false;
     const taken = first.strategy === 'guided' ? 0 : first.seconds;
     const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * taken);
-    const { result, searched } = await runSearch(context, { parameters, seconds });
+    const { result, searched } = await runPlannedSearch(context, { parameters, seconds });
     patience -= searched.seconds;
     if (result === undefined || !violates(result, wanted)) return false;
     smallest = result;

@@ -9,7 +9,7 @@ import {
   type Chosen,
   configured,
   isAssumed,
-  runSearch,
+  runPlannedSearch,
   type SearchContext,
   searchedOf,
 } from './larger-search.ts';
@@ -101,7 +101,7 @@ export async function widen(
   if (violated.strategy === 'bfs') kept?.save([...others, searchedOf(violated)], guided.progress);
   if (context.removal === undefined) return { ...found, violated };
   const again = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
-  const original = await runSearch({ ...context, removal: undefined }, again);
+  const original = await runPlannedSearch({ ...context, removal: undefined }, again);
   return { ...found, violated, failsAnyway: original.searched.end === 'violated' };
 }
 

@@ -2,7 +2,7 @@ import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
-import { check } from '../../search/check.ts';
+import { checkConfiguration } from '../../search/check.ts';
 import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
@@ -97,7 +97,7 @@ export async function waysToGoals(
   { configuration, goals }: Scope,
   states: number,
 ): Promise<readonly Way[]> {
-  const { properties, covered = new Map() } = await check(configuration, {
+  const { properties, covered = new Map() } = await checkConfiguration(configuration, {
     strategy: 'bfs',
     seed: 1,
     symmetry: true,

@@ -2,7 +2,7 @@ import type { Specs } from '../../../checker/commands/cli/load-specs.ts';
 import { main } from '../../../checker/commands/cli/main.ts';
 import type { Io } from '../../../checker/commands/outside/io.ts';
 import type { Respond } from '../../../checker/output/explorer/server.ts';
-import type { check } from '../../../checker/search/check.ts';
+import type { checkConfiguration } from '../../../checker/search/check.ts';
 import { graphviz } from '../../output/render/graphviz.ts';
 
 /** The environment of a command in a test. */
@@ -10,7 +10,7 @@ export interface Outside {
   readonly files?: Map<string, string>;
   readonly isTerminal?: boolean;
   readonly takenByNpm?: readonly string[];
-  readonly check?: typeof check;
+  readonly check?: typeof checkConfiguration;
   /** The digest of the program. */
   readonly program?: string;
   /** Whether a file can be written. Default: every file. */

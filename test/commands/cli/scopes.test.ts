@@ -10,7 +10,7 @@ import {
   spec,
   system,
 } from '../../../checker/index.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { run } from './fake-io.ts';
 import { ticketSpec } from './tickets.ts';
 
@@ -119,18 +119,18 @@ test('--ablate accepts reasons from the spec, and --shard', async () => {
 });
 
 test('--ablate reports searches that reach the time limit as undecided', async () => {
-  const outOfTime = async (...asked: Parameters<typeof check>) => ({
-    ...(await check(...asked)),
+  const outOfTime = async (...asked: Parameters<typeof checkConfiguration>) => ({
+    ...(await checkConfiguration(...asked)),
     ...({ outcome: 'inconclusive', complete: false, stopped: 'time', properties: [] } as const),
   });
-  const ablate = (searches: typeof check) =>
+  const ablate = (searches: typeof checkConfiguration) =>
     run('check tickets --ablate --max-seconds 9'.split(' '), [ticketSpec], { check: searches });
   const first = await ablate(outOfTime);
   expect(first).toMatchObject({ code: 3, out: '' });
   expect(first.err).toContain('No rule of tickets was tested');
   expect(first.err).toContain('the time limit of 9 seconds (--max-seconds)');
   const { code, out } = await ablate((one, options) =>
-    (one.removal === undefined ? check : outOfTime)(one, options),
+    (one.removal === undefined ? checkConfiguration : outOfTime)(one, options),
   );
   expect(code).toBe(1);
   expect(out).toMatch(

@@ -9,7 +9,7 @@ import {
   spec,
   system,
 } from '../../../checker/index.ts';
-import { check as checkOne } from '../../../checker/search/check.ts';
+import { checkConfiguration as checkOne } from '../../../checker/search/check.ts';
 import { run } from './fake-io.ts';
 
 const rules = rulebook({ mayRise: (n: number) => n < 2, isRight: (n: number) => n >= 0 });

@@ -9,7 +9,7 @@ import {
   system,
   vocabulary,
 } from '../../../checker/index.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { run } from './fake-io.ts';
 
 /** Stairs with a top; one may also sit down on each step. */
@@ -91,11 +91,11 @@ test('in JSON it is one object', async () => {
 
 /** Makes every search with a higher bound than `step` run out of memory, unless it uses the strategy `except`. */
 const outOfMemoryAbove =
-  (step: number, except?: string, states = 2): typeof check =>
+  (step: number, except?: string, states = 2): typeof checkConfiguration =>
   async (configuration, options) => {
     if (Number(configuration.parameters['step']) <= step || options.strategy === except)
-      return check(configuration, options);
-    const result = await check(configuration, { ...options, limits: { states } });
+      return checkConfiguration(configuration, options);
+    const result = await checkConfiguration(configuration, { ...options, limits: { states } });
     return { ...result, stopped: 'memory' };
   };
 
@@ -232,9 +232,9 @@ function nights() {
   const files = new Map<string, string>();
   return async (one: Spec, program: string) => {
     const steps: unknown[] = [];
-    const counted: typeof check = (configuration, options) => {
+    const counted: typeof checkConfiguration = (configuration, options) => {
       steps.push(configuration.parameters['step']);
-      return check(configuration, options);
+      return checkConfiguration(configuration, options);
     };
     const { code, out } = await widened(one, '--keep night.json', {
       ...{ files, program, check: counted },
@@ -258,9 +258,9 @@ test('a run that is interrupted and continued with --keep ends at the same front
   const frontier = ({ out }: { readonly out: string }) => JSON.parse(out).beyond.scopes;
   const files = new Map<string, string>();
   let interrupt = () => {};
-  const stopped: typeof check = (configuration, options) => {
+  const stopped: typeof checkConfiguration = (configuration, options) => {
     if (configuration.parameters['step'] === 4) interrupt();
-    return check(configuration, options);
+    return checkConfiguration(configuration, options);
   };
   const onInterrupt = (stop: () => void) => {
     interrupt = stop;

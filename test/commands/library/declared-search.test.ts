@@ -11,7 +11,7 @@ import {
 } from '../../../checker/index.ts';
 import type { VariantSearch } from '../../../checker/language/spec/variant.ts';
 import type { Respond } from '../../../checker/output/explorer/server.ts';
-import { check as checkOne } from '../../../checker/search/check.ts';
+import { checkConfiguration as checkOne } from '../../../checker/search/check.ts';
 import { run } from '../cli/fake-io.ts';
 
 const tree = system({

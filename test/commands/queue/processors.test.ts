@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { Processors } from '../../../checker/commands/queue/processors.ts';
+import { SearchPool } from '../../../checker/commands/queue/processors.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { lostUpdateSpec } from '../../../specs/lost-update.ts';
 
 test('a search that goes on with a result comes before those that wait', async () => {
   const begun: (number | undefined)[] = [];
   const machine = { script: '', most: 1, megabytes: 1024, onOutput: () => {} };
-  const processors = new Processors(machine, (configuration, options) => {
+  const processors = new SearchPool(machine, (configuration, options) => {
     begun.push(options.seed);
-    return check(configuration, options);
+    return checkConfiguration(configuration, options);
   });
   const search = (seed: number) =>
     processors.check(configure(lostUpdateSpec), { strategy: 'bfs', seed, limits: {} });

@@ -9,7 +9,7 @@ import {
 } from '../../../checker/index.ts';
 import { ModelError } from '../../../checker/language/errors.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const { role, protocol } = vocabulary<{ readonly kind: 'none' }, string>();
@@ -110,7 +110,7 @@ describe('what a compiler would refuse, in a model in JavaScript', () => {
       }),
     });
     const offices = spec(model, { about: '', properties: [], faults: { crash: 1 } });
-    return (async () => check(configure(offices), searching('bfs')))();
+    return (async () => checkConfiguration(configure(offices), searching('bfs')))();
   };
 
   test.each<[string, object, object, string]>([
@@ -170,7 +170,7 @@ test('what is no alternative alone is none in an array, and effects may be neste
   for (const engine of ['fast', 'reference'] as const) {
     const statesOf = async (model: Parameters<typeof spec>[0]) => {
       const configuration = configure(spec(model, { about: '', properties: [] }));
-      return (await check(configuration, searching('bfs', { engine }))).states;
+      return (await checkConfiguration(configuration, searching('bfs', { engine }))).states;
     };
     // After each of the two steps, three messages arrive in any order.
     expect(await statesOf(protocol({ name: 'go', roles }))).toBe(1 + 2 * 2 ** 3);

@@ -13,7 +13,7 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'worker' | 'helper'>();
@@ -67,7 +67,10 @@ const aloneSpec: Spec = spec(alone, {
 
 test('a role without processes is an empty map for properties', async () => {
   const configuration = configure(aloneSpec);
-  const { states, properties } = await check(configuration, searching('bfs', { keepGoing: true }));
+  const { states, properties } = await checkConfiguration(
+    configuration,
+    searching('bfs', { keepGoing: true }),
+  );
   expect(states).toBe(3);
   expect(properties.map(({ name, status }) => [name, status])).toEqual([
     ['nobody helps', 'holds'],

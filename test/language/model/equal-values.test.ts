@@ -20,14 +20,17 @@ import {
 import { ModelError } from '../../../checker/language/errors.ts';
 import type { ProtocolSubject, SystemSubject } from '../../../checker/language/model/subject.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../reference/agreement.ts';
 
 /** The verdict of an engine, or the reason for which it refuses a model. */
 async function answerOf(faulty: Spec, engine: EngineName): Promise<string> {
   try {
-    const { outcome, properties } = await check(configure(faulty), searching('bfs', { engine }));
+    const { outcome, properties } = await checkConfiguration(
+      configure(faulty),
+      searching('bfs', { engine }),
+    );
     return `${outcome}${properties.map(({ path }) => (path ? ` after ${path.steps.length}` : '')).join('')}`;
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;

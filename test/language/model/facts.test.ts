@@ -11,7 +11,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'never' }, 'node'>();
@@ -54,7 +54,7 @@ test.each(Object.keys(FACTS))('a fact is remembered that is %s', async (what) =>
     properties: [invariant('one leads', (_, { history }) => history.led.size < 2)],
   });
   for (const engine of ['fast', 'reference'] as const) {
-    const { properties } = await check(configure(once), searching('bfs', { engine }));
+    const { properties } = await checkConfiguration(configure(once), searching('bfs', { engine }));
     expect(properties[0]?.path?.steps).toHaveLength(2);
   }
 });
@@ -73,7 +73,7 @@ test.each([
 ])('%s that does not exist is refused', async (_, by, message) => {
   const leaders = remember(nodes, { facts: { led: Set<unknown>() }, by });
   const misspelt = spec(leaders, { about: 'misspelt', properties: [] });
-  await expect(check(configure(misspelt), searching('bfs'))).rejects.toThrow(message);
+  await expect(checkConfiguration(configure(misspelt), searching('bfs'))).rejects.toThrow(message);
 });
 
 test('`onePer` prints the two facts, or says what its author makes of them', () => {
@@ -115,7 +115,10 @@ test('`onePer` compares keys by value', async () => {
       ),
     ],
   });
-  const { properties } = await check(configure(once), searching('bfs', { keepGoing: true }));
+  const { properties } = await checkConfiguration(
+    configure(once),
+    searching('bfs', { keepGoing: true }),
+  );
   expect(properties.map(({ status }) => status)).toEqual([
     ...['violated', 'violated', 'violated', 'holds'],
   ]);

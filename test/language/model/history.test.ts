@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { invariant, observe, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'never' }, 'counter'>();
@@ -46,7 +46,7 @@ test.each(Object.keys(HISTORIES))('a history that %s is kept as it is', async (w
     ],
   });
   for (const engine of ['fast', 'reference'] as const)
-    expect(await check(configure(kept), searching('bfs', { engine }))).toMatchObject({
+    expect(await checkConfiguration(configure(kept), searching('bfs', { engine }))).toMatchObject({
       outcome: 'holds',
       states: 8,
     });

@@ -22,7 +22,7 @@ import {
 import { ModelError } from '../../../checker/language/errors.ts';
 import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 type Message = { readonly kind: 'note'; readonly items: readonly number[] };
@@ -89,7 +89,7 @@ const notesSpec = (reader: Parameters<typeof notes>[0]): Spec =>
 /** The error for a faulty model. */
 async function complaint(spec: Spec): Promise<string> {
   try {
-    await check(configure(spec), searching('bfs'));
+    await checkConfiguration(configure(spec), searching('bfs'));
   } catch (error) {
     if (error instanceof ModelError) return error.message;
     throw error;
@@ -353,7 +353,7 @@ describe('a reason that counts as true is reported', () => {
     const configuration = configure(
       spec(pairs, { about: '', properties: [invariant('both', holds)] }),
     );
-    const { properties } = await check(configuration, searching('bfs'));
+    const { properties } = await checkConfiguration(configuration, searching('bfs'));
     expect(properties[0]).toMatchObject({ status: 'violated', reason: '2 is no 1' });
   });
 });

@@ -12,7 +12,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const rules = rulebook({ isAllowed: (so: boolean) => so });
@@ -76,8 +76,13 @@ test.each<[string, Spec]>([
 ])('a rule is replaced in %s', async (_, about) => {
   const [variant] = Object.keys(about.variants);
   for (const engine of ['fast', 'reference'] as const) {
-    expect((await check(configure(about), searching('bfs', { engine }))).outcome).toBe('holds');
-    const broken = await check(configure(about, { variant }), searching('bfs', { engine }));
+    expect((await checkConfiguration(configure(about), searching('bfs', { engine }))).outcome).toBe(
+      'holds',
+    );
+    const broken = await checkConfiguration(
+      configure(about, { variant }),
+      searching('bfs', { engine }),
+    );
     expect(broken.outcome).toBe('violated');
   }
 });

@@ -11,11 +11,11 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const reasonsOf = async (one: Spec) =>
-  (await check(configure(one), searching('bfs', { keepGoing: true }))).properties.map(
+  (await checkConfiguration(configure(one), searching('bfs', { keepGoing: true }))).properties.map(
     ({ reason }) => reason,
   );
 

@@ -15,7 +15,7 @@ import {
 import { ModelError, UsageError } from '../../../checker/language/errors.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { type Selection, selectionOf } from '../../../checker/language/spec/selection.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { ticketSpec } from '../../commands/cli/tickets.ts';
 import { searching, withoutCosts } from '../../reference/agreement.ts';
@@ -130,7 +130,10 @@ test.each<Partial<Selection>>([
   const configuration = configure(ticketSpec, chosen);
   const again = configure(ticketSpec, JSON.parse(JSON.stringify(selectionOf(configuration))));
   expect(again.parameters).toEqual(configuration.parameters);
-  const [one, other] = [await check(configuration, OPTIONS), await check(again, OPTIONS)];
+  const [one, other] = [
+    await checkConfiguration(configuration, OPTIONS),
+    await checkConfiguration(again, OPTIONS),
+  ];
   expect(withoutCosts(other)).toEqual(withoutCosts(one));
   expect(one.outcome).toBe(chosen.set === undefined ? 'violated' : 'holds');
 });

@@ -12,7 +12,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const up = system({
@@ -22,7 +22,7 @@ const up = system({
 });
 
 const statuses = async (one: Spec, settings: Readonly<Record<string, number>> = {}) =>
-  (await check(configure(one, { set: settings }), searching('bfs'))).properties.map(
+  (await checkConfiguration(configure(one, { set: settings }), searching('bfs'))).properties.map(
     ({ status }) => status,
   );
 

@@ -2,7 +2,7 @@
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { atEnd, inEveryOrder, postgres, spec } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { missingPostgres, missingRedis } from '../../servers.ts';
 import { type Setup, type Situation, startServers } from './setup.ts';
 
@@ -23,7 +23,7 @@ function checkUntilInterrupted({ world, runs, end = () => true }: Situation) {
   const properties = [atEnd('ends', end as never)] as never[];
   interruption = new AbortController();
   const options = { strategy: 'bfs', seed: 1, limits: {}, signal: interruption.signal } as const;
-  return check(configure(spec(model, { about: 'a wait', properties }), {}), options);
+  return checkConfiguration(configure(spec(model, { about: 'a wait', properties }), {}), options);
 }
 
 async function awaitedIn(situation: Situation) {

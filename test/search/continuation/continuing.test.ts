@@ -17,7 +17,7 @@ import {
 import type { SubjectOf } from '../../../checker/language/model/model.ts';
 import type { ParameterisedProperty } from '../../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
 import { after, endOf, pathOf, startsOf } from '../../../checker/search/trace/run.ts';
 import type { Path } from '../../../checker/search/trace/trace.ts';
@@ -51,7 +51,7 @@ function firstSteps(configuration: Configuration, length: number): Path {
 async function fromTwo(property: RoadProperty, options?: Partial<SearchOptions>) {
   const configuration = configure(spec(road, { about: 'a road', properties: [property] }));
   const prefix = firstSteps(configuration, 2);
-  const result = await check(configuration, searching('bfs', { prefix, ...options }));
+  const result = await checkConfiguration(configuration, searching('bfs', { prefix, ...options }));
   const { status, path } = result.properties[0]!;
   return { result, status, steps: path?.steps.length };
 }
@@ -131,9 +131,12 @@ test('an exception within the prefix or after it is a counterexample', async () 
 
 test('a prefix leaves obligations open for particular processes', async () => {
   const configuration = configure(callersSpec, { variant: 'impatient' });
-  const { properties } = await check(configuration, searching('bfs'));
+  const { properties } = await checkConfiguration(configuration, searching('bfs'));
   const { initial, steps } = properties[0]!.path!;
-  const result = await check(configuration, searching('bfs', { prefix: { initial, steps } }));
+  const result = await checkConfiguration(
+    configuration,
+    searching('bfs', { prefix: { initial, steps } }),
+  );
   expect(result.properties[0]).toMatchObject({
     status: 'violated',
     path: { prefix: steps.length },
@@ -151,13 +154,21 @@ test('the engines agree on what follows a prefix in random models', async () => 
   await fc.assert(
     fc.asyncProperty(specs, fc.nat(4), async (random, length) => {
       const configuration = configure(random);
-      const { samples: [path] = [] } = await check(configuration, searching('bfs', options));
+      const { samples: [path] = [] } = await checkConfiguration(
+        configuration,
+        searching('bfs', options),
+      );
       fc.pre(path !== undefined);
       const prefix = { ...path, steps: path.steps.slice(0, length) };
-      const fast = await check(configuration, searching('bfs', { ...options, prefix }));
+      const fast = await checkConfiguration(
+        configuration,
+        searching('bfs', { ...options, prefix }),
+      );
       fc.pre(fast.states < 100);
       const reference = searching('bfs', { ...options, prefix, engine: 'reference' });
-      expect(summaryOf(fast)).toEqual(summaryOf(await check(configuration, reference)));
+      expect(summaryOf(fast)).toEqual(
+        summaryOf(await checkConfiguration(configuration, reference)),
+      );
     }),
     { numRuns: runs(8) },
   );

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { behaviour, leadsTo, spec, system, weak } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { folder, programOf, started } from '../../commands/cli/started.ts';
 import { searching } from '../../reference/agreement.ts';
 
@@ -540,7 +540,7 @@ test('a condition of a liveness property that remembers is reported', async () =
       ),
     ],
   });
-  await expect(check(configure(one), searching('bfs'))).rejects.toThrow(
+  await expect(checkConfiguration(configure(one), searching('bfs'))).rejects.toThrow(
     /^grid: .* property "it is seen".*\nThere are two possible causes\. The model may be impure/,
   );
 });

@@ -2,7 +2,7 @@ import { List, Map, Record } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import * as api from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../reference/agreement.ts';
 import { subjectsOf } from './subjects.ts';
@@ -53,7 +53,10 @@ const node = role<Local>({
 const nodes = protocol({ name: 'nodes', roles: () => ({ node: { count: 1, role: node } }) });
 
 const checked = (model: unknown, properties: readonly unknown[], engine: EngineName = 'fast') =>
-  check(configure(untyped('spec', model, { about: '', properties })), searching('bfs', { engine }));
+  checkConfiguration(
+    configure(untyped('spec', model, { about: '', properties })),
+    searching('bfs', { engine }),
+  );
 
 /** A predicate that no compiler has seen. */
 const reads = (expression: string) => new Function('a', 'b', 'c', `return ${expression};`);

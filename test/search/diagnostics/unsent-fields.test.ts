@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 import { subjectsOf } from './subjects.ts';
 
@@ -45,7 +45,10 @@ const checked = (pay: string) => {
       },
     }),
   });
-  return check(configure(spec(banking, { about: '', properties: [] })), searching('bfs'));
+  return checkConfiguration(
+    configure(spec(banking, { about: '', properties: [] })),
+    searching('bfs'),
+  );
 };
 
 test.each([

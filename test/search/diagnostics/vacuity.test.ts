@@ -20,7 +20,7 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { subjectsOf } from './subjects.ts';
@@ -113,7 +113,7 @@ const still: Spec = spec(
 );
 
 const untestedIn = async (of: Spec, engine: EngineName = 'fast') => {
-  const { properties } = await check(configure(of), {
+  const { properties } = await checkConfiguration(configure(of), {
     ...{ engine, strategy: 'bfs', seed: 0, limits: {} },
   });
   return properties.flatMap(({ name, status, untested }) =>

@@ -17,7 +17,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { standing } from '../../../checker/search/diagnostics/evidence.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../reference/agreement.ts';
@@ -29,7 +29,7 @@ const { role, protocol, step, send, start } = vocabulary<Message, 'worker', 'nap
 const ENGINES = ['fast', 'reference'] as const;
 
 const checked = (of: Parameters<typeof configure>[0], engine: EngineName) =>
-  check(configure(of), searching('bfs', { engine }));
+  checkConfiguration(configure(of), searching('bfs', { engine }));
 
 /** A worker that runs again after a restart. */
 const worker = role<'idle' | 'ran'>({
@@ -317,7 +317,7 @@ test('a step that only another scope needs', async () => {
   const scopes = { one: { workers: 1 }, two: { workers: 2 } };
   const of = spec(model, { about: '', properties: [], scopes });
   const [one, two] = await Promise.all(
-    ['one', 'two'].map((scope) => check(configure(of, { scope }), searching('bfs'))),
+    ['one', 'two'].map((scope) => checkConfiguration(configure(of, { scope }), searching('bfs'))),
   );
   expect(subjectsOf('unused-step', one!)).toEqual(['worker run']);
   expect(standing([one!, two!])).toEqual([]);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isLiveness } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { CheckResult } from '../../../checker/search/engine/result.ts';
 import { roundAt } from '../../../checker/search/guided/schedule.ts';
 import { expectCompleteResult, expectPaths, searching } from '../../reference/agreement.ts';
@@ -28,12 +28,15 @@ test('every heuristic visits the states of the reference explorer, and a round h
       fc.pre(findings !== undefined);
       // An episode replaces the stack of a depth-first search, whose result no breadth-first search then replaces.
       const episodes = [{ heuristic, states: Infinity }];
-      const whole = await check(
+      const whole = await checkConfiguration(
         configuration,
         searching('dfs', { seed, keepGoing: true, episodes }),
       );
       expectCompleteResult(whole, configuration, findings);
-      const first = await check(configuration, searching('guided', { seed, round: ROUND }));
+      const first = await checkConfiguration(
+        configuration,
+        searching('guided', { seed, round: ROUND }),
+      );
       expect(first.outcome).toBe(whole.outcome);
       expectPaths(first);
       if (first.outcome === 'holds') expectCompleteResult(first, configuration, findings);
@@ -57,8 +60,8 @@ test('earlier episodes hide no violation or witness from a later one', () =>
         const options = { seed, keepGoing: true };
         const episode = { heuristic, states };
         const episodes = [episode, episode, episode];
-        const whole = await check(configuration, searching('bfs', options));
-        const partial = await check(
+        const whole = await checkConfiguration(configuration, searching('bfs', options));
+        const partial = await checkConfiguration(
           configuration,
           searching('dfs', { ...options, episodes, isPartial: true }),
         );

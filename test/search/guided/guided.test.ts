@@ -10,7 +10,7 @@ import {
   system,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching, withoutCosts } from '../../reference/agreement.ts';
 
 /** Two counters that run to `size` in any order: (size + 1)² states. */
@@ -37,7 +37,7 @@ test('a model that the first round cannot finish gets the counts of breadth-firs
       ],
     }),
   );
-  const result = await check(configuration, searching('guided'));
+  const result = await checkConfiguration(configuration, searching('guided'));
   expect(result).toMatchObject({
     ...{ outcome: 'holds', complete: true, strategy: 'guided', rounds: 3 },
     ...{ states: 61 * 61, transitions: 2 * 60 * 61, depth: 120 },
@@ -52,10 +52,10 @@ test('a round that skips liveness does not prove it', async () => {
       properties: [eventually('leaves the grid', ({ x }) => x > 60)],
     }),
   );
-  const { outcome } = await check(configuration, searching('guided', { round: 3 }));
+  const { outcome } = await checkConfiguration(configuration, searching('guided', { round: 3 }));
   expect(outcome).toBe('violated');
   // The first round finds the violation only after it has reached its size.
-  const result = await check(configuration, searching('guided'));
+  const result = await checkConfiguration(configuration, searching('guided'));
   expect(result).toMatchObject({ outcome: 'violated', rounds: 1, stopped: undefined });
 });
 
@@ -94,9 +94,9 @@ const hall = spec(
 
 test('a violation that breadth-first search misses is found, shortened and repeated', async () => {
   const options = { seed: 7, limits: { states: 20_000 } };
-  const plain = await check(configure(hall), searching('bfs', options));
+  const plain = await checkConfiguration(configure(hall), searching('bfs', options));
   expect(plain.outcome).toBe('inconclusive');
-  const guided = () => check(configure(hall), searching('guided', options));
+  const guided = () => checkConfiguration(configure(hall), searching('guided', options));
   const result = await guided();
   expect(result.properties[0]?.path?.steps).toHaveLength(20);
   expect(withoutCosts(await guided())).toEqual(withoutCosts(result));

@@ -12,7 +12,7 @@ import {
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import { traceOf } from '../../../checker/search/trace/trace-of.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
@@ -127,20 +127,20 @@ describe.each(KEPT)('calls that are observed with a %s', (keep) => {
   );
 
   test('calls of one replica are linearizable, also if clients crash and restart', async () => {
-    const result = await check(configure(spec, { set: FAULTS }), searching('bfs'));
+    const result = await checkConfiguration(configure(spec, { set: FAULTS }), searching('bfs'));
     expect(result.outcome).toBe('holds');
   });
 
   test('calls are not linearizable if a client accepts a reply to a call from before its crash', async () => {
     const settings = { ...FAULTS, believesOldReplies: true };
-    const result = await check(configure(spec, { set: settings }), searching('bfs'));
+    const result = await checkConfiguration(configure(spec, { set: settings }), searching('bfs'));
     expect(result.properties[0]?.status).toBe('violated');
     expect(result.properties[0]?.reason).toContain('×');
   });
 
   test('calls of two replicas are not linearizable, and the trace replays', async () => {
     const configuration = configure(spec, { set: { second: true } });
-    const result = await check(configuration, searching('bfs'));
+    const result = await checkConfiguration(configuration, searching('bfs'));
     const [found] = result.properties;
     const { name, kind, path, reason } = found ?? {};
     if (name === undefined || kind === undefined || path === undefined || reason === undefined)
@@ -158,7 +158,7 @@ describe.each(KEPT)('calls that are observed with a %s', (keep) => {
 
 test('two replicas read once are sequentially consistent', async () => {
   const configuration = configure(specThat('history'), { set: { second: true } });
-  const result = await check(configuration, searching('bfs', { keepGoing: true }));
+  const result = await checkConfiguration(configuration, searching('bfs', { keepGoing: true }));
   expect(result.properties.map(({ status }) => status)).toEqual(['violated', 'holds']);
 });
 
@@ -179,7 +179,7 @@ test.each(KEPT)('an object that answers undefined is refused, with a %s', async 
     keep,
   });
   const one = spec(observed, { about: '', properties: [linearizable('it is', observed)] });
-  await expect(check(configure(one), searching('bfs'))).rejects.toThrow(
+  await expect(checkConfiguration(configure(one), searching('bfs'))).rejects.toThrow(
     'object "register" returns undefined for read, but undefined means that the call is still pending',
   );
 });

@@ -8,7 +8,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'client'>();
@@ -50,7 +50,7 @@ function specOf<State>(object: SomeObject<State>, keep: 'history' | 'monitor' = 
 }
 
 const checked = <State>(object: SomeObject<State>, keep?: 'history' | 'monitor') =>
-  check(configure(specOf(object, keep)), searching('bfs'));
+  checkConfiguration(configure(specOf(object, keep)), searching('bfs'));
 
 const zero: SomeObject<number> = { name: 'zero', initial: 0, apply: (state) => [state, 0] };
 

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { eventually, type Spec, spec, vocabulary, weak } from '../../../checker/index.ts';
 import type { FairTerm } from '../../../checker/language/property/fairness.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 /** The status of the only property of a spec. */
 async function statusOf(one: Spec): Promise<string | undefined> {
-  const { properties } = await check(configure(one), searching('bfs'));
+  const { properties } = await checkConfiguration(configure(one), searching('bfs'));
   return properties[0]?.status;
 }
 

@@ -19,12 +19,15 @@ import {
 } from '../../../checker/index.ts';
 import type { Fairness } from '../../../checker/language/property/fairness.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 
 /** The result for the only property of a spec. */
 async function resultOf(one: Spec) {
-  const { properties, actions, findings } = await check(configure(one), searching('bfs'));
+  const { properties, actions, findings } = await checkConfiguration(
+    configure(one),
+    searching('bfs'),
+  );
   return { ...properties[0], actions, findings };
 }
 

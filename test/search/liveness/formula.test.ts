@@ -17,7 +17,7 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 import { compareFormulas } from './random-formulas.ts';
 
@@ -26,7 +26,7 @@ test('random formulas are decided as by the judge', { timeout: 120_000 }, async 
 });
 
 const decided = async (one: Spec) =>
-  (await check(configure(one), searching('bfs', { keepGoing: true }))).properties.map(
+  (await checkConfiguration(configure(one), searching('bfs', { keepGoing: true }))).properties.map(
     ({ status, reason }) => (reason === undefined ? status : `${status}: ${reason}`),
   );
 
@@ -50,7 +50,7 @@ const about = (build: (words: Light) => ReturnType<Light['always']>, ...fair: st
 
 test('the run ends with the step that makes the formula false, if it may', async () => {
   const counting = about(({ always }) => always(({ turns }) => turns < 2));
-  const { properties } = await check(configure(counting), searching('bfs'));
+  const { properties } = await checkConfiguration(configure(counting), searching('bfs'));
   expect(properties[0]?.path?.steps.length).toBe(2);
 });
 

@@ -2,7 +2,7 @@ import { is } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import * as api from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { pages } from '../../pages.ts';
 import { searching } from '../../reference/agreement.ts';
 
@@ -28,7 +28,7 @@ const evaluated = (code: string, known: object): never => {
 
 const verdicts = async (model: unknown, properties: readonly unknown[]) => {
   const one = Reflect.apply(api.spec, undefined, [model, { about: '', properties }]);
-  const result = await check(configure(one), searching('bfs', { keepGoing: true }));
+  const result = await checkConfiguration(configure(one), searching('bfs', { keepGoing: true }));
   return result.properties.map(({ status }) => status);
 };
 

@@ -15,7 +15,7 @@ import type { Property } from '../../../checker/language/property/property.ts';
 import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { PropertyResult } from '../../../checker/search/engine/result.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
@@ -26,7 +26,7 @@ import { searching } from '../../reference/agreement.ts';
 import { callersSpec } from './callers.ts';
 
 async function lassoOf(configuration: Configuration, name: string): Promise<Trace> {
-  const { properties } = await check(configuration, searching('bfs'));
+  const { properties } = await checkConfiguration(configuration, searching('bfs'));
   const found = properties.find((one) => one.name === name);
   if (found?.path === undefined || found.reason === undefined)
     throw new RangeError(`"${name}" has no lasso`);
@@ -41,7 +41,7 @@ const patient = configure(callersSpec);
 const impatient = configure(callersSpec, { variant: 'impatient' });
 
 test('liveness of each process is decided on its own', async () => {
-  const { properties } = await check(patient, searching('bfs'));
+  const { properties } = await checkConfiguration(patient, searching('bfs'));
   expect(statuses(properties)).toEqual({
     'who waits is told something': 'holds',
     'everyone is answered': 'violated',
@@ -50,9 +50,9 @@ test('liveness of each process is decided on its own', async () => {
 });
 
 test('depth-first search gives the same verdicts, and random walks find the violations', async () => {
-  const { properties } = await check(patient, searching('dfs'));
+  const { properties } = await checkConfiguration(patient, searching('dfs'));
   expect(statuses(properties)).toMatchObject({ 'everyone is answered': 'violated' });
-  const walked = await check(
+  const walked = await checkConfiguration(
     patient,
     searching('random', { keepGoing: true, limits: { seconds: 1 } }),
   );
@@ -64,7 +64,7 @@ test('depth-first search gives the same verdicts, and random walks find the viol
 });
 
 test('a variant may be declared to violate a liveness property', async () => {
-  const result = await check(impatient, searching('bfs'));
+  const result = await checkConfiguration(impatient, searching('bfs'));
   expect(result.complete).toBe(true);
   expect(statuses(result.properties)).toMatchObject({ 'who waits is told something': 'violated' });
 });
@@ -83,7 +83,7 @@ test.each([
       { fairness },
     );
     const configuration = configure(callersSpec, { set: { crash: 1, restart } });
-    const result = await check(
+    const result = await checkConfiguration(
       { ...configuration, properties: [up as Property<Subject>] },
       searching('bfs'),
     );
@@ -105,7 +105,7 @@ test('a leader of Raft within bounded terms is not decided', async () => {
       ),
     { fairness: weak('timeout', 'deliver') },
   );
-  const result = await check(
+  const result = await checkConfiguration(
     { ...configuration, properties: [elected as never] },
     searching('bfs'),
   );
@@ -282,12 +282,12 @@ test('predicates of different processes cannot lead to one another', async () =>
     ],
   };
   await expect(
-    check({ ...mixed, properties: [mixed.properties[0] as never] }, searching('bfs')),
+    checkConfiguration({ ...mixed, properties: [mixed.properties[0] as never] }, searching('bfs')),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
     `[ModelError: callers: property "mixed" leads from each desk to each caller. The trigger and the goal must refer to the same processes.]`,
   );
   await expect(
-    check({ ...mixed, properties: [mixed.properties[1] as never] }, searching('bfs')),
+    checkConfiguration({ ...mixed, properties: [mixed.properties[1] as never] }, searching('bfs')),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
     `[ModelError: callers: property "unknown" names role nobody, which does not exist. The roles are: desk, caller.]`,
   );

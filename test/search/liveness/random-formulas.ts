@@ -13,7 +13,7 @@ import {
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
 import type { Formula } from '../../../checker/language/property/formula.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 import type { Edge } from './brute-force.ts';
 import {
@@ -181,7 +181,7 @@ export async function compareFormulas(runs: number): Promise<void> {
       fc.pre(parts.filter((one) => 'sums' in one).length <= 2);
       const expected = judgeFormula(problemOf(table));
       // A violation is confirmed on its run by the definitions of the words, or else an error is thrown.
-      const { properties } = await check(configure(specOf(table)), searching('bfs'));
+      const { properties } = await checkConfiguration(configure(specOf(table)), searching('bfs'));
       expect(properties[0]?.status).toBe(expected);
       seen[expected]!++;
     }),

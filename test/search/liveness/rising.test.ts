@@ -14,7 +14,7 @@ import {
 import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
 import type { Property } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import { traceOf } from '../../../checker/search/trace/trace-of.ts';
 import { searching } from '../../reference/agreement.ts';
@@ -25,7 +25,7 @@ const Round = rising('round');
 /** The result of the only property. If it is violated, the trace is replayed. */
 async function resultOf(one: Spec) {
   const configuration = configure(one);
-  const [result] = (await check(configuration, searching('bfs'))).properties;
+  const [result] = (await checkConfiguration(configuration, searching('bfs'))).properties;
   if (result?.path !== undefined && result.reason !== undefined) {
     const trace = traceOf(configuration, result.path, { ...result, reason: result.reason });
     expect(replayTrace(trace, configuration)).toEqual({ verdict: 'confirmed', trace });
@@ -131,7 +131,7 @@ test('a message without a counter must be delivered, even if other counters rise
 
 test('a run that never delivers a message without a counter is not fair', async () => {
   const unfair = configure(asking(pinged({ fairness: weak('go', 'rise', 'receive news') })));
-  const [result] = (await check(unfair, searching('bfs'))).properties;
+  const [result] = (await checkConfiguration(unfair, searching('bfs'))).properties;
   if (result?.path === undefined || result.reason === undefined) throw new Error('no run');
   const trace = traceOf(unfair, result.path, { ...result, reason: result.reason });
   const fair = configure(asking(pinged({ fairness: weak('deliver') })));

@@ -20,7 +20,7 @@ import type { SystemSubject } from '../../../checker/language/model/subject.ts';
 import type { Fairness } from '../../../checker/language/property/fairness.ts';
 import type { Property } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { PropertyResult } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../reference/agreement.ts';
 
@@ -67,7 +67,7 @@ async function decided(
     properties: [property],
     bounds,
   });
-  const result = await check(configure(one), searching('bfs'));
+  const result = await checkConfiguration(configure(one), searching('bfs'));
   const [first] = result.properties;
   if (first === undefined) throw new RangeError('there is one property');
   return first;
@@ -237,7 +237,7 @@ test('a trigger of one process does not count for another', async () => {
     bounds: { most: atMost(2, 'walker', (at) => at) },
   });
   const asked = async (settings: Readonly<Record<string, number>>) =>
-    (await check(configure(one, { set: settings }), searching('bfs'))).properties[0];
+    (await checkConfiguration(configure(one, { set: settings }), searching('bfs'))).properties[0];
   expect((await asked({ count: 1 }))?.status).toBe('holds');
   expect(await asked({})).toMatchObject({
     status: 'undecided',
@@ -249,7 +249,8 @@ describe('a search cut short', () => {
   const long = ways([0], ['go 0 1', 'go 1 0', 'go 0 2', 'go 2 3', 'go 3 4', 'go 4 5', 'go 5 6']);
   const searched = async (property: Property<SystemSubject<At>>, depth: number) => {
     const one = spec<SystemSubject<At>, unknown>(long, { about: '', properties: [property] });
-    return (await check(configure(one), searching('bfs', { limits: { depth } }))).properties[0];
+    return (await checkConfiguration(configure(one), searching('bfs', { limits: { depth } })))
+      .properties[0];
   };
 
   test('still finds a violation in the explored part', async () => {

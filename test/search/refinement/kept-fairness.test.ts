@@ -10,7 +10,7 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 import { runs } from '../../reference/runs.ts';
 import { generousSpec } from './refinements.ts';
@@ -167,7 +167,7 @@ test('the fairness of random refinements is kept as by brute force', {
   const seen = { holds: 0, violated: 0 };
   await fc.assert(
     fc.asyncProperty(tables, async (table) => {
-      const { properties } = await check(
+      const { properties } = await checkConfiguration(
         configure(specOf(table)),
         searching('bfs', { keepGoing: true }),
       );
@@ -181,7 +181,7 @@ test('the fairness of random refinements is kept as by brute force', {
 });
 
 test('the map may read messages, also where it tells which abstract action a step is', async () => {
-  const { properties } = await check(
+  const { properties } = await checkConfiguration(
     configure(generousSpec),
     searching('bfs', { keepGoing: true }),
   );

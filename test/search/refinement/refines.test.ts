@@ -2,13 +2,13 @@ import { Record } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { behaviour, refines, type Spec, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { CheckResult } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../reference/agreement.ts';
 import { clockSpec, countingSpec, hourClock, tokenSpec } from './refinements.ts';
 
 const run = (spec: Spec, variant?: string): Promise<CheckResult> =>
-  check(configure(spec, { variant }), searching('bfs'));
+  checkConfiguration(configure(spec, { variant }), searching('bfs'));
 
 /** The result of a refinement: its status, the length of the counterexample, and the reason. */
 async function outcome(spec: Spec, variant: string): Promise<string> {
@@ -143,6 +143,8 @@ test('the model and the abstract system may each have a record class of their ow
         ],
       }),
     );
-    expect((await check(configuration, searching('bfs', { engine }))).outcome).toBe('holds');
+    expect((await checkConfiguration(configuration, searching('bfs', { engine }))).outcome).toBe(
+      'holds',
+    );
   }
 });

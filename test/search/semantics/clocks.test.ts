@@ -11,7 +11,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
 
 type Time = Rising<'time'>;
@@ -54,11 +54,14 @@ test.each([
 ])('with %o, clocks show each pair of times within the drift', async (definition, states) => {
   const configuration = configure(readingSpec(definition), { set: { rising: false } });
   await expectAgreementOf(configuration);
-  expect((await check(configuration, searching('bfs'))).states).toBe(states);
+  expect((await checkConfiguration(configuration, searching('bfs'))).states).toBe(states);
 });
 
 test('states that differ only by the time are one', async () => {
-  const { states } = await check(configure(readingSpec({ drift: 1 })), searching('bfs'));
+  const { states } = await checkConfiguration(
+    configure(readingSpec({ drift: 1 })),
+    searching('bfs'),
+  );
   // The second clock is from 2 behind to 2 ahead.
   expect(states).toBe(5);
 });
@@ -86,7 +89,7 @@ test('properties read clocks', async () => {
   const statuses = async (definition: object) => {
     const one = readingSpec({ without: [], properties, ...definition });
     await expectAgreementOf(configure(one, { set: { rising: false } }));
-    const result = await check(configure(one), searching('bfs', { keepGoing: true }));
+    const result = await checkConfiguration(configure(one), searching('bfs', { keepGoing: true }));
     return result.properties.map(({ status }) => status);
   };
   expect(await statuses({})).toEqual(['holds', 'holds']);
@@ -95,7 +98,7 @@ test('properties read clocks', async () => {
 
 test('a process without a clock cannot read it', async () => {
   const blind = configure(readingSpec({ without: [] }, false));
-  await expect(check(blind, searching('bfs'))).rejects.toThrow(
+  await expect(checkConfiguration(blind, searching('bfs'))).rejects.toThrow(
     '`now` was read, but no clock is available',
   );
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { reachable, type Spec, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
 import { findTrace } from '../trace/search.ts';
 
@@ -67,7 +67,10 @@ test.each([
 ] as const)('with connections for %o', async (connections, expected) => {
   const configuration = configure(askingSpec(connections));
   await expectAgreementOf(configuration);
-  const { properties } = await check(configuration, searching('bfs', { keepGoing: true }));
+  const { properties } = await checkConfiguration(
+    configuration,
+    searching('bfs', { keepGoing: true }),
+  );
   expect(properties.map(({ status }) => status)).toEqual(expected);
 });
 
@@ -89,7 +92,9 @@ test('a trace says in which step a message was lost with its connection', () => 
 });
 
 test('a kind of message that no role receives is refused', async () => {
-  await expect(check(configure(askingSpec(['asks'])), searching('bfs'))).rejects.toThrow(
+  await expect(
+    checkConfiguration(configure(askingSpec(['asks'])), searching('bfs')),
+  ).rejects.toThrow(
     'asking: connections: There is no message that a role receives named "asks". Did you mean ask?',
   );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Spec } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
 import {
   alarmSpec,
@@ -18,7 +18,10 @@ import {
 async function found(spec: Spec, settings = {}) {
   const configuration = configure(spec, { set: settings });
   await expectAgreementOf(configuration);
-  const { states, transitions, actions } = await check(configuration, searching('bfs'));
+  const { states, transitions, actions } = await checkConfiguration(
+    configuration,
+    searching('bfs'),
+  );
   const taken = Object.fromEntries(actions.map(({ name, taken }) => [name, taken]));
   return { states, transitions, taken };
 }

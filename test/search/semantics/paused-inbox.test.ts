@@ -8,7 +8,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import { endOf, follow, startsOf } from '../../../checker/search/trace/run.ts';
@@ -60,7 +60,7 @@ const askingSpec: Spec = spec(asking, {
 test('messages to a paused process wait for it, also while a tick passes', async () => {
   const configuration = configure(askingSpec);
   await expectAgreementOf(configuration);
-  const { properties } = await check(configuration, searching('bfs'));
+  const { properties } = await checkConfiguration(configuration, searching('bfs'));
   expect(properties).toMatchObject([{ status: 'reached', path: { steps: { length: 7 } } }]);
 });
 
@@ -110,7 +110,10 @@ const cutOffSpec: Spec = spec(asking, {
 });
 
 test.each(['fast', 'reference'] as const)('the same in the engine %s', async (engine) => {
-  const { properties } = await check(configure(cutOffSpec), searching('bfs', { engine }));
+  const { properties } = await checkConfiguration(
+    configure(cutOffSpec),
+    searching('bfs', { engine }),
+  );
   expect(properties).toMatchObject([{ status: 'reached', path: { steps: { length: 5 } } }]);
 });
 

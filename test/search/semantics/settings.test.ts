@@ -10,7 +10,7 @@ import {
 } from '../../../checker/index.ts';
 import { ModelError, UsageError } from '../../../checker/language/errors.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { check } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 import { leasesSpec } from './leases.ts';
 import { alarmSpec, driftSpec, symmetricSpec } from './tiny.ts';
@@ -69,7 +69,7 @@ describe('a model is refused', () => {
     faults: Parameters<typeof spec>[1]['faults'] = {},
     count = 1,
   ) =>
-    check(
+    checkConfiguration(
       configure(
         spec(words.protocol({ name: 'odd', roles: () => ({ clock: { count, role } }) }), {
           about: '',
@@ -161,7 +161,9 @@ test('a plain system has no roles that a property could be about', () => {
 test('unknown roles in the environment are refused', async () => {
   const choices = { ...leasesSpec.choices, pausing: ['cleint'] };
   const configuration = configure({ ...leasesSpec, choices });
-  await expect(check(configuration, searching('bfs'))).rejects.toThrowErrorMatchingInlineSnapshot(
+  await expect(
+    checkConfiguration(configuration, searching('bfs')),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
     `[ModelError: leases: pausing names role cleint, which does not exist. The roles are: server, client.]`,
   );
 });

@@ -5,7 +5,7 @@ import { configure, configureScopes } from '../../../checker/language/spec/confi
 import { selectionOf } from '../../../checker/language/spec/selection.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
 import { KeptSearches } from '../../../checker/search/widening/kept-searches.ts';
-import type { Check } from '../../../checker/search/widening/larger-search.ts';
+import type { SearchRunner } from '../../../checker/search/widening/larger-search.ts';
 import { stoppingIfHopeless } from '../../../checker/search/widening/scope-time.ts';
 import { widen } from '../../../checker/search/widening/widen.ts';
 
@@ -36,7 +36,7 @@ const clusterSpec = (assume: (values: { servers: number; log: number }) => boole
 const OPTIONS: SearchOptions = { strategy: 'bfs', seed: 1, limits: {} };
 
 const resultOf = (
-  configuration: Parameters<Check>[0],
+  configuration: Parameters<SearchRunner>[0],
   own: Partial<CheckResult> = {},
 ): CheckResult => ({
   ...selectionOf(configuration),
@@ -75,7 +75,7 @@ async function spend(budget: number, setup: Setup = {}) {
   const { secondsOfRound = 5 } = setup;
   const calls: Call[] = [];
   const left = () => calls.reduce((rest, { seconds }) => rest - seconds, budget);
-  const check: Check = async (configuration, options) => {
+  const check: SearchRunner = async (configuration, options) => {
     const { strategy, limits } = options;
     const seconds = Math.min(
       limits.seconds ?? Infinity,
@@ -257,7 +257,7 @@ test('a file in the first format is resumed, and rewritten in the second', async
 /** Simulates the search of a scope within a budget of 100 seconds. It finishes when its frontier is empty. */
 async function searchOfScope(frontierAt: (seconds: number) => number) {
   let seconds = 0;
-  const check: Check = async (configuration, { signal, onProgress }) => {
+  const check: SearchRunner = async (configuration, { signal, onProgress }) => {
     while (++seconds < 100 && frontierAt(seconds) > 0 && !signal?.aborted) {
       const frontier = frontierAt(seconds);
       onProgress?.({ seconds, frontier, states: 0, transitions: 0, depth: 0, megabytes: 0 });

@@ -11,7 +11,7 @@ import {
   vocabulary,
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { searching } from '../../../reference/agreement.ts';
 
 // A program is a table of instructions. One interpreter runs it on immutable values, and another on a class.
@@ -136,7 +136,7 @@ async function figuresOf(program: Program, node: Role<Local, Note, 'node'>) {
       properties: [invariant('small', each('node', isSmall))],
     },
   );
-  const { outcome, states, symmetry, properties } = await check(
+  const { outcome, states, symmetry, properties } = await checkConfiguration(
     configure(checked),
     searching('bfs', { audit: false }),
   );

@@ -8,7 +8,7 @@ import {
   system,
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
 import type { SearchOptions } from '../../../../checker/search/engine/result.ts';
 
 /** Counters that go up one by one: many states, each with a new value. */
@@ -43,7 +43,8 @@ const searching = (options: Partial<SearchOptions> = {}): SearchOptions => ({
 const LONG = { timeout: 120_000 };
 
 test('the state deep in the search where a model throws is found', LONG, async () => {
-  const [, exception] = (await check(configure(counting(60, 50)), searching())).properties;
+  const [, exception] = (await checkConfiguration(configure(counting(60, 50)), searching()))
+    .properties;
   expect(exception).toMatchObject({ status: 'violated', reason: 'count a failed: a trap' });
   expect(exception?.path?.steps).toHaveLength(100);
 });
@@ -96,7 +97,7 @@ function slow(many: number, where: 'a step' | 'a predicate' | 'a demand') {
 
 test('whoever interrupts a search does not wait until a long round is over', LONG, async () => {
   const { configuration, seen } = slow(600, 'a step');
-  const result = await check(configuration, searching({ signal: seen.signal }));
+  const result = await checkConfiguration(configuration, searching({ signal: seen.signal }));
   expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted' });
   // The round has 512 states, and a function of the model is run twice.
   expect(seen.runs).toBeLessThan(512);
@@ -107,7 +108,7 @@ test(
   LONG,
   async () => {
     const { configuration, seen } = slow(600, 'a predicate');
-    const result = await check(configuration, searching({ signal: seen.signal }));
+    const result = await checkConfiguration(configuration, searching({ signal: seen.signal }));
     expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted' });
     expect(seen.runs).toBeLessThan(400);
   },
@@ -118,7 +119,7 @@ test(
   LONG,
   async () => {
     const { configuration, seen } = slow(10_000, 'a demand');
-    const result = await check(configuration, searching({ signal: seen.signal }));
+    const result = await checkConfiguration(configuration, searching({ signal: seen.signal }));
     expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted' });
     expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'undecided']);
     // The nearest states are judged for two more seconds.

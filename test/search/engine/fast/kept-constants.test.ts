@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { searching } from '../../../reference/agreement.ts';
 import { runs } from '../../../reference/runs.ts';
 
@@ -77,7 +77,7 @@ test('a function that caches a constant field is memoised correctly', async () =
       async (actions, decided) => {
         const [plain, kept] = await Promise.all(
           [false, true].map((isKept) =>
-            check(
+            checkConfiguration(
               configure(counters(actions, decided, isKept)),
               searching('bfs', { keepGoing: true }),
             ),

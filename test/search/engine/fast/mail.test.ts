@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reachable, spec, vocabulary } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { explore } from '../../../reference/explorer.ts';
 
 type Message = { readonly kind: 'note'; readonly number: number };
@@ -52,7 +52,7 @@ test.each([
         ],
       }),
     );
-    const { states, transitions, depth } = await check(configuration, {
+    const { states, transitions, depth } = await checkConfiguration(configuration, {
       strategy: 'bfs',
       audit: false,
       seed: 0,

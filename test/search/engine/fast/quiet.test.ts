@@ -12,7 +12,7 @@ import {
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { ProcessId } from '../../../../checker/language/values/process-id.ts';
-import { check } from '../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { fastEngine } from '../../../../checker/search/engine/fast/index.ts';
 import { searching } from '../../../reference/agreement.ts';
 
@@ -64,7 +64,7 @@ test.each([
 ])(
   'a transition that leaves all local states as they are may decide by %s',
   async (_, one, steps) => {
-    const { properties } = await check(configure(one), searching('bfs'));
+    const { properties } = await checkConfiguration(configure(one), searching('bfs'));
     expect(properties).toMatchObject([{ status: 'violated', path: { steps: { length: steps } } }]);
   },
 );
@@ -80,7 +80,7 @@ const unpaused: Spec = spec(tellers, {
 });
 
 test('states in which only the condition of a process has changed are checked', async () => {
-  const { properties } = await check(configure(unpaused), searching('bfs'));
+  const { properties } = await checkConfiguration(configure(unpaused), searching('bfs'));
   expect(properties).toMatchObject([{ status: 'violated', path: { steps: { length: 1 } } }]);
 });
 
@@ -96,7 +96,7 @@ test('a property that asks whether messages are under way is not run anew for ea
       }),
     ],
   });
-  const { states } = await check(configure(peaceful), searching('bfs'));
+  const { states } = await checkConfiguration(configure(peaceful), searching('bfs'));
   expect(runs).toBeLessThan(states / 10);
 });
 

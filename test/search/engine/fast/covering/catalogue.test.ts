@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { lockServerSpec } from '../../../../../specs/lock-server.ts';
 import { paxosSpec } from '../../../../../specs/paxos.ts';
 import { raftSpec } from '../../../../../specs/raft.ts';
@@ -14,13 +14,13 @@ test.each([
   { spec: raftSpec, states: 961 },
   { spec: paxosSpec, states: 129 },
 ])('$spec.name has $states covering states', async ({ spec, states }) => {
-  const result = await check(configure(spec, { set }), options);
+  const result = await checkConfiguration(configure(spec, { set }), options);
   expect(result).toMatchObject({ complete: true, states });
   expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
 });
 
 test('the counterexample of a vote that is not durable is as short as in the ordinary scope', async () => {
-  const { properties } = await check(
+  const { properties } = await checkConfiguration(
     configure(raftSpec, { set, variant: 'vote-not-durable' }),
     options,
   );
@@ -31,7 +31,7 @@ test('the counterexample of a vote that is not durable is as short as in the ord
 });
 
 test('a violation is found although duplicates fill a queue without end', async () => {
-  const { properties } = await check(
+  const { properties } = await checkConfiguration(
     configure(lockServerSpec, { set: { network: 'any' } }),
     options,
   );

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { SearchOptions } from '../../../../../checker/search/engine/result.ts';
 import { twoPhaseCommitSpec } from '../../../../reference/known-systems.ts';
 import { leasesSpec } from '../../../semantics/leases.ts';
@@ -24,7 +24,10 @@ test.each([twoPhaseCommitSpec, leasesSpec])(
         keepGoing: true,
         ...more,
       } as const;
-      const { states, transitions, properties } = await check(configure(spec), options);
+      const { states, transitions, properties } = await checkConfiguration(
+        configure(spec),
+        options,
+      );
       return { states, transitions, properties };
     };
     const expected = await found({});

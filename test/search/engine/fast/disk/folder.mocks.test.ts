@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../../checker/language/spec/spec.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { Folder } from '../../../../../checker/search/engine/fast/disk/folder.ts';
 import type { SearchOptions } from '../../../../../checker/search/engine/result.ts';
 import { raftProgressSpec } from '../../../../../specs/raft-progress.ts';
@@ -57,7 +57,7 @@ beforeEach(() => {
 });
 
 const searched = (managers = 5, options: Partial<SearchOptions> = {}) =>
-  check(configure(twoPhaseCommitSpec, { set: { managers } }), {
+  checkConfiguration(configure(twoPhaseCommitSpec, { set: { managers } }), {
     strategy: 'bfs',
     audit: false,
     seed: 0,
@@ -125,7 +125,7 @@ test.each(['finished', 'unfinished'])(
         keepGoing: true,
         disk,
       } as const;
-      return check(configure(spec), options);
+      return checkConfiguration(configure(spec), options);
     };
     await expect(found({ ...countersSpec, name: 'other' })).rejects.toThrow(
       'with a different spec',
@@ -229,7 +229,7 @@ test('searches that cannot be on disk are refused in one line', async () => {
     '--disk cannot be combined with --strategy dfs.',
   );
   const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk: { folder } } as const;
-  await expect(check(configure(raftProgressSpec), options)).rejects.toThrow(
+  await expect(checkConfiguration(configure(raftProgressSpec), options)).rejects.toThrow(
     /^--disk cannot be combined with ".*", which needs the graph of all states in memory\.$/,
   );
 });

@@ -11,7 +11,7 @@ import {
   vocabulary,
 } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'holds-disk-'));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -60,7 +60,8 @@ test.each([
 ])('a folder gives no answer for a model in which %s has changed: %o', async (_, change) => {
   const disk = { folder: mkdtempSync(join(home, 'search-')), interval: 0 };
   const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk } as const;
-  const searched = (outside: typeof FIRST) => check(configure(countersWith(outside)), options);
+  const searched = (outside: typeof FIRST) =>
+    checkConfiguration(configure(countersWith(outside)), options);
   expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
   expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
   await expect(searched({ ...FIRST, ...change })).rejects.toThrow(

@@ -10,7 +10,7 @@ import {
   vocabulary,
 } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { Episode, Heuristic } from '../../../../../checker/search/engine/strategies.ts';
 import { searching } from '../../../../reference/agreement.ts';
 
@@ -21,7 +21,10 @@ const HEURISTIC: Heuristic = {
 
 /** A depth-first search in which episodes choose the next state, and which no breadth-first search replaces. */
 const searched = (one: Spec, episodes: readonly Episode[], states = 1_000_000) =>
-  check(configure(one), searching('dfs', { episodes, isPartial: true, limits: { states } }));
+  checkConfiguration(
+    configure(one),
+    searching('dfs', { episodes, isPartial: true, limits: { states } }),
+  );
 
 const chains = spec(
   system({

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../../checker/language/spec/spec.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { raftSpec } from '../../../../../specs/raft.ts';
 import { expectAgreement, searching } from '../../../../reference/agreement.ts';
 import { explore, exploreOrbits } from '../../../../reference/explorer.ts';
@@ -40,7 +40,7 @@ async function expectOrbits(
   expect(orbits.depth).toBe(all.depth);
   await expectAgreement(configuration, orbits, { symmetry: true });
   const reduced = searching('bfs', { symmetry: true, keepGoing: true });
-  const { symmetry } = await check(configuration, reduced);
+  const { symmetry } = await checkConfiguration(configuration, reduced);
   if (symmetry !== false) expect(symmetry.unreduced).toBe(all.states);
 }
 

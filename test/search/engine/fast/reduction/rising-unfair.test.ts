@@ -20,7 +20,7 @@ import {
   vocabulary,
 } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
 
 type Token = Rising<'loan'>;
@@ -30,8 +30,10 @@ const Token = rising('loan');
 async function complaint(unfair: Spec): Promise<string> {
   // With `rising=false` the spec is valid.
   const all = searching('bfs', { keepGoing: true });
-  await check(configure(unfair, { set: { rising: false } }), all);
-  const error: unknown = await check(configure(unfair), all).catch((thrown: unknown) => thrown);
+  await checkConfiguration(configure(unfair, { set: { rising: false } }), all);
+  const error: unknown = await checkConfiguration(configure(unfair), all).catch(
+    (thrown: unknown) => thrown,
+  );
   return error instanceof Error ? error.message : 'nothing';
 }
 
@@ -238,7 +240,10 @@ describe('a plain system', () => {
     );
 
   test('is reduced to the differences of its numbers', async () => {
-    const result = await check(configure(counters(({ next }) => next)), searching('bfs'));
+    const result = await checkConfiguration(
+      configure(counters(({ next }) => next)),
+      searching('bfs'),
+    );
     // Differences of 0, 1 and 2, in both orders.
     expect([result.states, result.transitions]).toEqual([5, 8]);
     expect(result.limits).toEqual([{ name: 'loanSpread', limit: 2, cut: 2 }]);

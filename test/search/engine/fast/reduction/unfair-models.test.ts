@@ -19,15 +19,17 @@ import {
 import type { ProtocolSubject } from '../../../../../checker/language/model/subject.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { ProcessId } from '../../../../../checker/language/values/process-id.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
 
 /** The error, or the warning, for a spec that declares processes as symmetric, but treats them differently. */
 async function complaint(unfair: Spec): Promise<string> {
   // Without symmetry the spec is valid.
-  await check(configure(unfair), searching('bfs', { keepGoing: true }));
+  await checkConfiguration(configure(unfair), searching('bfs', { keepGoing: true }));
   const reduced = searching('bfs', { symmetry: true, keepGoing: true });
-  const result = await check(configure(unfair), reduced).catch((error: Error) => error);
+  const result = await checkConfiguration(configure(unfair), reduced).catch(
+    (error: Error) => error,
+  );
   return (result instanceof Error ? result.message : result.asymmetry) ?? 'nothing';
 }
 
@@ -146,8 +148,8 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
 
   test('and is searched without the reduction', async () => {
     const configuration = configure(servers({ timers: { alarm } }));
-    const whole = await check(configuration, searching('bfs'));
-    const result = await check(configuration, searching('bfs', { symmetry: true }));
+    const whole = await checkConfiguration(configuration, searching('bfs'));
+    const result = await checkConfiguration(configuration, searching('bfs', { symmetry: true }));
     expect(result).toMatchObject({ outcome: 'holds', symmetry: false, states: whole.states });
   });
 

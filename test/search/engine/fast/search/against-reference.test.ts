@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { behaviour, type Spec, spec, stepInvariant, system } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { SpecSettings } from '../../../../../checker/language/spec/variant.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { raftSpec } from '../../../../../specs/raft.ts';
 import {
   expectAgreement,
@@ -125,7 +125,10 @@ test('the depth counts only transitions to new states, also if another transitio
     about: 'both states are initial ones',
     properties: [stepInvariant('it never falls', (before, after) => after.at >= before.at)],
   });
-  const result = await check(configure(falling), searching('bfs', { keepGoing: true }));
+  const result = await checkConfiguration(
+    configure(falling),
+    searching('bfs', { keepGoing: true }),
+  );
   expect(result.properties[0]?.path?.steps).toHaveLength(1);
   expect(result.depth).toBe(0);
 });
@@ -136,7 +139,7 @@ test('a search that ends at the first violation finds a shortest path', LONGEST,
       const configuration = configure(spec);
       const findings = explore(configuration, MOST_STATES);
       fc.pre(findings !== undefined);
-      const result = await check(configuration, searching('bfs'));
+      const result = await checkConfiguration(configuration, searching('bfs'));
       const isViolated = result.properties.some(({ status }) => status === 'violated');
       expect(result.complete).toBe(!isViolated);
       expectPaths(result);
@@ -150,7 +153,10 @@ test('two runs give the same result, path by path', LONGEST, async () => {
   await fc.assert(
     fc.asyncProperty(specs, fc.constantFrom('bfs', 'dfs'), async (spec, strategy) => {
       const run = () =>
-        check(configure(spec), searching(strategy, { limits: { states: MOST_STATES } }));
+        checkConfiguration(
+          configure(spec),
+          searching(strategy, { limits: { states: MOST_STATES } }),
+        );
       expect(withoutCosts(await run())).toEqual(withoutCosts(await run()));
     }),
     { numRuns: runs(60), ...UNTIL },
@@ -166,7 +172,10 @@ describe('random walks', () => {
         fc.asyncProperty(specs, fc.integer(), async (spec, seed) => {
           const configuration = configure(spec);
           const limits = { states: 20, seconds: 0.1, depth: 30 };
-          const result = await check(configuration, searching('random', { seed, limits }));
+          const result = await checkConfiguration(
+            configuration,
+            searching('random', { seed, limits }),
+          );
           expect(result.complete).toBe(false);
           expect(result.outcome).not.toBe('holds');
           for (const { status } of result.properties)
@@ -180,7 +189,7 @@ describe('random walks', () => {
 
   test('are the same for the same seed', async () => {
     const walk = (seed: number) =>
-      check(
+      checkConfiguration(
         configure(twoPhaseCommitSpec),
         searching('random', { seed, limits: { states: 40 } }),
       ).then(withoutCosts);
@@ -190,7 +199,7 @@ describe('random walks', () => {
 
   test('find a lost update', async () => {
     const configuration = configure(incrementingSpec);
-    const result = await check(configuration, searching('random'));
+    const result = await checkConfiguration(configuration, searching('random'));
     expect(result).toMatchObject({ outcome: 'violated', complete: false, stopped: undefined });
     expectPaths(result);
   });

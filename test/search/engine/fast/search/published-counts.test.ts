@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { StrategyName } from '../../../../../checker/search/engine/strategies.ts';
 import { searching } from '../../../../reference/agreement.ts';
 import {
@@ -45,7 +45,10 @@ describe.each(PUBLISHED)('$spec.name $set has its published counts', (published)
 
   test.each<StrategyName>(['bfs', 'dfs'])('by %s', async (strategy) => {
     const configuration = configure(spec, { set });
-    const result = await check(configuration, searching(strategy, { keepGoing: true }));
+    const result = await checkConfiguration(
+      configuration,
+      searching(strategy, { keepGoing: true }),
+    );
     expect(result).toMatchObject({ complete: true, states, transitions });
     if (strategy === 'bfs') expect(result.depth).toBe(depth);
     else expect(result.depth).toBeGreaterThanOrEqual(depth);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { SearchLimits } from '../../../../../checker/search/engine/result.ts';
 
 const coin = spec(
@@ -38,22 +38,22 @@ const stairs = spec(
 const walks = (limits: SearchLimits = {}) => ({ strategy: 'random', seed: 1, limits }) as const;
 
 test('walks continue after an initial state without successors', async () => {
-  const { properties } = await check(configure(coin), walks());
+  const { properties } = await checkConfiguration(configure(coin), walks());
   expect(properties[0]?.path?.steps).toHaveLength(10);
 });
 
 test('walks end if no initial state has a successor', async () => {
-  const result = await check(configure(coin, { set: { canPlay: false } }), walks());
+  const result = await checkConfiguration(configure(coin, { set: { canPlay: false } }), walks());
   expect(result).toMatchObject({ outcome: 'inconclusive', states: 2, transitions: 0 });
 });
 
 test('a walk is as long as the depth limit allows', async () => {
-  const { properties } = await check(configure(stairs), walks({ depth: 3000 }));
+  const { properties } = await checkConfiguration(configure(stairs), walks({ depth: 3000 }));
   expect(properties[0]?.path?.steps).toHaveLength(2100);
 });
 
 test('walks of 1,000 steps end with a state limit that they cannot reach', async () => {
-  expect(await check(configure(stairs), walks({ states: 2000 }))).toMatchObject({
+  expect(await checkConfiguration(configure(stairs), walks({ states: 2000 }))).toMatchObject({
     outcome: 'inconclusive',
     stopped: 'random walks never end',
     states: 1001,

@@ -8,7 +8,7 @@ import {
   vocabulary,
 } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'walker'>();
@@ -51,7 +51,10 @@ test('a block whose successors have no room is found in parts, also if a step de
       ),
     ],
   });
-  const { states, properties } = await check(configure(of), searching('bfs', { keepGoing: true }));
+  const { states, properties } = await checkConfiguration(
+    configure(of),
+    searching('bfs', { keepGoing: true }),
+  );
   expect(states).toBe(1 + 20 + WIDTH + 14 * WIDTH);
   expect(properties.map(({ path }) => path?.steps.length)).toEqual([2, 2, 2]);
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Spec } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
 import { explore } from '../../../../reference/explorer.ts';
 import { protocolSpecOf, protocolTables } from '../../../../reference/random-protocols.ts';
@@ -40,7 +40,8 @@ test.each<[string, fc.Arbitrary<Spec>, number]>([
           searching('dfs', { keepGoing: true, symmetry: true }),
           searching('random', { keepGoing: true, seed, limits }),
         ])
-          for (const { name, status, path } of (await check(configuration, options)).properties) {
+          for (const { name, status, path } of (await checkConfiguration(configuration, options))
+            .properties) {
             const least = findings.distances[name];
             expect(path?.removed ?? 1).toBeGreaterThan(0);
             if (status !== 'violated' || least === undefined) continue;

@@ -13,7 +13,7 @@ import {
   vocabulary,
 } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../../../checker/search/engine/result.ts';
 import { run } from '../../../../commands/cli/fake-io.ts';
 import { searching } from '../../../../reference/agreement.ts';
@@ -50,7 +50,7 @@ const climbing = (...model: Parameters<typeof climber>): Spec =>
   spec(climber(...model), { about: '', properties: [invariant('it stays low', isLow)] });
 
 const depthFirst = (of: Spec, options: Partial<SearchOptions> = {}) =>
-  check(configure(of), searching('dfs', options));
+  checkConfiguration(configure(of), searching('dfs', options));
 
 /** The length of each path before and after it was shortened. */
 const lengths = ({ properties }: CheckResult): string =>
@@ -125,7 +125,7 @@ describe('a trace is shortened', () => {
         ),
       ],
     });
-    const { properties } = await check(configure(of), searching('random'));
+    const { properties } = await checkConfiguration(configure(of), searching('random'));
     expect(properties[0]?.path).toMatchObject({ loop: 9, steps: { length: 9 } });
     expect(properties[0]?.path?.removed).toBeGreaterThan(0);
   });

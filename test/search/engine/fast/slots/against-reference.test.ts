@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../../checker/language/spec/spec.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../../../checker/search/engine/result.ts';
 import { expectAgreement, searching } from '../../../../reference/agreement.ts';
 import { explore } from '../../../../reference/explorer.ts';
@@ -25,7 +25,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 /** `plain` splits every collection from the start, and `fast` never does. */
 const searched = (spec: Spec, options: Partial<SearchOptions>) =>
-  check(
+  checkConfiguration(
     configure(spec),
     searching('bfs', { keepGoing: true, limits: { states: MOST_STATES }, ...options }),
   );

@@ -14,7 +14,7 @@ import {
 } from '../../../../../checker/index.ts';
 import type { Action } from '../../../../../checker/language/model/system.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { SearchOptions } from '../../../../../checker/search/engine/result.ts';
 import { searching } from '../../../../reference/agreement.ts';
 
@@ -23,7 +23,7 @@ interface State {
 }
 
 const searched = (actions: Record<string, Action<State>>, options: Partial<SearchOptions>) =>
-  check(
+  checkConfiguration(
     configure(
       spec(system({ name: 'growing', define: () => behaviour<State>({ sent: Set() }, actions) }), {
         about: '',
@@ -83,7 +83,9 @@ test('a Map keyed by processes keeps its order, on which a model may rely', asyn
   const configuration = configure(
     spec(model, { about: '', properties: [reachable('all', ({ done }) => done.every(Boolean))] }),
   );
-  expect(await check(configuration, searching('bfs', { engine: 'plain' }))).toMatchObject({
+  expect(
+    await checkConfiguration(configuration, searching('bfs', { engine: 'plain' })),
+  ).toMatchObject({
     states: 4,
   });
 });
@@ -106,6 +108,6 @@ test('a rule records only what it returns for real members', async () => {
   const configuration = configure(
     spec(model, { about: '', properties: [reachable('late', ({ isLate }) => isLate)] }),
   );
-  const result = await check(configuration, searching('bfs', { engine: 'plain' }));
+  const result = await checkConfiguration(configuration, searching('bfs', { engine: 'plain' }));
   expect(result.rules?.['isLarge']?.['look']?.answers).toEqual([false]);
 });

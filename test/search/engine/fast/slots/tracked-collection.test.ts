@@ -10,7 +10,7 @@ import {
 } from '../../../../../checker/index.ts';
 import type { Action } from '../../../../../checker/language/model/system.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { check } from '../../../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
 
 interface State {
@@ -77,7 +77,10 @@ test.each(Object.entries(CASES))('splitting changes nothing if %s', async (_, [s
     spec(model, { about: '', properties: [invariant('n is not 1', ({ n }) => n !== 1)] }),
   );
   const found = async (engine: 'plain' | 'reference') => {
-    const result = await check(configuration, searching('bfs', { engine, keepGoing: true }));
+    const result = await checkConfiguration(
+      configuration,
+      searching('bfs', { engine, keepGoing: true }),
+    );
     const answers = result.rules?.['grown']?.['put']?.answers.map((one) => JSON.stringify(one));
     const { outcome, states, transitions, properties } = result;
     return {
