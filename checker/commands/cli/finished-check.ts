@@ -28,7 +28,13 @@ import type { Trace } from '../../search/trace/trace.ts';
 import { optionBeyond } from '../../search/widening/raisable.ts';
 import type { Widened } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
-import { filesOf, freePath, pathBeside, save, within } from './counterexample-files.ts';
+import {
+  filesOf,
+  freePath,
+  pathBeside,
+  save,
+  within,
+} from '../result-files/counterexample-files.ts';
 import { type ExitCode, exitCodeOf } from './exit-code.ts';
 import type { Format } from './option-values.ts';
 import { placesOf } from './outputs.ts';

@@ -8,7 +8,7 @@ import { historyModule } from '../../systems/histories/history-in.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import { isolationIn, transactionsIn } from '../../systems/transactions/transactions-in.ts';
 import type { Io } from '../outside/io.ts';
-import { folderOf, save } from './counterexample-files.ts';
+import { folderOf, save } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { isFile, type Loaded } from './load-specs.ts';
 import type { HistoryRequest } from './request.ts';

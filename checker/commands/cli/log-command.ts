@@ -11,7 +11,7 @@ import { logJson } from '../../systems/log/report/json.ts';
 import { differenceTrace, isRun, logReport } from '../../systems/log/report/report.ts';
 import { writeLog } from '../../systems/log/write.ts';
 import type { Io } from '../outside/io.ts';
-import { filesOf, folderOf, save, type TextFile } from './counterexample-files.ts';
+import { filesOf, folderOf, save, type TextFile } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Loaded } from './load-specs.ts';
 import type { LogRequest } from './request.ts';

@@ -18,7 +18,7 @@ import { stateGraphOf } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 import type { Io } from '../outside/io.ts';
-import { save } from './counterexample-files.ts';
+import { save } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, PRINTED } from './option-values.ts';
 
 /** The results of a command, for all output formats. */

@@ -30,14 +30,14 @@ import {
 import { resultsOf, type SpecResults } from '../../output/report/spec-results.ts';
 import { violates } from '../../search/engine/combined-result.ts';
 import type { Files } from '../outside/files.ts';
-import { compared, meaningOfTrace } from './compared-files.ts';
-import { committedTrace, filesOf, obsoleteFiles } from './counterexample-files.ts';
+import { compared, meaningOfTrace } from '../result-files/compare-files.ts';
+import { committedTrace, filesOf, obsoleteFiles } from '../result-files/counterexample-files.ts';
+import { refuseToLoseResults, resultsFiles } from '../result-files/results-json.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
 import { isFile, type Loaded, specNamed, specsFor } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
 import { placesOf, writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
-import { refuseToLoseResults, resultsFiles } from './results-files.ts';
 import {
   begin,
   configuredScopes,

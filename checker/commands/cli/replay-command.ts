@@ -14,7 +14,7 @@ import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 import type { Io } from '../outside/io.ts';
-import { filesOnDisk } from './counterexample-files.ts';
+import { filesOnDisk } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { specNamed } from './load-specs.ts';
 import { stoppable } from './search-scopes.ts';

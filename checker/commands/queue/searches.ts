@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { NEEDLESS, type Progress } from '../../search/engine/result.ts';
+import { ranOutOfMemory, type SearchProcesses } from '../processes/search-processes.ts';
 import {
   keyOfProgram,
   keyOfRun,
@@ -7,7 +8,6 @@ import {
   type SearchRequest,
   type SearchResponse,
 } from './job.ts';
-import { ranOutOfMemory, type SearchProcesses } from './searcher.ts';
 import { Shares } from './shares.ts';
 
 /** The time between checks whether a command still waits, in milliseconds. */

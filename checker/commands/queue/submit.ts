@@ -6,6 +6,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { checkConfiguration } from '../../search/check.ts';
 import type { CheckResult, Progress, SearchOptions, Stop } from '../../search/engine/result.ts';
+import { ownVersion } from '../outside/version.ts';
 import { type Connection, connect } from './connection.ts';
 import {
   keyOfProgram,
@@ -17,7 +18,6 @@ import {
   type SearchJob,
   type SearchResponse,
 } from './job.ts';
-import { ownVersion } from './version.ts';
 
 /** The time between renewals of the command's keys in Redis, in milliseconds. */
 const INTERVAL = 5000;

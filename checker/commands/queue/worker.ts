@@ -4,12 +4,12 @@ import { parseArgs } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-places.mjs';
+import { allowedCores, allowedMegabytes } from '../outside/machine.ts';
+import { ownVersion } from '../outside/version.ts';
+import { SearchProcesses } from '../processes/search-processes.ts';
 import { connect } from './connection.ts';
 import { MAX_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
-import { allowedCores, allowedMegabytes } from './machine.ts';
-import { SearchProcesses } from './searcher.ts';
 import { Searches } from './searches.ts';
-import { ownVersion } from './version.ts';
 
 /** The part of the machine's memory that all searches may take together. */
 const MEMORY_SHARE = 0.75;

@@ -3,7 +3,7 @@ import {
   distinguish,
   fileNameOf,
   folderOf,
-} from '../../../checker/commands/cli/counterexample-files.ts';
+} from '../../../checker/commands/result-files/counterexample-files.ts';
 import { behaviour, spec, system } from '../../../checker/index.ts';
 
 test.each([

@@ -4,8 +4,8 @@ import { selectionOf } from '../../language/spec/selection.ts';
 import type { checkConfiguration } from '../../search/check.ts';
 import { type CheckResult, NEEDLESS, type SearchOptions } from '../../search/engine/result.ts';
 import { executorOf } from '../../search/executor.ts';
-import { resultOf, type SearchResponse } from './job.ts';
-import { SearchProcesses } from './searcher.ts';
+import { resultOf, type SearchResponse } from '../queue/job.ts';
+import { SearchProcesses } from './search-processes.ts';
 
 type Check = typeof checkConfiguration;
 

@@ -6,7 +6,7 @@ import { count } from '../../output/report/figures.ts';
 import type { SpecResults } from '../../output/report/spec-results.ts';
 import { withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../outside/files.ts';
-import type { HasMeaning } from './compared-files.ts';
+import type { HasMeaning } from './compare-files.ts';
 import {
   COUNTEREXAMPLES,
   filesOnDisk,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SearchPool } from '../../../checker/commands/queue/processors.ts';
+import { SearchPool } from '../../../checker/commands/processes/search-pool.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import { lostUpdateSpec } from '../../../specs/lost-update.ts';
