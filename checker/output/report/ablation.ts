@@ -1,3 +1,5 @@
+/** Formats the report of mutation testing, which replaces each rule of a model in turn to see whether some property notices. */
+
 import type { Mutant } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
@@ -8,7 +10,7 @@ import { count, counted } from './figures.ts';
 import { hanging, table } from './layout.ts';
 import type { Paint } from './paint.ts';
 
-/** The effect of replacing a rule or a durable field. */
+/** The result of checking a mutant, in which one rule or durable field is replaced. */
 export type Effect =
   | {
       readonly kind: 'breaks';
@@ -17,31 +19,34 @@ export type Effect =
       readonly scope: string | undefined;
     }
   | { readonly kind: 'nothing breaks' }
-  /** The rule always gave the same answer as its replacement. */
+  /** The rule always returned the same value as its replacement. */
   | { readonly kind: 'same answers' }
-  /** Nothing broke up to the limit of states. */
+  /** No property failed before the state limit. */
   | { readonly kind: 'too large'; readonly states: number }
-  /** Nothing broke up to the time limit. */
+  /** No property failed before the time limit. */
   | { readonly kind: 'cut short'; readonly states: number }
   /** The checker rejects the changed model, for instance as not symmetric. */
   | { readonly kind: 'refused'; readonly reason: string }
   | { readonly kind: 'not run' };
 
-/** A line of the table. */
+/** One mutation and its result. */
 export interface AblationRow {
   readonly ablation: Mutant;
   readonly effect: Effect;
-  /** The reason in the spec why nothing breaks. */
+  /** The spec's explanation of why this mutant survives. */
   readonly reason: string | undefined;
 }
 
-/** Whether nothing broke, and the spec gives no reason. A rule that always gives the same answer in only one function does not count. */
+/**
+ * Whether the mutant survives without an explanation. A mutation that is confined to one caller, and changes no result there, does not
+ * count.
+ */
 export const isUnexplained = ({ ablation, effect, reason }: AblationRow): boolean =>
   reason === undefined &&
   (['nothing breaks', 'too large'].includes(effect.kind) ||
     (effect.kind === 'same answers' && ablation.within === undefined));
 
-/** Whether a longer search might find a violation, and the spec gives no reason why nothing breaks. */
+/** Whether a longer search might still kill the mutant, and the spec does not expect it to survive. */
 export const isCutShort = ({ effect, reason }: AblationRow): boolean =>
   effect.kind === 'not run' || (effect.kind === 'cut short' && reason === undefined);
 
@@ -52,10 +57,10 @@ export const ablationHeading = (spec: string, ablations: readonly Mutant[], pain
 const subjectOf = ({ subject, within }: Mutant): string =>
   within === undefined ? subject : `  only in ${within}`;
 
-/** The effects of ablations that were not searched. */
+/** The results of mutants that were not searched. */
 const UNTESTED: readonly Effect['kind'][] = ['refused', 'same answers'];
 
-/** One line of the table. @param all all ablations of the table, which determine the width of the columns */
+/** One line of the table. @param all all mutations of the table, which determine the column widths */
 export function ablationLine(row: AblationRow, all: readonly Mutant[], paint: Paint): string {
   const { ablation, effect, reason } = row;
   const starts = table(all.map((one) => [subjectOf(one), one.by]));
@@ -104,11 +109,11 @@ function unbrokenText({ searched }: Widened['situation']): string {
     : `nothing breaks in ${counted(searches.length, 'larger search', 'larger searches')}, ${count(complete)} complete`;
 }
 
-/** The heading above the lines of `largerLine`. */
+/** The heading above the lines of `largerScopeLine`. */
 export const largerHeading = (paint: Paint): string =>
   `\n${paint.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
 
-/** What larger settings show of an ablation that breaks nothing in the scopes. */
+/** The result of searching a surviving mutant with larger settings. */
 export function largerLine(
   spec: Spec,
   { subject, within, by }: Mutant,
@@ -130,7 +135,7 @@ export function largerLine(
   ].join('\n');
 }
 
-/** The last lines: how many rows break a property, and what to do about the others. */
+/** The summary: how many mutations break a property, and what to do about the others. */
 export function ablationSummary(rows: readonly AblationRow[], paint: Paint): string {
   const [unexplained, undecided] = [isUnexplained, isCutShort].map((is) => rows.filter(is).length);
   const breaking = rows.filter(({ effect }) => effect.kind === 'breaks').length;

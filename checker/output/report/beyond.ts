@@ -1,3 +1,5 @@
+/** Formats the report of `--for`, which spends the time left after the declared scopes on larger configurations and on guided search. */
+
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
@@ -19,7 +21,7 @@ const WIDEST_NAME = 36;
 /** The maximum number of lines that list the configurations of guided search. */
 const MAX_TARGETS = 4;
 
-/** What the rest of a time budget was spent on: first the exhaustive searches, then the partial ones. */
+/** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
 export function beyondReport(spec: Spec, widened: Widened, paint: Paint): string {
   const { scopes, situation, faults, isOutdated, violated } = widened;
   const isWithinScopes = scopes.unfinished.length > 0;
@@ -44,7 +46,7 @@ export function beyondReport(spec: Spec, widened: Widened, paint: Paint): string
   ].join('\n');
 }
 
-/** What was searched exhaustively and what only partly, in sentences for the CI formats. */
+/** Sentences for the CI formats that say which configurations were searched exhaustively, and which only partly. */
 export function extentOf(widened: Widened): readonly string[] {
   const { scopes, guided } = widened;
   return [
@@ -63,7 +65,7 @@ function largerTitle(widened: Widened): string {
   return `Beyond the scopes: ${counted(made, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(of('complete'))} complete, ${outcome}`;
 }
 
-/** Which scopes the exhaustive search did not finish. */
+/** A sentence on the scopes that the exhaustive search did not finish. */
 function scopesText({ scopes: { complete, unfinished } }: Widened): string {
   const [first, ...others] = unfinished;
   if (first?.scope === undefined) return 'The exhaustive search did not finish.';
@@ -150,7 +152,7 @@ function next(spec: Spec, { situation, scopes }: Widened): readonly string[] {
   ];
 }
 
-/** Selects some parameters by the scope that is nearest to them, and the settings that differ from it. */
+/** Expresses parameter values as the most similar scope, plus the settings that differ from it. */
 function fromNearestScope(
   scopes: Widened['scopes']['complete'],
   parameters: ParameterValues,
@@ -164,7 +166,7 @@ function fromNearestScope(
   return all.toSorted((one, other) => sizeOf(one) - sizeOf(other))[0] ?? { set: parameters };
 }
 
-/** The command that finds a violation again. */
+/** The command that reproduces a violation. */
 export function commandOf(spec: Spec, { result, seed }: CheckReport): string {
   const { variant, strategy, parameters } = result;
   const declared = spec.variants[variant ?? '']?.search;
@@ -181,7 +183,7 @@ export function commandOf(spec: Spec, { result, seed }: CheckReport): string {
   return checkCommand(spec, { variant, scope, set }, search);
 }
 
-/** How to find a violation again: with a new scope if a plain check would then catch it, and otherwise with a command. */
+/** Advice on reproducing a violation: a new scope if an ordinary check would then catch it, and otherwise a command. */
 export function afterViolation(spec: Spec, answer: CheckReport): string {
   const { strategy, variant, parameters } = answer.result;
   const [advice, line] =
@@ -194,7 +196,7 @@ export function afterViolation(spec: Spec, answer: CheckReport): string {
   return `  ${advice}\n\n    ${line}\n\n`;
 }
 
-/** Some settings as the declaration of a scope. */
+/** Formats parameter values as a scope declaration that the user can paste into the spec. */
 export function scopeLine(spec: Spec, parameters: ParameterValues): string {
   const changed = Object.entries(parameters).filter(
     ([name, value]) => value !== spec.parameters[name]?.default,
@@ -208,7 +210,7 @@ export function scopeLine(spec: Spec, parameters: ParameterValues): string {
 const setting = ([name, value]: readonly [string, ParameterValue]): string =>
   `${/^[\w$]+$/.test(name) ? name : `'${name}'`}: ${typeof value === 'string' ? `'${value}'` : value}`;
 
-/** The same for `--format json`. */
+/** The report for `--format json`. */
 export const jsonBeyond = ({ scopes, situation, guided, faults, seconds }: Widened): object => ({
   searches: situation.searched.length,
   complete: situation.searched.filter(({ end }) => end === 'complete').length,

@@ -1,7 +1,7 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 
-/** The command that checks what is chosen of a spec, in one line to copy. A spec outside the folder specs/ is found by its file. */
+/** Builds the shell command that reports print so that the user can repeat a check. A spec outside specs/ is identified by its file. */
 export function checkCommand(
   { name, file = 'specs/' }: Pick<Spec, 'name' | 'file'>,
   { variant, scope, set = {} }: Partial<Selection>,
@@ -19,6 +19,6 @@ export function checkCommand(
   ].join(' ');
 }
 
-/** A word for a shell, in quotes if it needs them. */
+/** Quotes a shell argument if it has special characters. */
 const quoted = (word: string): string =>
   /^[\w./:=@-]+$/.test(word) ? word : `"${word.replaceAll(/[$`"\\]/g, '\\$&')}"`;

@@ -1,3 +1,5 @@
+/** Formats the block at the top of a report that says under which conditions its verdict holds. */
+
 import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
@@ -11,7 +13,7 @@ import { WIDTH, wrapped } from './layout.ts';
 import { type CheckReport, continuationOf, faultsOf, sizeOf } from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 
-/** What was explored: parameters, bounds, faults and network, summarised over all scopes; then the kind of search and its size. */
+/** Lists the parameters, bounds, faults and network, summarised over all scopes, and then the strategy and size of the search. */
 export function circumstances(answer: CheckReport, areScopesListed: boolean): readonly string[] {
   const { result, kind, choices, hasFaults = kind === 'protocol' } = answer;
   const all = searchesOf(result);
@@ -28,7 +30,7 @@ export function circumstances(answer: CheckReport, areScopesListed: boolean): re
   const parameters = Object.keys(result.parameters)
     .filter((name) => !listedElsewhere.has(name))
     .map((name) => `${name} = ${alternatives(valuesOf(name))}`);
-  // A bound that the model brings is no condition of the result if it pruned nothing.
+  // A bound that the model declares itself does not qualify the result unless it pruned something.
   const mayPrune = result.reexecution !== undefined && !result.complete;
   const binding = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
   const bounds = [...new Set(binding.map(({ name }) => name))].map((name) => {
@@ -65,7 +67,7 @@ export function circumstances(answer: CheckReport, areScopesListed: boolean): re
   ];
 }
 
-/** The settings of a scope with `network: 'any'` beside others, whose figures the lines above it give. */
+/** The settings of a scope with `network: 'any'`. It is listed separately, because its figures cannot be added to those of other scopes. */
 function coveringScope(result: CheckResult): readonly string[] {
   const { parameters, limits } = result;
   const listedElsewhere = [...limits.map(({ name }) => name), ...faultsOf(result), 'network'];
@@ -109,7 +111,7 @@ function alternatives(values: readonly ParameterValue[]): string {
   return isRange ? `${sorted[0]}–${sorted.at(-1)}` : joinNames(sorted, 'disjunction', Infinity);
 }
 
-/** What a spec says of its environment, where it differs from what is usual. */
+/** The spec's environment options that differ from the defaults. */
 function chosen(choices: EnvironmentChoices): readonly string[] {
   const usual = new Map<string, unknown>(Object.entries(environmentChoices({})));
   return Object.entries(choices).flatMap(([name, choice]) =>

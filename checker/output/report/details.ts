@@ -1,3 +1,5 @@
+/** Formats the sections of a text report that list properties, rules, transition counts and performance figures, mostly for `--details`. */
+
 import { uniqueForms } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
@@ -36,7 +38,7 @@ export function checklist(answer: CheckReport, paint: Paint): readonly string[] 
   ];
 }
 
-/** The properties, each with its status before it. Names are never cut, since `--show` and `--scope` take them. */
+/** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */
 export function properties(answer: CheckReport, paint: Paint): readonly string[] {
   const { result } = answer;
   const wide = widest(result.properties.map(statusOf));
@@ -91,13 +93,13 @@ function statusOf({ status, kind, path, reason, untested, isSkipped }: PropertyR
   }
 }
 
-/** An infinite run in few words. */
+/** Describes the length of an infinite execution: its prefix, and its cycle if it has one. */
 const runOf = (steps: number, loop: number): string =>
   loop === steps
     ? `stops after ${counted(steps, 'step')}`
     : `${counted(loop, 'step')}, then a cycle of ${count(steps - loop)}`;
 
-/** How many rules of the model decided something. */
+/** A line that says how many of the model's rules returned more than one value. */
 export function rules(result: CheckResult): readonly string[] {
   const all = answersOfRules(result);
   const deciding = all.filter(({ answers }) => answers > 1);
@@ -130,11 +132,11 @@ export function coverage(result: CheckResult): readonly string[] {
 /** An explanation, since no model declares discards. */
 const DISCARD = '  discard: a message is dropped because its receiver is down or Byzantine.';
 
-/** The number of transitions that each bound cut. */
+/** The number of transitions that each bound pruned. */
 export const cuts = ({ limits }: CheckResult): readonly string[] =>
   aligned(limits.map(({ name, limit, cut }) => [`${name} ≤ ${limit}`, cut] as const));
 
-/** Names and figures in up to three columns, ordered downward. */
+/** Lays out names and numbers in up to three columns, ordered downward. */
 export function aligned(
   rows: readonly (readonly [name: string, figure: number | string])[],
 ): readonly string[] {
@@ -149,7 +151,7 @@ export function aligned(
   );
 }
 
-/** The cost of the search. */
+/** The speed and memory use of the search. */
 export function figures(result: CheckResult): readonly string[] {
   const { states, transitions, seconds, modelRuns, hashBits } = result;
   if (result.reexecution || result.isCovering)

@@ -1,3 +1,5 @@
+/** Formats diagnostics, the warnings and notes about likely modelling errors, for text and JSON reports. */
+
 import type { FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
@@ -24,9 +26,9 @@ export function diagnosticLines(
   );
   return [
     ...shown.flatMap((warning, at) => [
-      // Not folded, so that the key can be copied.
+      // Not wrapped, so that the key can be copied.
       paint.bold(paint.yellow(`  ! ${escapeInvisible(headingOf(warning))}`)),
-      // A run of similar warnings needs the explanation only once.
+      // Consecutive warnings with the same explanation need it only once.
       ...hanging(
         '    ',
         shown[at - 1]?.why === warning.why && shown[at - 1]?.remedy === warning.remedy
@@ -58,7 +60,7 @@ function headingOf({ file, line, ...finding }: Diagnostic): string {
 export const diagnosticText = (diagnostic: Diagnostic): string =>
   `${headingOf(diagnostic)} ${diagnostic.accepted === undefined ? diagnostic.message : `${diagnostic.seen} Accepted: ${diagnostic.accepted}`}`;
 
-/** The findings that the field `notes` had before there were diagnostics. Programs may expect it to be empty otherwise. */
+/** The codes that the field `notes` reported in earlier releases. Programs may expect it to be empty otherwise. */
 const IN_NOTES: readonly FindingCode[] = [
   'unused-step',
   'unsent-message',

@@ -2,7 +2,7 @@ import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.
 import { FAULTS, type ProtocolFault } from '../../language/spec/faults.ts';
 import { counted } from './figures.ts';
 
-const FAULT_NOUNS: Readonly<Record<ProtocolFault, readonly [one: string, many: string]>> = {
+const FAULT_NOUNS: Readonly<Record<ProtocolFault, readonly [singular: string, plural: string]>> = {
   loss: ['lost message', 'lost messages'],
   duplication: ['duplicate delivery', 'duplicate deliveries'],
   crash: ['crash', 'crashes'],
@@ -14,7 +14,10 @@ const FAULT_NOUNS: Readonly<Record<ProtocolFault, readonly [one: string, many: s
   byzantine: ['Byzantine process', 'Byzantine processes'],
 };
 
-/** The largest budget of each fault: `up to 2 lost messages`, `1 crash`. @param valuesOf the values of a setting in all scopes */
+/**
+ * Describes the largest budget of each fault for reports and diagrams: `up to 2 lost messages`, `1 crash`.
+ * @param valuesOf returns the values of a setting in all scopes
+ */
 export function faultBudgets(
   valuesOf: (name: string) => readonly ParameterValue[],
   hasDelay = false,

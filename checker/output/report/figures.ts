@@ -1,3 +1,5 @@
+/** Formats numbers and durations, so that all reports print them in the same way. */
+
 /** A whole number with separators: 1,234,567. `toLocaleString` would take 10 ms to load its data. */
 export const count = (value: number): string =>
   String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
@@ -15,9 +17,9 @@ export function duration(seconds: number): string {
   return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }
 
-/** The rate in a second; 0 if no time has passed. */
+/** The rate per second; 0 if no time has passed. */
 export const perSecond = (value: number, seconds: number): number =>
   seconds > 0 ? Math.round(value / seconds) : 0;
 
-/** A number for JSON. @param parts 1000 for three decimals */
+/** Rounds a number for JSON output. @param scale 1000 for three decimals */
 export const rounded = (value: number, parts: number): number => Math.round(value * parts) / parts;

@@ -6,7 +6,7 @@ import { notesOf } from './diagnostics.ts';
 import { rounded } from './figures.ts';
 import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
 
-/** The result as the object that `--format json` prints. */
+/** Converts the result of a check to the object that `--format json` prints for scripts and CI. Its field names are public. */
 export function jsonReport(answer: CheckReport): object {
   const { result, violates, failsAnyway, seed } = answer;
   return {
@@ -71,7 +71,7 @@ export function jsonReport(answer: CheckReport): object {
   } satisfies Record<string, Json | object | undefined>;
 }
 
-/** One of several scopes. */
+/** The summary of one scope, in a check of several. */
 const scopeForm = ({
   scope,
   parameters,

@@ -1,10 +1,12 @@
+/** Wraps, indents and aligns plain text, so that reports fit a terminal of 100 columns. */
+
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { Paint } from './paint.ts';
 
-/** The widest line of a report, in columns. */
+/** The maximum line width of a report, in columns. */
 export const WIDTH = 100;
 
-/** Makes a text `visible`, and breaks it between words into lines of at most `width` columns. Longer words get a line of their own. */
+/** Escapes control characters, and breaks a string between words into lines of at most `width` columns. Longer words get their own line. */
 export function wrap(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of escapeInvisible(text).split(' ')) {
@@ -16,7 +18,7 @@ export function wrap(text: string, width: number): readonly string[] {
   return lines;
 }
 
-/** Wraps a text behind a heading, both `visible`. Further lines are indented by the width of the heading. */
+/** Wraps a string after a heading, with a hanging indent. Control characters in both are escaped. */
 export function hanging(heading: string, text: string, width: number = WIDTH): readonly string[] {
   const start = escapeInvisible(heading);
   return wrap(text, width - start.length).map((line, index) =>
@@ -24,7 +26,7 @@ export function hanging(heading: string, text: string, width: number = WIDTH): r
   );
 }
 
-/** Lines of items, with breaks only between them, if each fits on a line. */
+/** Wraps a list of items, breaking inside an item only if it does not fit on a line. */
 export const wrapped = (
   items: readonly string[],
   width: number,
@@ -34,7 +36,7 @@ export const wrapped = (
   return wrap(glued.join(separator), width).map((line) => line.replaceAll('\u00a0', ' '));
 };
 
-/** The lines of a text. Lines that are too long are broken, after records or commas if possible, and indented. */
+/** Splits a string into lines. Lines that are too long are wrapped with an indent, after a record or a comma if possible. */
 export const folded = (text: string): readonly string[] =>
   text
     .trimEnd()
@@ -52,12 +54,12 @@ export const folded = (text: string): readonly string[] =>
       return parts.map((part, at) => (at === 0 ? start : indent) + part.replaceAll('\u00a0', ' '));
     });
 
-/** The start of a line before its words: blanks, or the number of a step and its process. */
+/** The prefix of a line that continuation lines are indented past: spaces, or the number of a step and its process. */
 const LEAD = /^(?:\*? +\d+ {2}(?:\S+ {2,})?| *)/;
 
 /**
- * The lines of a table, whose columns are as wide as their widest cells. All cells are made `visible`.
- * @param right the numbers of the columns that are aligned to the right
+ * Lays out a table whose columns are as wide as their widest cells. Control characters are escaped.
+ * @param right the indices of the right-aligned columns
  */
 export function table(
   cells: readonly (readonly string[])[],
@@ -74,11 +76,11 @@ export function table(
   );
 }
 
-/** Cuts a text to `width` columns, with an ellipsis. */
+/** Truncates a string to `width` columns, with an ellipsis. */
 export const clip = (text: string, width: number): string =>
   text.length <= width ? text : `${text.slice(0, Math.max(0, width - 1))}…`;
 
-/** The length of the longest text. */
+/** The length of the longest string. */
 export const widest = (texts: readonly string[]): number =>
   texts.reduce((most, { length }) => Math.max(most, length), 0);
 

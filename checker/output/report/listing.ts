@@ -1,8 +1,10 @@
+/** Formats the list of a project's specs, which the command line prints to show what can be checked. */
+
 import type { Spec } from '../../language/spec/spec.ts';
 import { counted } from './figures.ts';
 import { clip, table, WIDTH } from './layout.ts';
 
-/** The list of specs, one line each: name, number of variants, and what it is about. */
+/** One line for each spec: its name, its number of variants and its description. */
 export function listing(specs: readonly Spec[]): string {
   if (specs.length === 0)
     return 'There are no specs in specs/. To add an example: npx holds init\n';

@@ -1,3 +1,5 @@
+/** Markdown helpers for the tables that Holds generates inside documentation pages. */
+
 import { escapeInvisible } from '../../language/values/escape.ts';
 
 /** A table in Markdown, whose cells may have several lines. */
@@ -11,14 +13,14 @@ export const markdownTable = (
     ...rows.map((cells) => `| ${cells.map(cell).join(' | ')} |`),
   ].join('\n');
 
-/** A text without anything that Markdown takes for a tag or the end of a table cell. */
+/** Escapes the characters that Markdown would read as a tag or as the end of a table cell. */
 export const markdownText = (text: string): string =>
   escapeInvisible(text).replaceAll('|', '\\|').replaceAll('<', '&lt;');
 
 /** The text of a table cell with several lines. */
 const cell = (lines: readonly string[]): string => lines.map(markdownText).join('<br>');
 
-/** Replaces what a document has between two marks; undefined if it does not have them. */
+/** Replaces the text between two markers; returns undefined if the document lacks them. */
 export function withText(
   document: string,
   [first, last]: readonly [string, string],

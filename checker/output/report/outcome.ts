@@ -1,3 +1,5 @@
+/** Defines the input of all report formats, and the queries that they share, such as whether a result is the one that the spec expects. */
+
 import { IMPURE_OR_BUG } from '../../language/errors.ts';
 import { CODES } from '../../language/findings/codes.ts';
 import type { EnvironmentChoices } from '../../language/spec/environment.ts';
@@ -17,29 +19,29 @@ import { counted } from './figures.ts';
 export interface CheckReport {
   readonly result: CheckResult;
   readonly kind: 'protocol' | 'system';
-  /** What the spec checks, in one line. */
+  /** The spec's one-line description. */
   readonly about?: string;
-  /** The standard names of properties, by their own names. */
+  /** The labels of properties, such as their names in a paper, by property name. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** As in `Model`. */
+  /** Whether faults can be injected into the model. By default, only a protocol has faults. */
   readonly hasFaults?: boolean | undefined;
   /** The property that the variant must violate; undefined without a variant. */
   readonly violates: string | undefined;
-  /** As in `Configuration`, for all scopes. */
+  /** Whether every scope was searched with the settings that the spec declares. */
   readonly hasDeclaredSettings: boolean;
-  /** The option that looks beyond the scopes, if one does. */
+  /** The option to suggest for trying larger configurations, if there is one. */
   readonly beyond?: string | undefined;
-  /** The options that add guided search to an unfinished check, if any do. */
+  /** The options to suggest for adding guided search to an unfinished check, if there are any. */
   readonly deeper?: string | undefined;
   /** Whether the time limit is that of `--for`. */
   readonly isBudgeted?: boolean;
-  /** What the spec says of the environment besides its settings. */
+  /** The spec's environment options, other than its settings. */
   readonly choices?: EnvironmentChoices;
   /** Whether a warning fails the check. */
   readonly isStrict?: boolean | undefined;
-  /** Whether the model without the change of the variant fails this property, too. */
+  /** Whether the original model violates the variant's property too. */
   readonly failsAnyway?: boolean;
-  /** Whether the variant replaces rules, and none of them gave another answer in a step of the counterexample. */
+  /** Whether the variant replaces rules, yet they return the original values in every step of the counterexample. */
   readonly isUnchanged?: boolean;
   /** An execution that shows why the bounds leave a liveness property undecided. */
   readonly pruned?: Pruned | undefined;
@@ -51,7 +53,7 @@ export interface CheckReport {
   traceOf(property: PropertyResult): Trace | undefined;
 }
 
-/** The name of a property, after its standard name if it has one. */
+/** The name of a property, after its label if it has one. */
 export const titleOf = ({ name }: PropertyResult, { labels = {} }: CheckReport): string =>
   Object.hasOwn(labels, name) ? `${labels[name]}: ${name}` : name;
 
@@ -133,20 +135,20 @@ export const missesDeclaredLimit = ({
   (stopped === 'states' || stopped === 'random walks never end') &&
   !properties.some((one) => one.name === violates && failed(one));
 
-/** Why such a variant fails, and the remedy. */
+/** The message for a variant that misses its declared limit. */
 export const declaredLimitText = (limit: number, unit: string): string =>
   `The variant declares that its violation is found within ${counted(limit, unit)}, but it was not. Check that the variant still has its bug, then raise search.maxStates or try another search.seed.`;
 
 type Size = Pick<CheckResult, 'states' | 'reexecution' | 'isCovering'>;
 
-/** What a search counts. */
+/** The unit in which a search is measured: states, covering states or executions. */
 export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): string =>
   isCovering ? 'covering state' : reexecution === undefined ? 'state' : 'execution';
 
 /** The size of a search: `12 states`, or `12 executions`. */
 export const sizeOf = (result: Size): string => counted(result.states, unitOf(result));
 
-/** What a search has covered that was cut short. */
+/** Describes the interleavings that an unfinished search of async code did complete. */
 export function completedText({ awaited, ...rest }: Reexecution): string {
   if (awaited) return `The check was still waiting for ${awaited}. ${completedText(rest)}`;
   const { completedCost } = rest;
@@ -159,7 +161,7 @@ export function completedText({ awaited, ...rest }: Reexecution): string {
 export const faultsOf = ({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] =>
   reexecution === undefined ? FAULTS : [...FAULTS, 'delay'];
 
-/** How far a search has come that continued a trace. */
+/** The progress of a search that started at the end of a saved trace (`--from`). */
 export interface Continuation {
   /** The number of steps in that trace. */
   readonly steps: number;
@@ -173,7 +175,7 @@ export const continuationOf = ({ prefix, stopped }: CheckResult): Continuation |
     ? undefined
     : { steps: prefix, exhausted: stopped === 'continuations exhausted' };
 
-/** What a report says about the length of a trace. */
+/** Whether a trace may be longer than necessary, and how much it was shortened. */
 export interface Shortening {
   readonly mayNotBeShortest?: true;
   /** The number of steps in the trace that the search found, if that was longer. */
@@ -190,5 +192,5 @@ export function shorteningOf(
   return { mayNotBeShortest: true, ...(removed && { shortenedFrom: steps.length + removed }) };
 }
 
-/** The remark on a violation that the audit has found. */
+/** The remark on a violation that only the audit by the reference semantics found. */
 export const MISSED_BY_ENGINE = `The fast engine missed this violation, and the audit found it. ${IMPURE_OR_BUG}`;

@@ -1,3 +1,7 @@
+/**
+ * Formats the report of `--all`, the regression run that checks every spec and variant and compares their committed counterexample files.
+ */
+
 import type { Selection } from '../../language/spec/selection.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
@@ -20,23 +24,23 @@ import { meaningOf, verdictOf } from './verdict.ts';
 /** A generated file, compared with the new result. */
 export interface ComparedFile {
   readonly path: string;
-  /** `equivalent`: another version of Holds has written it, and it means the same. */
+  /** `equivalent`: another version of Holds wrote the file, and it has the same meaning. */
   readonly state: 'identical' | 'equivalent' | 'missing' | 'different' | 'written' | 'failed';
   /** Whether only verdicts and visible steps were compared, because an earlier version wrote this file about async code. */
   readonly isPartial?: true;
-  /** Why it could not be made, read or written. */
+  /** Why the file could not be generated, read or written. */
   readonly failure?: string;
 }
 
 /** One check of a regression run, with the files of its counterexample. */
 export interface Regression {
   readonly answer: CheckReport;
-  /** The command that makes this check alone. */
+  /** The command that runs this check alone. */
   readonly command: string;
   readonly files: readonly ComparedFile[];
 }
 
-/** A line of a regression run: a check, or why there is none. */
+/** A row of the report: a check, or the error that prevented it. */
 export type Row = Regression | CheckError;
 
 /** Whether a check has the result and the counterexample files that its spec declares. */
@@ -48,7 +52,7 @@ export function stateOf(row: Row): 'passed' | 'failed' | 'undecided' {
   return isPassed ? 'passed' : 'failed';
 }
 
-/** Whether a file has the new content, or means the same. */
+/** Whether a file has the new content, or an equivalent one. */
 export const isCurrent = ({ state }: ComparedFile): boolean =>
   state === 'identical' || state === 'equivalent' || state === 'written';
 
@@ -58,7 +62,7 @@ export const subjectOf = ({ spec, variant }: Selection): string =>
 
 /**
  * The line of a check, followed by its problems.
- * @param width the columns for its name
+ * @param width the width of the name column
  */
 export function regressionLines(row: Row, width: number, paint: Paint): string {
   const [mark, colour] = {
@@ -82,7 +86,7 @@ export function regressionLines(row: Row, width: number, paint: Paint): string {
     ...problemsOf(row),
     ...warningsOf(result).map((one) => `Warning: ${diagnosticText(one)}`),
   ].flatMap((problem) => hanging('    ', problem.replaceAll('\n', ' ')));
-  // Not folded, so that it can be copied.
+  // Not wrapped, so that it can be copied.
   const command = isAsDeclared(row.answer) ? [] : [`    To reproduce: ${row.command}`];
   return [cells.join('  '), ...problems, ...command, ''].join('\n');
 }
@@ -105,7 +109,7 @@ export function problemsOf(regression: Regression): readonly string[] {
   return [...wrongFiles(files), ...(failsStrictly(answer) ? [STRICT] : [])];
 }
 
-/** What is wrong with files, in a sentence each. */
+/** One sentence for each file that is missing, outdated or inaccessible. */
 export const wrongFiles = (files: readonly ComparedFile[]): readonly string[] =>
   files
     .filter((file) => !isCurrent(file))
@@ -116,9 +120,9 @@ export const wrongFiles = (files: readonly ComparedFile[]): readonly string[] =>
     );
 
 /**
- * The last lines: the number of passed checks, and how to update outdated files.
- * @param planned the number of checks, which an interruption may leave undone
- * @param shared the files about all specs
+ * The summary: the number of passed checks, and how to update outdated files.
+ * @param planned the number of checks, some of which may not have run after an interruption
+ * @param shared the generated files that cover all specs
  */
 export function regressionSummary(
   rows: readonly Row[],

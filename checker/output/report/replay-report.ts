@@ -2,7 +2,7 @@ import type { ReplayResult } from '../../search/trace/replay.ts';
 import { folded, hanging } from './layout.ts';
 import type { Paint } from './paint.ts';
 
-/** The report of a replay: the trace, then whether the model confirms it. */
+/** Formats the output of the `replay` command: a saved trace, and then whether the current model still reproduces it. */
 export const replayReport = (trace: string, replayed: ReplayResult, paint: Paint): string =>
   [...folded(trace), '', ...verdict(replayed, paint), ''].join('\n');
 

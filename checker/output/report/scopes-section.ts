@@ -1,3 +1,7 @@
+/**
+ * Formats the parts of a report that describe a spec's scopes: the size of each search, and the guarantees of those with `network: 'any'`.
+ */
+
 import { UNLIMITED } from '../../language/model/parameters.ts';
 import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
 import { joinNames } from '../../language/values/format.ts';
@@ -16,8 +20,8 @@ export const searchesOf = (result: CheckResult): readonly CheckResult[] =>
   isOfSeveral(result) ? (result.scopes ?? []) : [result];
 
 /**
- * One line for each of several scopes, with its size.
- * @param isDetailed whether its settings follow, unless all scopes share them, and the transitions that bounds pruned
+ * One line with the size of each scope, if there are several.
+ * @param isDetailed whether to add the settings in which the scopes differ, and the number of transitions that bounds pruned
  */
 export function scopes(result: CheckResult, isDetailed: boolean): readonly string[] {
   const all = isOfSeveral(result) ? (result.scopes ?? []) : [];
@@ -44,7 +48,7 @@ export function scopes(result: CheckResult, isDetailed: boolean): readonly strin
   });
 }
 
-/** What the scopes with `network: 'any'` have proved, and which properties they have left out. */
+/** Sentences on the properties that the scopes with `network: 'any'` proved, and on those that they skipped. */
 export function anyNetworkRemarks(result: CheckResult): readonly string[] {
   const all = searchesOf(result);
   const searches = all.filter(({ isCovering }) => isCovering);

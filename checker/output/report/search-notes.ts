@@ -3,7 +3,10 @@ import { hashedText } from './details.ts';
 import { counted, duration } from './figures.ts';
 import { hanging } from './layout.ts';
 
-/** Remarks on the search itself: what it has not reached yet, how it compared states, what it restored, and what made it slow. */
+/**
+ * The notes of a text report on the search itself: actions not taken so far, the chance of a fingerprint collision, states restored from
+ * disk, and the function that made it slow.
+ */
 export const searchNotes = (result: CheckResult): readonly string[] =>
   [
     ...notTakenYet(result),
@@ -28,7 +31,7 @@ function notTakenYet({ actions, complete, outcome, stopped }: CheckResult): read
     : [`Not taken so far: ${untaken.join(', ')}.`];
 }
 
-/** What a disk search has restored from its folder. */
+/** A note on the states that a `--disk` search restored from its folder. */
 function fromFolder({ restored, isOutdated }: CheckResult): readonly string[] {
   if (isOutdated)
     return ['Started from scratch: the --disk folder was written by another version of Holds.'];

@@ -3,17 +3,17 @@ import type { Spec } from '../../language/spec/spec.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { CheckReport } from './outcome.ts';
 
-/** The results of a spec and its variants for `results.json`: only those that are equal in every run. */
+/** The contents of a spec's `results.json`, which users commit and `--all` compares. It has only figures that are the same in every run. */
 export interface SpecResults {
   readonly spec: string;
-  /** Results of async code have format 2. Earlier versions wrote none, and counted states and steps differently. */
+  /** Results of async code have format 2. Earlier versions wrote no format, and counted states and steps differently. */
   readonly format?: 2 | undefined;
   /** Present if the figures named `states` count executions. */
   readonly isReexecuted?: true | undefined;
   readonly about: string;
   /** The section of the user's own document about this protocol. */
   readonly section?: string | undefined;
-  /** The picture of the normal run, if the spec names one. */
+  /** The path of the diagram of the spec's `normalRun`, if it names one. */
   readonly picture: string | null;
   /** Each search: its scope, if the spec has any, its settings and its size. */
   readonly scopes: readonly {
@@ -34,7 +34,7 @@ export interface SpecResults {
   }[];
 }
 
-/** The results of a spec, from its check and those of its variants, which must all be as expected. */
+/** Collects the results from the checks of a spec and its variants, which must all have ended as expected. */
 export function resultsOf(
   { about, section, model }: Pick<Spec, 'about' | 'section' | 'model'>,
   picture: string | null,

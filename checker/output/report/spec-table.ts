@@ -1,3 +1,5 @@
+/** Generates the Markdown overview of all specs, with links to their diagrams, which `--all --update` writes into the documentation. */
+
 import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
 import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import { count, counted } from './figures.ts';

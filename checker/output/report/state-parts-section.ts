@@ -1,3 +1,7 @@
+/**
+ * Formats the part of a report that explains a state-space explosion: where an unfinished search stopped, and which fields kept growing.
+ */
+
 import { FAULTS } from '../../language/spec/faults.ts';
 import type { StatePart } from '../../search/diagnostics/state-parts.ts';
 import type { CheckResult } from '../../search/engine/result.ts';

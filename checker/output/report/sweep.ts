@@ -1,3 +1,5 @@
+/** Formats the report of `--sweep`, which checks a spec with every combination of some settings. */
+
 import type { Selection } from '../../language/spec/selection.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';

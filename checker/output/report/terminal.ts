@@ -1,3 +1,5 @@
+/** Assembles the text report that `check` prints, and the lines that name the files that it saved. */
+
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { circumstances } from './circumstances.ts';
 import { checklist, coverage, cuts, figures, properties, rules } from './details.ts';
@@ -16,19 +18,19 @@ export interface SavedFile {
   readonly failure?: string;
 }
 
-/** What a report for `--format text` has besides the answer. */
+/** The contents of a text report besides the result. */
 export interface Shown {
-  /** The texts of counterexamples, or of a witness. */
+  /** The formatted counterexamples, or a witness. */
   readonly traces?: readonly string[];
-  /** Why the only counterexample violates its property, if its text does not end with that. */
+  /** Why the only counterexample violates its property, unless the formatted trace already ends with that. */
   readonly cause?: string;
   /** Whether to list every scope, witness, rule, transition and figure. */
   readonly isDetailed?: boolean;
 }
 
 /**
- * The report of a check for `--format text`. A terminal shows the end of a text, so the verdict comes last, after what it rests on and the
- * counterexample. What qualifies the verdict is always there; lists that few need come only with `isDetailed`.
+ * Formats a check for `--format text`. The verdict comes last, after the conditions and the counterexample, because a terminal shows the
+ * end of the output. Anything that qualifies the verdict is always included; long lists need `isDetailed`.
  */
 export function terminalReport(
   answer: CheckReport,
@@ -72,7 +74,7 @@ const details = (answer: CheckReport, paint: Paint): readonly string[] => [
   ...section('Search', figures(answer.result), paint),
 ];
 
-/** Lines with an empty one above them, if there are any. */
+/** Puts an empty line before the lines, if there are any. */
 const above = (lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : ['', ...lines];
 
@@ -108,8 +110,8 @@ const notWritten = (path: string, failure: string, paint: Paint): string =>
   paint.red(escapeInvisible(`  not written  ${path}: ${failure}`));
 
 /**
- * The last lines of a report with a trace: its diagram, and the commands that take its file.
- * @param path that of the files, without their endings
+ * The last lines of a report with a trace: the path of its diagram, and the commands that open it.
+ * @param path the path of the files, without an extension
  */
 export function savedTrace(
   path: string,

@@ -1,3 +1,7 @@
+/**
+ * Determines the verdict that reports show, and writes the paragraphs that explain it: what failed, why a search stopped, and what to try.
+ */
+
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
@@ -27,7 +31,6 @@ import type { Paint } from './paint.ts';
 import { anyNetworkRemarks } from './scopes-section.ts';
 import { growingParts } from './state-parts-section.ts';
 
-/** The verdict in one word. */
 export const WORDS = {
   holds: 'HOLDS',
   violated: 'VIOLATED',
@@ -35,14 +38,14 @@ export const WORDS = {
   untested: 'UNTESTED',
 } as const;
 
-/** The verdict for people: a model that never does what must be possible was not tested, though no property is violated. */
+/** The verdict to display. It is UNTESTED if no property is violated, but a witness is unreachable or a warning shows a vacuous pass. */
 export const verdictOf = (answer: CheckReport): keyof typeof WORDS =>
   answer.result.outcome === 'holds' &&
   (isUntested(answer.result) || (missingWitnesses(answer).length > 0 && !isOneScope(answer)))
     ? 'untested'
     : answer.result.outcome;
 
-/** Whether only one scope was searched, as the user wanted. The witnesses of the others may be out of its reach. */
+/** Whether the user selected a single scope, which need not reach the witnesses that other scopes reach. */
 const isOneScope = ({ result, hasDeclaredSettings }: CheckReport): boolean =>
   result.scope !== undefined && !hasDeclaredSettings;
 
@@ -55,8 +58,8 @@ export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['gree
   })[verdict];
 
 /**
- * The meaning of the verdict, one paragraph each. Only after a complete search it says that properties hold.
- * @param isTold whether the counterexamples are shown with their reasons
+ * The paragraphs that explain the verdict. They say that properties hold only after a complete search.
+ * @param isTraceShown whether the report also prints the counterexamples with their reasons
  */
 export function meaningOf(answer: CheckReport, isTold = false): readonly string[] {
   switch (answer.result.outcome) {
@@ -202,7 +205,7 @@ function notInScope(witnesses: readonly PropertyResult[], { result }: CheckRepor
 const NOT_TYPE_CHECKED =
   'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
-/** The announcement of a counterexample whose reason is shown, and what the reason leaves out. */
+/** Announces a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
 function toldFailure(property: PropertyResult, answer: CheckReport): readonly string[] {
   const { name, state, path } = property;
   const label = titleOf(property, answer) === name ? '' : ` (${answer.labels?.[name]})`;
@@ -354,7 +357,7 @@ function unfinished(answer: CheckReport): readonly string[] {
       ];
 }
 
-/** Which search on disk needs more memory, how much, and what its folder has. */
+/** Says which `--disk` search ran out of memory, how much it needs, and how to resume it. */
 function lackOfMemory(
   { scope, scopes = [] }: CheckResult,
   { states, megabytes }: NonNullable<CheckResult['lacking']>,
