@@ -15,7 +15,7 @@ import {
 } from '../../checker/index.ts';
 import { configure, configureScopes } from '../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../checker/output/render/trace-json.ts';
-import { paintFor } from '../../checker/output/report/paint.ts';
+import { createColours } from '../../checker/output/report/paint.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { checkScopes } from '../../checker/search/check-scopes.ts';
@@ -30,7 +30,7 @@ async function checked(checkedSpec: Spec, options: Partial<SearchOptions> = {}) 
     checkConfiguration(configuration, searching('bfs', options));
   const found = await checkScopes(configureScopes(checkedSpec, {}), {}, run, options.keepGoing);
   const answer = { ...found, violates: undefined, hasDeclaredSettings: true, limits: {}, seed: 1 };
-  const report = terminalReport({ ...answer, kind: 'system' }, paintFor(false));
+  const report = terminalReport({ ...answer, kind: 'system' }, createColours(false));
   return { ...found.result, report: report.replaceAll(/\s+/g, ' ') };
 }
 

@@ -6,13 +6,13 @@ import { reportPage } from '../../output/explorer/report-page.ts';
 import { suiteOfFault } from '../../output/render/formats/suite.ts';
 import {
   type CheckError,
+  errorReport,
   errorText,
-  faultReport,
-  jsonFault,
+  jsonError,
 } from '../../output/report/check-error.ts';
 import { duration } from '../../output/report/figures.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
-import { paintFor } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/paint.ts';
 import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
@@ -91,7 +91,7 @@ export async function runCheck(
   const report = (format: Format, isDetailed = request.details) =>
     [
       ...faults.map((fault) => textOfFault(fault, format)),
-      ...done.map((one) => reportOf(one, format, paintFor(false), isDetailed)),
+      ...done.map((one) => reportOf(one, format, createColours(false), isDetailed)),
     ].join('');
   await writeOutputs(
     request,
@@ -118,7 +118,7 @@ const savedTraceOf = ({ from: file }: CheckRequest, { files }: Io): Saved | unde
   file === undefined ? undefined : { file, trace: namingSource(file, () => traceIn(file, files)) };
 
 const textOfFault = (fault: CheckError, format: Format): string =>
-  format === 'json' ? formatJsonFile(jsonFault(fault)) : faultReport(fault, paintFor(false));
+  format === 'json' ? formatJsonFile(jsonError(fault)) : errorReport(fault, createColours(false));
 
 /**
  * Checks a spec or variant in its scopes and, with `--for`, spends the rest of the time budget.
@@ -154,7 +154,7 @@ async function checkAndReport(
   const timed = { ...searched, result: { ...searched.result, seconds: own() } };
   const checked = await finished(spec, configurations, timed, request, tools);
   const scopes = time === undefined ? undefined : scopesToContinue(checked);
-  const paint = paintFor(io.out.isTerminal);
+  const paint = createColours(io.out.isTerminal);
   // JSON is a single object, and a later violation would supersede any verdict but HOLDS.
   const isHeldBack =
     scopes !== undefined && (format === 'json' || timed.result.outcome !== 'holds');

@@ -8,17 +8,21 @@ import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { type Suite, suiteOfCheck } from '../../output/render/formats/suite.ts';
 import { causeToText, executionToText, traceToText } from '../../output/render/trace-text.ts';
 import {
-  afterViolation,
-  beyondReport,
-  commandOf,
-  extentOf,
-  jsonBeyond,
+  jsonWidening,
+  reproduceAdvice,
+  reproduceCommand,
+  wideningNotes,
+  wideningReport,
 } from '../../output/report/beyond.ts';
 import { jsonReport } from '../../output/report/json.ts';
-import { folded } from '../../output/report/layout.ts';
+import { wrapLines } from '../../output/report/layout.ts';
 import { type CheckReport, failureToShow } from '../../output/report/outcome.ts';
-import { type Paint, paintFor } from '../../output/report/paint.ts';
-import { type Shown, savedTrace, terminalReport } from '../../output/report/terminal.ts';
+import { type Colours, createColours } from '../../output/report/paint.ts';
+import {
+  type ReportOptions,
+  savedTraceLines,
+  terminalReport,
+} from '../../output/report/terminal.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { Deadline } from '../../search/engine/limits/deadline.ts';
 import { nowIn } from '../../search/engine/limits/running-call.ts';
@@ -63,7 +67,12 @@ export const supersedingOf = ({ answer, beyond }: Finished): Finished | undefine
   answer.result.outcome === 'holds' ? undefined : beyond?.violation;
 
 /** The whole report of a check. @param isDetailed whether a text report lists everything, as JSON always does */
-export function reportOf(one: Finished, format: Format, paint: Paint, isDetailed: boolean): string {
+export function reportOf(
+  one: Finished,
+  format: Format,
+  paint: Colours,
+  isDetailed: boolean,
+): string {
   const { spec, answer, traces, beyond } = one;
   if (format === 'text') {
     const shown = { ...textsOf(traces, { isWhole: isDetailed }), isDetailed };
@@ -71,29 +80,33 @@ export function reportOf(one: Finished, format: Format, paint: Paint, isDetailed
     return `${scopes}${beyondText(one, paint, isDetailed)}`;
   }
   const found = beyond?.violation?.answer;
-  const violation = found ? { ...jsonReport(found), command: commandOf(spec, found) } : null;
+  const violation = found ? { ...jsonReport(found), command: reproduceCommand(spec, found) } : null;
   return formatJsonFile({
     ...jsonReport((supersedingOf(one) ?? one).answer),
-    ...(beyond && { beyond: { ...jsonBeyond(beyond), violation } }),
+    ...(beyond && { beyond: { ...jsonWidening(beyond), violation } }),
   });
 }
 
 /** The texts of traces. The reason of a single counterexample follows the verdict, so that the violation is announced once. */
-function textsOf(traces: readonly Trace[], options: { readonly isWhole: boolean }): Shown {
+function textsOf(traces: readonly Trace[], options: { readonly isWhole: boolean }): ReportOptions {
   const [trace] = traces;
   if (traces.length > 1 || trace?.property.shows !== 'violation')
     return { traces: traces.map((one) => traceToText(one, options)) };
   const execution = executionToText(trace, options);
-  return { traces: [execution], cause: causeToText(trace, folded(execution).length) };
+  return { traces: [execution], cause: causeToText(trace, wrapLines(execution).length) };
 }
 
 /** The part of a text report that follows the report of the scopes. It is empty without `--for`. */
-export function beyondText({ spec, beyond }: Finished, paint: Paint, isDetailed: boolean): string {
+export function beyondText(
+  { spec, beyond }: Finished,
+  paint: Colours,
+  isDetailed: boolean,
+): string {
   if (beyond === undefined) return '';
   const { violation } = beyond;
-  const searches = beyondReport(spec, beyond, paint);
+  const searches = wideningReport(spec, beyond, paint);
   if (violation === undefined) return searches;
-  return `${searches}${reportOf(violation, 'text', paint, isDetailed)}${afterViolation(spec, violation.answer)}`;
+  return `${searches}${reportOf(violation, 'text', paint, isDetailed)}${reproduceAdvice(spec, violation.answer)}`;
 }
 
 /** A check in the form that the CI formats take. A violation that `--for` has found is a suite of its own. */
@@ -103,10 +116,10 @@ export function suitesOf(one: Finished, { files }: Io): readonly Suite[] {
   const found = beyond?.violation?.answer;
   const suites = [
     ...(supersedingOf(one) ? [] : [suiteOfCheck(answer, places)]),
-    ...(found ? [{ ...suiteOfCheck(found, places), command: commandOf(spec, found) }] : []),
+    ...(found ? [{ ...suiteOfCheck(found, places), command: reproduceCommand(spec, found) }] : []),
   ];
   return suites.map((suite, at) =>
-    beyond && at === 0 ? { ...suite, notes: extentOf(beyond) } : suite,
+    beyond && at === 0 ? { ...suite, notes: wideningNotes(beyond) } : suite,
   );
 }
 
@@ -206,7 +219,7 @@ export async function saveTraces(
   { format, from, set = {} }: CheckRequest,
   io: Io,
 ): Promise<void> {
-  const paint = paintFor(io.out.isTerminal);
+  const paint = createColours(io.out.isTerminal);
   for (const [at, trace] of traces.entries()) {
     const usual = at === 0 ? freePath(trace, io.files) : pathBeside(trace);
     const folder =
@@ -223,7 +236,7 @@ export async function saveTraces(
           : usual;
     const saved = await save(filesOf(trace, path), io.files);
     (format === 'json' ? io.err : io.out).write(
-      savedTrace(path, saved, paint, trace.schedule === undefined),
+      savedTraceLines(path, saved, paint, trace.schedule === undefined),
     );
   }
 }

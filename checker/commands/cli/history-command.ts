@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
-import { paintFor } from '../../output/report/paint.ts';
-import { savedFiles } from '../../output/report/terminal.ts';
-import { colourOf, WORDS } from '../../output/report/verdict.ts';
+import { createColours } from '../../output/report/paint.ts';
+import { savedFileLines } from '../../output/report/terminal.ts';
+import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
 import { checkFile } from '../../systems/histories/check-file.ts';
 import type { CheckedHistory } from '../../systems/histories/check-history.ts';
 import { historyModule } from '../../systems/histories/history-in.ts';
@@ -23,16 +23,16 @@ export async function runHistory(
 ): Promise<ExitCode> {
   if (faults[0] !== undefined) throw new ModelError(faults[0].message);
   const check = fileCheck(spec, isFile(spec) ? modules[0] : undefined, states);
-  const paint = paintFor(io.out.isTerminal);
+  const paint = createColours(io.out.isTerminal);
   const codes: ExitCode[] = [];
   for (const file of files) {
     const { outcome, text, picture } = check(file, [...io.files.lines(file)]);
-    io.out.write(`  ${colourOf(outcome, paint)(WORDS[outcome])}  ${file}: ${text}\n`);
+    io.out.write(`  ${colourOf(outcome, paint)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`);
     codes.push(CODES[outcome]);
     if (picture === undefined) continue;
     const name = file.replace(/^[./\\]+/, '').replace(/\.\w+$/, '');
     const drawn = { path: `${folderOf(`histories/${name}`)}.svg`, text: () => picture };
-    io.out.write(savedFiles(await save([drawn], io.files), paint));
+    io.out.write(savedFileLines(await save([drawn], io.files), paint));
   }
   return [EXIT.violated, EXIT.inconclusive].find((code) => codes.includes(code)) ?? EXIT.ok;
 }

@@ -1,8 +1,8 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { textPage } from '../../output/explorer/html.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
-import { paintFor } from '../../output/report/paint.ts';
-import { savedFiles } from '../../output/report/terminal.ts';
+import { createColours } from '../../output/report/paint.ts';
+import { savedFileLines } from '../../output/report/terminal.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { compareLog } from '../../systems/log/compare.ts';
 import { LogLines } from '../../systems/log/lines.ts';
@@ -45,10 +45,10 @@ export async function runLog(
   const text = trace && traceToText(trace);
   const saying = format === 'json' ? io.err : io.out;
   if (format === 'json') io.out.write(`${JSON.stringify(logJson(compared), null, 2)}\n`);
-  else io.out.write(logReport(compared, paintFor(io.out.isTerminal), text));
-  const plain = logReport(compared, paintFor(false), text);
+  else io.out.write(logReport(compared, createColours(io.out.isTerminal), text));
+  const plain = logReport(compared, createColours(false), text);
   const saved = await save(filesOfLog(trace, report, plain), io.files);
-  if (saved.length > 0) saying.write(savedFiles(saved, paintFor(saying.isTerminal)));
+  if (saved.length > 0) saying.write(savedFileLines(saved, createColours(saying.isTerminal)));
   return isRun(compared) ? EXIT.ok : EXIT.violated;
 }
 

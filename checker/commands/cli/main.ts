@@ -2,7 +2,7 @@ import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/suggestions.ts';
 import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
 import { errorText } from '../../output/report/check-error.ts';
-import { jsonListing, listing } from '../../output/report/listing.ts';
+import { jsonSpecList, specList } from '../../output/report/listing.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
@@ -146,7 +146,9 @@ async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<
     case 'history':
       return runHistory(request, all, io);
     case 'list':
-      io.out.write(request.format === 'json' ? formatJsonFile(jsonListing(specs)) : listing(specs));
+      io.out.write(
+        request.format === 'json' ? formatJsonFile(jsonSpecList(specs)) : specList(specs),
+      );
       return exitCodeWith(faults, EXIT.ok);
     case 'help':
       io.out.write(request.text);

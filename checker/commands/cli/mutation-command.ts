@@ -2,21 +2,21 @@ import { LimitReached, ModelError } from '../../language/errors.ts';
 import { type Mutant, mutantsOf } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import {
-  type AblationRow,
-  ablationHeading,
-  ablationLine,
-  ablationSummary,
-  type Effect,
-  isCutShort,
+  isUndecided,
   isUnexplained,
-  largerHeading,
-  largerLine,
+  largerScopeHeading,
+  largerScopeLine,
+  type MutationResult,
+  type MutationRow,
+  mutationHeading,
+  mutationLine,
+  mutationSummary,
 } from '../../output/report/ablation.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
 import { duration } from '../../output/report/figures.ts';
 import { failureToShow, missingWitnesses } from '../../output/report/outcome.ts';
-import { paintFor } from '../../output/report/paint.ts';
-import { meaningOf } from '../../output/report/verdict.ts';
+import { createColours } from '../../output/report/paint.ts';
+import { explainVerdict } from '../../output/report/verdict.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { widen } from '../../search/widening/widen.ts';
@@ -39,7 +39,7 @@ const TIMES_AS_MANY = 4;
 const LEAST_STATES = 100_000;
 
 /** A line of the table, with the results of the unchanged model in the scopes. */
-interface Row extends AblationRow {
+interface Row extends MutationRow {
   readonly spec: Spec;
   readonly scopes: readonly CheckResult[];
 }
@@ -51,7 +51,7 @@ export async function runMutation(
   tools: Tools,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const paint = paintFor(io.out.isTerminal);
+  const paint = createColours(io.out.isTerminal);
   const { specs: chosen, faults: notLoaded } = specsFor(all, request.spec);
   const seconds = secondsFromNow();
   const rows: Row[] = [];
@@ -66,7 +66,7 @@ export async function runMutation(
       begin(async () => {
         const { ablations, most, scopes } = await planOf(spec, request, tools, signal);
         const effects = ablations.map((ablation) =>
-          begin(async (): Promise<Effect> => {
+          begin(async (): Promise<MutationResult> => {
             if (signal.aborted) return { kind: 'not run' };
             const limits = { ...request.limits, states: most };
             return effectOf(spec, ablation, { ...request, limits }, tools, signal);
@@ -80,19 +80,19 @@ export async function runMutation(
       const table = await tables[at]?.().catch((error: unknown) => fail(faultOf(error, spec)));
       if (!table) continue;
       const { ablations, effects, scopes } = table;
-      io.out.write(ablationHeading(spec.name, ablations, paint));
+      io.out.write(mutationHeading(spec.name, ablations, paint));
       for (const [at, ablation] of ablations.entries()) {
         const effect = (await effects[at]?.()) ?? { kind: 'not run' };
         const row = { ablation, effect, reason: reasonFor(spec, ablation), spec, scopes };
         rows.push(row);
-        io.out.write(ablationLine(row, ablations, paint));
+        io.out.write(mutationLine(row, ablations, paint));
       }
     }
     if (request.time !== undefined)
       await widenRows(rows.filter(isUnexplained), request, tools, signal, request.time - seconds());
     return signal.aborted;
   });
-  if (faults.length === 0 || rows.length > 0) io.out.write(ablationSummary(rows, paint));
+  if (faults.length === 0 || rows.length > 0) io.out.write(mutationSummary(rows, paint));
   return isInterrupted ? EXIT.interrupted : exitCodeWith(faults, exitCode(rows));
 }
 
@@ -106,11 +106,11 @@ async function widenRows(
 ): Promise<void> {
   if (rows.length === 0) return;
   const { engine, strategy, seed, symmetry } = request;
-  const paint = paintFor(io.out.isTerminal);
+  const paint = createColours(io.out.isTerminal);
   const line = new ProgressLine(io.err);
   const used = secondsFromNow();
   const limits = limitsOf(request, io);
-  io.out.write(largerHeading(paint));
+  io.out.write(largerScopeHeading(paint));
   for (const [at, { spec, ablation, scopes }] of rows.entries()) {
     const end = used() + (seconds - used()) / (rows.length - at);
     const text = () =>
@@ -124,13 +124,13 @@ async function widenRows(
     );
     line.end();
     if (signal.aborted) return;
-    io.out.write(largerLine(spec, ablation, widened, paint));
+    io.out.write(largerScopeLine(spec, ablation, widened, paint));
   }
 }
 
-function exitCode(rows: readonly AblationRow[]): ExitCode {
+function exitCode(rows: readonly MutationRow[]): ExitCode {
   if (rows.some(isUnexplained)) return EXIT.violated;
-  return rows.some(isCutShort) ? EXIT.inconclusive : EXIT.ok;
+  return rows.some(isUndecided) ? EXIT.inconclusive : EXIT.ok;
 }
 
 /**
@@ -146,7 +146,7 @@ async function planOf(spec: Spec, request: MutationRequest, tools: Tools, signal
   if (signal.aborted) return { ablations: [], most: 0, scopes };
   if (result.outcome === 'inconclusive')
     throw new LimitReached(
-      `No rule of ${spec.name} was tested, because the search of the unchanged model is inconclusive. ${meaningOf(answer)[0]}`,
+      `No rule of ${spec.name} was tested, because the search of the unchanged model is inconclusive. ${explainVerdict(answer)[0]}`,
     );
   if (result.outcome !== 'holds' || missingWitnesses(answer).length > 0)
     throw new ModelError(
@@ -170,7 +170,7 @@ async function effectOf(
   request: MutationRequest,
   tools: Tools,
   signal: AbortSignal,
-): Promise<Effect> {
+): Promise<MutationResult> {
   if (!changes) return { kind: 'same answers' };
   try {
     const configurations = configuredScopes(spec, { removal });

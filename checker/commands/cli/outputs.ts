@@ -11,8 +11,8 @@ import { traceToShiViz } from '../../output/render/formats/shiviz.ts';
 import { placedBy, type Suite } from '../../output/render/formats/suite.ts';
 import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
 import { dotToSvg } from '../../output/render/svg.ts';
-import { paintFor } from '../../output/report/paint.ts';
-import { savedFiles } from '../../output/report/terminal.ts';
+import { createColours } from '../../output/report/paint.ts';
+import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { stateGraphOf } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -93,7 +93,7 @@ export async function writeOutputs(
   const saved = await save(texts, { ...files, write });
   const listed = saved.filter(({ path, failure }) => path !== PRINTED || failure !== undefined);
   const to = format === 'json' ? err : out;
-  if (listed.length > 0) to.write(savedFiles(listed, paintFor(to.isTerminal)));
+  if (listed.length > 0) to.write(savedFileLines(listed, createColours(to.isTerminal)));
 }
 
 /** The places of a spec and its model in their files; undefined if its file is not known. */

@@ -11,23 +11,28 @@ import {
   suiteOfRegression,
 } from '../../output/render/formats/suite.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
-import { isFault } from '../../output/report/check-error.ts';
-import { widest } from '../../output/report/layout.ts';
-import { expectationOf, failed, failureToShow, isAsDeclared } from '../../output/report/outcome.ts';
-import { type Paint, paintFor } from '../../output/report/paint.ts';
+import { isCheckError } from '../../output/report/check-error.ts';
+import { maxLength } from '../../output/report/layout.ts';
+import {
+  expectationOf,
+  failureToShow,
+  isAsDeclared,
+  isFailed,
+} from '../../output/report/outcome.ts';
+import { type Colours, createColours } from '../../output/report/paint.ts';
 import {
   type ComparedFile,
+  checkName,
   isCurrent,
   jsonRegression,
   obsoleteText,
   type Regression,
-  type Row,
+  type RegressionRow,
   regressionLines,
   regressionSummary,
-  stateOf,
-  subjectOf,
+  rowStatus,
 } from '../../output/report/regression.ts';
-import { resultsOf, type SpecResults } from '../../output/report/spec-results.ts';
+import { collectSpecResults, type SpecResults } from '../../output/report/spec-results.ts';
 import { violates } from '../../search/engine/combined-result.ts';
 import type { Files } from '../outside/files.ts';
 import { compared, meaningOfTrace } from '../result-files/compare-files.ts';
@@ -54,15 +59,15 @@ export async function runRegression(
   tools: Tools,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const paint = paintFor(io.out.isTerminal);
+  const paint = createColours(io.out.isTerminal);
   const { specs: meant, faults } = specsFor(all, request.spec);
   const chosen = inShard(meant, request.shard);
   const plan = chosen.flatMap(withVariants);
   const planned = faults.length + plan.length;
-  const width = widest([...faults, ...plan].map(subjectOf));
+  const width = maxLength([...faults, ...plan].map(checkName));
   if (request.spec !== undefined && request.update) refuseToLoseResults(request.spec, io.files);
-  const done: Row[] = [];
-  const finish = (row: Row) => {
+  const done: RegressionRow[] = [];
+  const finish = (row: RegressionRow) => {
     done.push(row);
     if (request.format === 'text') io.out.write(regressionLines(row, width, paint));
   };
@@ -77,7 +82,7 @@ export async function runRegression(
     }
     return signal.aborted;
   });
-  const results = done.flatMap((row) => (isFault(row) ? [] : [row]));
+  const results = done.flatMap((row) => (isCheckError(row) ? [] : [row]));
   const fresh = chosen.flatMap((spec) => freshResults(spec, results));
   // There may be more specs than those of one file, or where a module could not be loaded.
   const knowsAll = all.faults.length === 0 && !isFile(request.spec ?? '');
@@ -91,22 +96,22 @@ export async function runRegression(
   const obsolete = await obsoleteFiles(meant, knows, io.files);
   const isRemoved = request.update && !isInterrupted;
   if (isRemoved) for (const path of obsolete) io.files.remove(path);
-  const report = (format: Format, to: Paint) =>
+  const report = (format: Format, to: Colours) =>
     format === 'json'
       ? formatJsonFile(jsonRegression(done, planned, shared, obsolete))
       : regressionSummary(done, planned, shared, to) + obsoleteText(obsolete, isRemoved);
   io.out.write(report(request.format, paint));
-  const lines = () => done.map((one) => regressionLines(one, width, paintFor(false))).join('');
+  const lines = () => done.map((one) => regressionLines(one, width, createColours(false))).join('');
   await writeOutputs(
     request,
     {
-      report: (format) => (format === 'text' ? lines() : '') + report(format, paintFor(false)),
+      report: (format) => (format === 'text' ? lines() : '') + report(format, createColours(false)),
       traces: [],
       configurations: [],
       results: results.map(({ answer }) => answer.result),
       suites: () => [
         ...done.map((one) =>
-          isFault(one)
+          isCheckError(one)
             ? suiteOfFault(one)
             : suiteOfRegression(one, placesOf(specNamed(chosen, one.answer.result.spec), io.files)),
         ),
@@ -116,20 +121,20 @@ export async function runRegression(
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWith(done.filter(isFault), exitCode(results, shared));
+  return exitCodeWith(done.filter(isCheckError), exitCode(results, shared));
 }
 
 /** The result of a variant shows nothing if the spec itself, which was checked before, fails the same property. */
-function besideSpec(row: Row, done: readonly Row[]): Row {
-  if (isFault(row) || row.answer.violates === undefined) return row;
+function besideSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {
+  if (isCheckError(row) || row.answer.violates === undefined) return row;
   const { result, violates } = row.answer;
   const failsAnyway = done.some(
     (one) =>
-      !isFault(one) &&
+      !isCheckError(one) &&
       one.answer.result.spec === result.spec &&
       one.answer.result.variant === undefined &&
       one.answer.result.properties.some(
-        (property) => property.name === violates && failed(property),
+        (property) => property.name === violates && isFailed(property),
       ),
   );
   return failsAnyway ? { ...row, answer: { ...row.answer, failsAnyway } } : row;
@@ -142,7 +147,7 @@ function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecRes
   const answers = variants.map(({ answer }) => answer);
   const isComplete = [whole.answer, ...answers].every(isAsDeclared);
   const picture = whole.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
-  return isComplete ? [resultsOf(spec, picture, whole.answer, answers)] : [];
+  return isComplete ? [collectSpecResults(spec, picture, whole.answer, answers)] : [];
 }
 
 /** The spec itself, followed by each of its variants. */
@@ -156,7 +161,7 @@ const regress = (
   request: RegressionRequest,
   tools: Tools,
   signal: AbortSignal,
-): Promise<Row> =>
+): Promise<RegressionRow> =>
   checked(spec, selection, request, tools, signal).catch((error: unknown) =>
     faultOf(error, spec, selection.variant),
   );
@@ -169,7 +174,7 @@ async function checked(
   signal: AbortSignal,
 ): Promise<Regression> {
   const { variant } = selection;
-  const prefix = `${subjectOf(selection)}  `;
+  const prefix = `${checkName(selection)}  `;
   // `check NAME` must find the violation of a variant, and it skips the scope `deep`.
   const configurations = configuredScopes(spec, selection, variant === undefined);
   const search = (scopes: readonly Configuration[]) =>
@@ -220,7 +225,7 @@ async function scopeOfTrace(configurations: readonly Configuration[], files: Fil
 }
 
 function exitCode(done: readonly Regression[], shared: readonly ComparedFile[]): ExitCode {
-  const states = done.map(stateOf);
+  const states = done.map(rowStatus);
   if (states.includes('failed') || !shared.every(isCurrent)) return EXIT.violated;
   return states.includes('undecided') ? EXIT.inconclusive : EXIT.ok;
 }

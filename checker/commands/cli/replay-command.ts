@@ -5,7 +5,7 @@ import { suggestion } from '../../language/suggestions.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
-import { paintFor } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/paint.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { executorOf } from '../../search/executor.ts';
@@ -41,7 +41,7 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
     trace === undefined
       ? `${spec.name}: the schedule of ${file}`
       : traceToText(trace, { isWhole: true });
-  io.out.write(replayReport(text, replayed, paintFor(io.out.isTerminal)));
+  io.out.write(replayReport(text, replayed, createColours(io.out.isTerminal)));
   return replayed.verdict === 'confirmed' ? EXIT.ok : EXIT.violated;
 }
 

@@ -7,7 +7,7 @@ import {
   type Variant,
   type VariantSearch,
 } from '../../language/spec/variant.ts';
-import { type CheckReport, failed, failureToShow } from '../../output/report/outcome.ts';
+import { type CheckReport, failureToShow, isFailed } from '../../output/report/outcome.ts';
 import type { checkConfiguration } from '../../search/check.ts';
 import { checkScopes, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
@@ -235,7 +235,7 @@ export async function failsAnyway(
     signal,
     `${spec.name}, original model  `,
   );
-  return result.properties.some((one) => one.name === found.name && failed(one));
+  return result.properties.some((one) => one.name === found.name && isFailed(one));
 }
 
 const replaysIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>

@@ -2,9 +2,9 @@ import { ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
-import { isFault } from '../../output/report/check-error.ts';
-import { paintFor } from '../../output/report/paint.ts';
-import { subjectOf } from '../../output/report/regression.ts';
+import { isCheckError } from '../../output/report/check-error.ts';
+import { createColours } from '../../output/report/paint.ts';
+import { checkName } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';
 import { EXIT, type ExitCode, exitCodeOf, exitCodeWith, faultOf } from './exit-code.ts';
 import { type Loaded, specsFor } from './load-specs.ts';
@@ -62,12 +62,12 @@ export async function runSweep(
   io.out.write(
     request.format === 'json'
       ? formatJsonFile(jsonSweep(subject, rows))
-      : sweepTable(subjectOf(subject), rows, paintFor(io.out.isTerminal)),
+      : sweepTable(checkName(subject), rows, createColours(io.out.isTerminal)),
   );
   if (isInterrupted) return EXIT.interrupted;
   const answers = rows.map(({ answer }) => answer);
-  const codes = answers.flatMap((one) => (isFault(one) ? [] : exitCodeOf(one)));
-  const faults = answers.filter(isFault);
+  const codes = answers.flatMap((one) => (isCheckError(one) ? [] : exitCodeOf(one)));
+  const faults = answers.filter(isCheckError);
   return exitCodeWith(faults, codes.find((code) => code !== EXIT.ok) ?? EXIT.ok);
 }
 

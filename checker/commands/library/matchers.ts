@@ -9,7 +9,7 @@ import { a, aBoolean, isObject, validateArguments } from '../../language/validat
 import { traceToText } from '../../output/render/trace-text.ts';
 import { diagnosticText } from '../../output/report/diagnostics.ts';
 import { counted } from '../../output/report/figures.ts';
-import { folded } from '../../output/report/layout.ts';
+import { wrapLines } from '../../output/report/layout.ts';
 import {
   completedText,
   declaredLimitText,
@@ -17,7 +17,7 @@ import {
   MISSED_BY_ENGINE,
   unitOf,
 } from '../../output/report/outcome.ts';
-import { paintFor } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/paint.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
@@ -82,7 +82,7 @@ export const matchers = {
     const trace = differenceTrace(compared);
     return {
       pass: isRun(compared),
-      message: () => logReport(compared, paintFor(false), trace && traceToText(trace)),
+      message: () => logReport(compared, createColours(false), trace && traceToText(trace)),
     };
   },
   toBeLinearizable<C extends Call, Answer, State>(
@@ -188,7 +188,7 @@ function textOf(checked: Checked): string {
 
 /** A step on a real server may change many wide rows. They have an indented line of their own, whereas a statement is best read unbroken. */
 const withFoldedChanges = (trace: string): string =>
-  trace.replace(/^ {6}.*$/gm, (line) => folded(line).join('\n'));
+  trace.replace(/^ {6}.*$/gm, (line) => wrapLines(line).join('\n'));
 
 /** The options that run only the schedule of a trace, if it has one. */
 function replayHint({ schedule, variant, parameters }: Trace): string {

@@ -4,7 +4,7 @@ import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import type { Read } from '../render/formats/places.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
-import { remarks, verdictOf, WORDS, withWarnings } from '../report/verdict.ts';
+import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
 import { type Bundle, pageOf, textPage } from './html.ts';
 import { sourcesOf } from './sources.ts';
 import { beginningOf, type Walk } from './walk.ts';
@@ -44,9 +44,9 @@ export async function reportPage(
     sources: await betweenEvents(() => sourcesOf(specs, read)),
     report: {
       headline: [
-        WORDS[verdictOf(answer)],
-        ...withWarnings(answer),
-        ...remarks(answer),
+        VERDICT_LABELS[verdictOf(answer)],
+        ...warningCountText(answer),
+        ...headlineRemarks(answer),
         ...left,
       ].join(', '),
       text,

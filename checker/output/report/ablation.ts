@@ -8,10 +8,10 @@ import type { Widened } from '../../search/widening/widen.ts';
 import { scopeLine } from './beyond.ts';
 import { count, counted } from './figures.ts';
 import { hanging, table } from './layout.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 
 /** The result of checking a mutant, in which one rule or durable field is replaced. */
-export type Effect =
+export type MutationResult =
   | {
       readonly kind: 'breaks';
       /** A violated property, or a witness that is unreachable. */
@@ -30,9 +30,9 @@ export type Effect =
   | { readonly kind: 'not run' };
 
 /** One mutation and its result. */
-export interface AblationRow {
+export interface MutationRow {
   readonly ablation: Mutant;
-  readonly effect: Effect;
+  readonly effect: MutationResult;
   /** The spec's explanation of why this mutant survives. */
   readonly reason: string | undefined;
 }
@@ -41,29 +41,33 @@ export interface AblationRow {
  * Whether the mutant survives without an explanation. A mutation that is confined to one caller, and changes no result there, does not
  * count.
  */
-export const isUnexplained = ({ ablation, effect, reason }: AblationRow): boolean =>
+export const isUnexplained = ({ ablation, effect, reason }: MutationRow): boolean =>
   reason === undefined &&
   (['nothing breaks', 'too large'].includes(effect.kind) ||
     (effect.kind === 'same answers' && ablation.within === undefined));
 
 /** Whether a longer search might still kill the mutant, and the spec does not expect it to survive. */
-export const isCutShort = ({ effect, reason }: AblationRow): boolean =>
+export const isUndecided = ({ effect, reason }: MutationRow): boolean =>
   effect.kind === 'not run' || (effect.kind === 'cut short' && reason === undefined);
 
 /** The heading of a spec's table. */
-export const ablationHeading = (spec: string, ablations: readonly Mutant[], paint: Paint): string =>
-  `\n${paint.bold(escapeInvisible(spec))}  ${counted(ablations.length, 'mutation')} of rules and durable fields\n`;
+export const mutationHeading = (
+  spec: string,
+  mutations: readonly Mutant[],
+  paint: Colours,
+): string =>
+  `\n${paint.bold(escapeInvisible(spec))}  ${counted(mutations.length, 'mutation')} of rules and durable fields\n`;
 
-const subjectOf = ({ subject, within }: Mutant): string =>
+const mutationName = ({ subject, within }: Mutant): string =>
   within === undefined ? subject : `  only in ${within}`;
 
 /** The results of mutants that were not searched. */
-const UNTESTED: readonly Effect['kind'][] = ['refused', 'same answers'];
+const UNTESTED: readonly MutationResult['kind'][] = ['refused', 'same answers'];
 
 /** One line of the table. @param all all mutations of the table, which determine the column widths */
-export function ablationLine(row: AblationRow, all: readonly Mutant[], paint: Paint): string {
+export function mutationLine(row: MutationRow, all: readonly Mutant[], paint: Colours): string {
   const { ablation, effect, reason } = row;
-  const starts = table(all.map((one) => [subjectOf(one), one.by]));
+  const starts = table(all.map((mutation) => [mutationName(mutation), mutation.by]));
   const text =
     reason === undefined || effect.kind === 'breaks'
       ? effectText(effect)
@@ -72,18 +76,18 @@ export function ablationLine(row: AblationRow, all: readonly Mutant[], paint: Pa
   return [`${markOf(row, paint)}${first.slice(1)}`, ...others, ''].join('\n');
 }
 
-function markOf(row: AblationRow, paint: Paint): string {
+function markOf(row: MutationRow, paint: Colours): string {
   if (isUnexplained(row)) return paint.red('✗');
-  if (isCutShort(row)) return paint.yellow('?');
+  if (isUndecided(row)) return paint.yellow('?');
   return UNTESTED.includes(row.effect.kind) ? '-' : paint.green('✓');
 }
 
-function effectText(effect: Effect): string {
+function effectText(effect: MutationResult): string {
   switch (effect.kind) {
     case 'breaks':
       return effect.property.status === 'unreachable'
         ? `"${effect.property.name}" is unreachable`
-        : `${brokenText(effect.property)}${effect.scope === undefined ? '' : `, ${effect.scope}`}`;
+        : `${violationText(effect.property)}${effect.scope === undefined ? '' : `, ${effect.scope}`}`;
     case 'too large':
       return `nothing breaks in ${count(effect.states)} states (search incomplete)`;
     case 'cut short':
@@ -98,10 +102,10 @@ function effectText(effect: Effect): string {
   }
 }
 
-const brokenText = ({ name, path }: PropertyResult): string =>
+const violationText = ({ name, path }: PropertyResult): string =>
   `"${name}", ${counted(path?.steps.length ?? 0, 'step')}`;
 
-function unbrokenText({ searched }: Widened['situation']): string {
+function survivorText({ searched }: Widened['situation']): string {
   const searches = searched.filter(({ end }) => end !== 'refused');
   const complete = searches.filter(({ end }) => end === 'complete').length;
   return searches.length === 0
@@ -110,22 +114,22 @@ function unbrokenText({ searched }: Widened['situation']): string {
 }
 
 /** The heading above the lines of `largerScopeLine`. */
-export const largerHeading = (paint: Paint): string =>
+export const largerScopeHeading = (paint: Colours): string =>
   `\n${paint.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
 
 /** The result of searching a surviving mutant with larger settings. */
-export function largerLine(
+export function largerScopeLine(
   spec: Spec,
   { subject, within, by }: Mutant,
   { situation, violated, failsAnyway }: Widened,
-  paint: Paint,
+  paint: Colours,
 ): string {
   const property = violated?.properties.find(({ status }) => status === 'violated');
   const isFound = property !== undefined && !failsAnyway;
-  const place = within === undefined ? '' : `, only in ${within}`;
-  const text = property === undefined ? unbrokenText(situation) : brokenText(property);
+  const caller = within === undefined ? '' : `, only in ${within}`;
+  const text = property === undefined ? survivorText(situation) : violationText(property);
   const advice = failsAnyway ? 'the original model also fails in the scope' : 'add the scope';
-  const start = `${spec.name}  ${subject}${place}  ${by}  `;
+  const start = `${spec.name}  ${subject}${caller}  ${by}  `;
   const [first = '', ...others] = hanging(`  ${start}`, text);
   return [
     `${isFound ? paint.green('✓') : paint.red('✗')}${first.slice(1)}`,
@@ -136,8 +140,10 @@ export function largerLine(
 }
 
 /** The summary: how many mutations break a property, and what to do about the others. */
-export function ablationSummary(rows: readonly AblationRow[], paint: Paint): string {
-  const [unexplained, undecided] = [isUnexplained, isCutShort].map((is) => rows.filter(is).length);
+export function mutationSummary(rows: readonly MutationRow[], paint: Colours): string {
+  const [unexplained, undecided] = [isUnexplained, isUndecided].map(
+    (predicate) => rows.filter(predicate).length,
+  );
   const breaking = rows.filter(({ effect }) => effect.kind === 'breaks').length;
   const line = [
     `${count(breaking)} of ${counted(rows.length, 'mutation')} break a property`,

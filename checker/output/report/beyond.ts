@@ -13,33 +13,33 @@ import { checkCommand } from './check-command.ts';
 import { count, counted, duration, rounded } from './figures.ts';
 import { clip, hanging, table, WIDTH } from './layout.ts';
 import type { CheckReport } from './outcome.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 
 /** The maximum width of a scope's name in a table. */
-const WIDEST_NAME = 36;
+const MAX_NAME_WIDTH = 36;
 
 /** The maximum number of lines that list the configurations of guided search. */
 const MAX_TARGETS = 4;
 
 /** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
-export function beyondReport(spec: Spec, widened: Widened, paint: Paint): string {
+export function wideningReport(spec: Spec, widened: Widened, paint: Colours): string {
   const { scopes, situation, faults, isOutdated, violated } = widened;
   const isWithinScopes = scopes.unfinished.length > 0;
   if (!isWithinScopes && situation.raisable.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const heading = [
     ...(isWithinScopes ? hanging('', scopesText(widened)) : [largerTitle(widened)]).map(paint.bold),
-    ...(isOutdated ? [FROM_SCRATCH] : []),
+    ...(isOutdated ? [OUTDATED_NOTE] : []),
   ];
   const guided = widened.guided.length === 0 ? [] : [paint.bold(guidedTitle(widened))];
   if (violated !== undefined) return [...heading, ...guided, ''].join('\n');
   return [
     ...heading,
-    ...(isWithinScopes ? [] : [...frontierTable(widened), ...next(spec, widened)]),
+    ...(isWithinScopes ? [] : [...frontierTable(widened), ...nextSearchLines(spec, widened)]),
     ...guided.flatMap((title) => ['', title, ...guidedTable(widened)]),
-    ...faults.flatMap((fault) => [
+    ...faults.flatMap((error) => [
       '',
-      ...hanging('  not checked  ', fault.replaceAll(/\s+/g, ' ')),
+      ...hanging('  not checked  ', error.replaceAll(/\s+/g, ' ')),
     ]),
     '',
     '',
@@ -47,11 +47,11 @@ export function beyondReport(spec: Spec, widened: Widened, paint: Paint): string
 }
 
 /** Sentences for the CI formats that say which configurations were searched exhaustively, and which only partly. */
-export function extentOf(widened: Widened): readonly string[] {
+export function wideningNotes(widened: Widened): readonly string[] {
   const { scopes, guided } = widened;
   return [
     scopes.unfinished.length > 0 ? scopesText(widened) : largerTitle(widened),
-    ...guided.map((one) => `Guided search of ${targetText(one)}: ${effortText(one)}`),
+    ...guided.map((target) => `Guided search of ${targetText(target)}: ${effortText(target)}`),
     ...(guided.some(({ isComplete }) => !isComplete) ? [PARTIAL] : []),
   ].map((text) => text.replace(/\.?$/, '.'));
 }
@@ -59,10 +59,10 @@ export function extentOf(widened: Widened): readonly string[] {
 function largerTitle(widened: Widened): string {
   const { situation, seconds, resumed, violated } = widened;
   const { searched } = situation;
-  const of = (end: Searched['end']) => searched.filter((one) => one.end === end).length;
-  const made = searched.length - of('refused') - resumed.searches;
-  const outcome = violated === undefined ? nothingFound(widened) : 'one violation';
-  return `Beyond the scopes: ${counted(made, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(of('complete'))} complete, ${outcome}`;
+  const countOf = (end: Searched['end']) => searched.filter((search) => search.end === end).length;
+  const searches = searched.length - countOf('refused') - resumed.searches;
+  const outcome = violated === undefined ? noViolationText(widened) : 'one violation';
+  return `Beyond the scopes: ${counted(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
 }
 
 /** A sentence on the scopes that the exhaustive search did not finish. */
@@ -76,13 +76,13 @@ function scopesText({ scopes: { complete, unfinished } }: Widened): string {
 
 function guidedTitle(widened: Widened): string {
   const { guided, resumed, violated } = widened;
-  const rounds = guided.reduce((sum, one) => sum + one.rounds, 0);
+  const rounds = guided.reduce((sum, target) => sum + target.rounds, 0);
   const before = Math.min(rounds, resumed.rounds);
   const outcome = violated?.strategy === 'guided' ? ', one violation' : '';
-  return `Guided search: ${counted(rounds - before, 'round')}${resumedText(before)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${nothingFound(widened)}`}`;
+  return `Guided search: ${counted(rounds - before, 'round')}${resumedText(before)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widened)}`}`;
 }
 
-const nothingFound = ({ scopes }: Widened): string =>
+const noViolationText = ({ scopes }: Widened): string =>
   scopes.isViolated ? 'not the declared violation' : 'no violation';
 
 const resumedText = (resumed: number): string =>
@@ -92,9 +92,9 @@ const frontierTable = ({ situation }: Widened): readonly string[] => [
   '',
   ...table([
     ['', ...situation.raisable.map(({ name }) => name)],
-    ...frontierOf(situation).map((reaches, at) => [
-      clip(situation.scopes[at]?.scope ?? OWN_SETTINGS, WIDEST_NAME),
-      ...reaches.map(cell),
+    ...frontierOf(situation).map((reaches, index) => [
+      clip(situation.scopes[index]?.scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
+      ...reaches.map(frontierCell),
     ]),
   ]).map((line) => `  ${line}`.trimEnd()),
   '',
@@ -109,7 +109,7 @@ function guidedTable({ guided }: Widened): readonly string[] {
   const shown = guided.length > MAX_TARGETS ? guided.slice(0, MAX_TARGETS - 1) : guided;
   const rest = guided.length - shown.length;
   return [
-    ...table(shown.map((one) => [effortText(one), targetText(one)])).map((line) =>
+    ...table(shown.map((target) => [effortText(target), targetText(target)])).map((line) =>
       clip(`  ${line}`.trimEnd(), WIDTH),
     ),
     ...(rest === 0 ? [] : [`  and ${count(rest)} more, which --format json lists`]),
@@ -122,7 +122,7 @@ const effortText = ({ isComplete, states }: Guided): string =>
 
 const targetText = ({ scope, set = {} }: Guided): string =>
   [
-    clip(scope ?? OWN_SETTINGS, WIDEST_NAME),
+    clip(scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
     ...Object.entries(set).map(([name, value]) => `${name}=${value}`),
   ].join(', ');
 
@@ -130,10 +130,10 @@ const OWN_SETTINGS = 'own settings';
 
 const PARTIAL = 'A partial search can find a violation, but cannot show that there is none.';
 
-const FROM_SCRATCH =
+const OUTDATED_NOTE =
   '  Started from scratch: the --keep file is from another version of the model or of Holds.';
 
-const cell = ({ own, to, with: others, isBegun, isAll }: Reach): string =>
+const frontierCell = ({ own, to, with: others, isBegun, isAll }: Reach): string =>
   [
     to === own ? `${own}` : `${own} → ${to}`,
     ...Object.entries(others).map(([name, value]) => `(${name}=${value})`),
@@ -142,7 +142,7 @@ const cell = ({ own, to, with: others, isBegun, isAll }: Reach): string =>
   ].join(' ');
 
 /** The command for the smallest exhaustive search that did not finish. */
-function next(spec: Spec, { situation, scopes }: Widened): readonly string[] {
+function nextSearchLines(spec: Spec, { situation, scopes }: Widened): readonly string[] {
   const search = unfinishedIn(situation);
   if (search === undefined) return [];
   return [
@@ -163,11 +163,11 @@ function fromNearestScope(
     set: { ...set, ...changedFrom(own, parameters) },
   }));
   const sizeOf = ({ set }: { readonly set: object }) => Object.keys(set).length;
-  return all.toSorted((one, other) => sizeOf(one) - sizeOf(other))[0] ?? { set: parameters };
+  return all.toSorted((a, b) => sizeOf(a) - sizeOf(b))[0] ?? { set: parameters };
 }
 
 /** The command that reproduces a violation. */
-export function commandOf(spec: Spec, { result, seed }: CheckReport): string {
+export function reproduceCommand(spec: Spec, { result, seed }: CheckReport): string {
   const { variant, strategy, parameters } = result;
   const declared = spec.variants[variant ?? '']?.search;
   const search = [
@@ -184,11 +184,11 @@ export function commandOf(spec: Spec, { result, seed }: CheckReport): string {
 }
 
 /** Advice on reproducing a violation: a new scope if an ordinary check would then catch it, and otherwise a command. */
-export function afterViolation(spec: Spec, answer: CheckReport): string {
-  const { strategy, variant, parameters } = answer.result;
+export function reproduceAdvice(spec: Spec, report: CheckReport): string {
+  const { strategy, variant, parameters } = report.result;
   const [advice, line] =
     strategy === 'guided' || variant !== undefined
-      ? ['To find this violation again:', commandOf(spec, answer)]
+      ? ['To find this violation again:', reproduceCommand(spec, report)]
       : [
           'To catch this bug in future, add these settings, the smallest that show it, as a scope:',
           scopeLine(spec, parameters),
@@ -202,21 +202,21 @@ export function scopeLine(spec: Spec, parameters: ParameterValues): string {
     ([name, value]) => value !== spec.parameters[name]?.default,
   );
   const name = changed.map(([name, value]) => `${name} ${value}`).join(', ');
-  const line = `${JSON.stringify(name).replaceAll('"', "'")}: { ${changed.map(setting).join(', ')} },`;
+  const line = `${JSON.stringify(name).replaceAll('"', "'")}: { ${changed.map(formatSetting).join(', ')} },`;
   const isFirst = Object.keys(spec.scopes).length === 0;
   return isFirst ? `scopes: { 'own settings': {}, ${line.slice(0, -1)} },` : line;
 }
 
-const setting = ([name, value]: readonly [string, ParameterValue]): string =>
+const formatSetting = ([name, value]: readonly [string, ParameterValue]): string =>
   `${/^[\w$]+$/.test(name) ? name : `'${name}'`}: ${typeof value === 'string' ? `'${value}'` : value}`;
 
 /** The report for `--format json`. */
-export const jsonBeyond = ({ scopes, situation, guided, faults, seconds }: Widened): object => ({
+export const jsonWidening = ({ scopes, situation, guided, faults, seconds }: Widened): object => ({
   searches: situation.searched.length,
   complete: situation.searched.filter(({ end }) => end === 'complete').length,
   seconds: rounded(seconds, 1000),
-  scopes: frontierOf(situation).map((settings, at) => ({
-    name: situation.scopes[at]?.scope ?? null,
+  scopes: frontierOf(situation).map((settings, index) => ({
+    name: situation.scopes[index]?.scope ?? null,
     settings,
   })),
   next: unfinishedIn(situation) ?? null,

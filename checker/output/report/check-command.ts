@@ -5,20 +5,20 @@ import type { Spec } from '../../language/spec/spec.ts';
 export function checkCommand(
   { name, file = 'specs/' }: Pick<Spec, 'name' | 'file'>,
   { variant, scope, set = {} }: Partial<Selection>,
-  more: readonly string[] = [],
+  extraOptions: readonly string[] = [],
 ): string {
   const options = [
     ...(variant === undefined ? [] : ['--variant', variant]),
     ...(scope === undefined ? [] : ['--scope', scope]),
     ...Object.entries(set).flatMap(([setting, value]) => ['--set', `${setting}=${value}`]),
-    ...more,
+    ...extraOptions,
   ];
   return [
-    ...['npm run check', quoted(file.startsWith('specs/') ? name : file)],
-    ...(options.length === 0 ? [] : ['--', ...options.map(quoted)]),
+    ...['npm run check', shellQuote(file.startsWith('specs/') ? name : file)],
+    ...(options.length === 0 ? [] : ['--', ...options.map(shellQuote)]),
   ].join(' ');
 }
 
 /** Quotes a shell argument if it has special characters. */
-const quoted = (word: string): string =>
-  /^[\w./:=@-]+$/.test(word) ? word : `"${word.replaceAll(/[$`"\\]/g, '\\$&')}"`;
+const shellQuote = (arg: string): string =>
+  /^[\w./:=@-]+$/.test(arg) ? arg : `"${arg.replaceAll(/[$`"\\]/g, '\\$&')}"`;

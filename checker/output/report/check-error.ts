@@ -1,8 +1,8 @@
 /** Represents and formats a check that ended with an error instead of a verdict, so that a batch can report it beside the other results. */
 
 import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/escape.ts';
-import { folded } from './layout.ts';
-import type { Paint } from './paint.ts';
+import { wrapLines } from './layout.ts';
+import type { Colours } from './paint.ts';
 
 /** A spec, a variant or a module that could not be checked. */
 export interface CheckError {
@@ -17,25 +17,25 @@ export interface CheckError {
   readonly message: string;
 }
 
-export const isFault = (result: object): result is CheckError => 'message' in result;
+export const isCheckError = (result: object): result is CheckError => 'message' in result;
 
 /** The message for standard error. It is wrapped only in a terminal, so that a log has it on one line. */
 export const errorText = ({ message }: CheckError, isTerminal: boolean): string =>
-  `${isTerminal ? folded(escapeInvisibleInLines(message)).join('\n') : escapeInvisibleInLines(message)}\n`;
+  `${isTerminal ? wrapLines(escapeInvisibleInLines(message)).join('\n') : escapeInvisibleInLines(message)}\n`;
 
 /** The lines of the message, indented. */
-export const faultLines = ({ message }: CheckError): readonly string[] =>
-  folded(escapeInvisibleInLines(message)).map((line) => `    ${line}`);
+export const errorLines = ({ message }: CheckError): readonly string[] =>
+  wrapLines(escapeInvisibleInLines(message)).map((line) => `    ${line}`);
 
 /** The text that a report shows instead of a result. */
-export const faultReport = (fault: CheckError, paint: Paint): string => {
-  const name = fault.variant === undefined ? fault.spec : `${fault.spec}, variant ${fault.variant}`;
+export const errorReport = (error: CheckError, paint: Colours): string => {
+  const name = error.variant === undefined ? error.spec : `${error.spec}, variant ${error.variant}`;
   const heading = `  ${paint.bold(paint.red('NOT CHECKED'))}  ${paint.bold(escapeInvisible(name))}`;
-  return ['', heading, '', ...faultLines(fault), '', ''].join('\n');
+  return ['', heading, '', ...errorLines(error), '', ''].join('\n');
 };
 
 /** The object that `--format json` prints instead of a result. It has the fields that consumers expect of every result. */
-export const jsonFault = ({ spec, variant, message }: CheckError): object => ({
+export const jsonError = ({ spec, variant, message }: CheckError): object => ({
   spec,
   variant: variant ?? null,
   outcome: 'inconclusive',

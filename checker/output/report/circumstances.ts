@@ -9,68 +9,68 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
 import { count, counted, duration } from './figures.ts';
-import { WIDTH, wrapped } from './layout.ts';
-import { type CheckReport, continuationOf, faultsOf, sizeOf } from './outcome.ts';
+import { WIDTH, wrapItems } from './layout.ts';
+import { type CheckReport, continuationOf, faultSettings, sizeText } from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 
 /** Lists the parameters, bounds, faults and network, summarised over all scopes, and then the strategy and size of the search. */
-export function circumstances(answer: CheckReport, areScopesListed: boolean): readonly string[] {
-  const { result, kind, choices, hasFaults = kind === 'protocol' } = answer;
+export function searchSummary(report: CheckReport, areScopesListed: boolean): readonly string[] {
+  const { result, kind, choices, hasFaults = kind === 'protocol' } = report;
   const all = searchesOf(result);
   const searches = ordinaryAmong(all);
   const valuesOf = (name: string) => [
     ...new Set(searches.flatMap(({ parameters }) => parameters[name] ?? [])),
   ];
-  const limits = searches.flatMap((one) => one.limits);
+  const limits = searches.flatMap((search) => search.limits);
   const listedElsewhere = new Set([
     ...limits.map(({ name }) => name),
-    ...(hasFaults ? faultsOf(result) : []),
+    ...(hasFaults ? faultSettings(result) : []),
     ...(kind === 'protocol' ? ['network'] : []),
   ]);
   const parameters = Object.keys(result.parameters)
     .filter((name) => !listedElsewhere.has(name))
-    .map((name) => `${name} = ${alternatives(valuesOf(name))}`);
+    .map((name) => `${name} = ${formatValues(valuesOf(name))}`);
   // A bound that the model declares itself does not qualify the result unless it pruned something.
   const mayPrune = result.reexecution !== undefined && !result.complete;
-  const binding = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
-  const bounds = [...new Set(binding.map(({ name }) => name))].map((name) => {
-    const values = limits.flatMap((one) => (one.name === name ? one.limit : []));
-    return `${name} ≤ ${alternatives([...new Set(values)])}`;
+  const relevant = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
+  const bounds = [...new Set(relevant.map(({ name }) => name))].map((name) => {
+    const values = limits.flatMap((search) => (search.name === name ? search.limit : []));
+    return `${name} ≤ ${formatValues([...new Set(values)])}`;
   });
   return [
-    ...(result.scope === undefined ? [] : listed('scope', [result.scope])),
+    ...(result.scope === undefined ? [] : listLines('scope', [result.scope])),
     ...(searches.length > 1
-      ? listed('scopes', [
+      ? listLines('scopes', [
           `${searches.length}, ${COMBINATIONS}${areScopesListed ? '' : ' (--details lists them)'}`,
         ])
       : []),
-    ...(parameters.length > 0 ? listed('parameters', parameters, '; ') : []),
-    ...listed('bounds', bounds, '; '),
+    ...(parameters.length > 0 ? listLines('parameters', parameters, '; ') : []),
+    ...listLines('bounds', bounds, '; '),
     ...(hasFaults
-      ? listed('faults', faultBudgets(valuesOf, result.reexecution !== undefined))
+      ? listLines('faults', faultBudgets(valuesOf, result.reexecution !== undefined))
       : []),
     ...(kind === 'protocol'
-      ? listed('network', [
-          alternatives(valuesOf('network')),
-          ...(choices && !result.isCovering ? chosen(choices) : []),
+      ? listLines('network', [
+          formatValues(valuesOf('network')),
+          ...(choices && !result.isCovering ? nonDefaultChoices(choices) : []),
         ])
       : []),
     ...(result.prefix === undefined
       ? []
-      : listed('from', [`the end of a trace of ${counted(result.prefix, 'step')}`])),
-    ...listed('search', searchText(answer)),
-    ...listed('explored', found(result)),
+      : listLines('from', [`the end of a trace of ${counted(result.prefix, 'step')}`])),
+    ...listLines('search', searchText(report)),
+    ...listLines('explored', sizeTexts(result)),
     ...all
-      .filter((one) => !searches.includes(one))
-      .flatMap((one) => listed('also', coveringScope(one), '; ')),
+      .filter((search) => !searches.includes(search))
+      .flatMap((search) => listLines('also', coveringSettings(search), '; ')),
     ...auditLines(result),
   ];
 }
 
 /** The settings of a scope with `network: 'any'`. It is listed separately, because its figures cannot be added to those of other scopes. */
-function coveringScope(result: CheckResult): readonly string[] {
+function coveringSettings(result: CheckResult): readonly string[] {
   const { parameters, limits } = result;
-  const listedElsewhere = [...limits.map(({ name }) => name), ...faultsOf(result), 'network'];
+  const listedElsewhere = [...limits.map(({ name }) => name), ...faultSettings(result), 'network'];
   return [
     'network = any',
     ...Object.entries(parameters).flatMap(([name, value]) =>
@@ -85,7 +85,7 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
   const subject = properties.some(({ kind }) => isLiveness(kind)) ? 'safety, not liveness, ' : '';
   const extent = audit.isWhole ? 'confirmed in full' : 'spot-checked';
   const size = counted(audit.states, 'state');
-  return listed('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
+  return listLines('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
 }
 
 function searchText({ result, seed }: CheckReport): readonly string[] {
@@ -103,19 +103,18 @@ function searchText({ result, seed }: CheckReport): readonly string[] {
 const COMBINATIONS = 'each with its own combination of the values below';
 
 /** The values that a setting has in different scopes: `3`, `1, 3 or 4`, `1–4`, `fifo or unordered`. */
-function alternatives(values: readonly ParameterValue[]): string {
-  const sorted = values
-    .map(String)
-    .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
-  const isRange = sorted.length > 2 && sorted.every((one, at) => +one === Number(sorted[0]) + at);
+function formatValues(values: readonly ParameterValue[]): string {
+  const sorted = values.map(String).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const isRange =
+    sorted.length > 2 && sorted.every((value, index) => +value === Number(sorted[0]) + index);
   return isRange ? `${sorted[0]}–${sorted.at(-1)}` : joinNames(sorted, 'disjunction', Infinity);
 }
 
 /** The spec's environment options that differ from the defaults. */
-function chosen(choices: EnvironmentChoices): readonly string[] {
-  const usual = new Map<string, unknown>(Object.entries(environmentChoices({})));
+function nonDefaultChoices(choices: EnvironmentChoices): readonly string[] {
+  const defaults = new Map<string, unknown>(Object.entries(environmentChoices({})));
   return Object.entries(choices).flatMap(([name, choice]) =>
-    String(choice) === String(usual.get(name))
+    String(choice) === String(defaults.get(name))
       ? []
       : [`${name}: ${[choice].flat().join(' and ') || 'none'}`],
   );
@@ -125,7 +124,7 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
   if (symmetry !== false) {
     const groups = [
       symmetry.group,
-      ...scopes.map((one) => (one.symmetry ? one.symmetry.group : 1)),
+      ...scopes.map((scope) => (scope.symmetry ? scope.symmetry.group : 1)),
     ];
     const size = `${new Set(groups).size > 1 ? 'up to ' : ''}${count(Math.max(...groups))}`;
     return `symmetry ${symmetry.isProven ? 'reduced' : 'tested, not proven'} (${size} permutations)`;
@@ -136,11 +135,12 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
 }
 
 /** The numbers of states and transitions; with symmetry also the number of states that the orbits contain. */
-function found(result: CheckResult): readonly string[] {
+function sizeTexts(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
-  if (result.reexecution) return [sizeOf(result), counted(transitions, 'step'), duration(seconds)];
+  if (result.reexecution)
+    return [sizeText(result), counted(transitions, 'step'), duration(seconds)];
   if (result.isCovering)
-    return [`${sizeOf(result)} (each stands for many states)`, duration(seconds)];
+    return [`${sizeText(result)} (each stands for many states)`, duration(seconds)];
   // Rounds, and the episodes within them, do not know which states the others have visited.
   const isSum =
     result.rounds !== undefined && !result.complete && !continuationOf(result)?.exhausted;
@@ -158,9 +158,9 @@ function found(result: CheckResult): readonly string[] {
 }
 
 /** A heading and a list, with line breaks only between items. */
-function listed(heading: string, items: readonly string[], separator = ', '): readonly string[] {
+function listLines(heading: string, items: readonly string[], separator = ', '): readonly string[] {
   const start = `  ${heading.padEnd(12)}`;
-  return wrapped(items.length > 0 ? items : ['none'], WIDTH - start.length, separator).map(
+  return wrapItems(items.length > 0 ? items : ['none'], WIDTH - start.length, separator).map(
     (line, index) => `${index === 0 ? start : ' '.repeat(start.length)}${line}`,
   );
 }

@@ -4,27 +4,27 @@ import { uniqueForms } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { count, counted, perSecond } from './figures.ts';
-import { clip, hanging, table, WIDTH, widest, wrap, wrapped } from './layout.ts';
+import { clip, hanging, maxLength, table, WIDTH, wrap, wrapItems } from './layout.ts';
 import { type CheckReport, titleOf, unitOf } from './outcome.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
-export function checklist(answer: CheckReport, paint: Paint): readonly string[] {
-  const { properties: all, complete } = answer.result;
+export function checklistLines(report: CheckReport, paint: Colours): readonly string[] {
+  const { properties: all, complete } = report.result;
   if (!complete && !all.some(({ status }) => status === 'holds')) return [];
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const reached = witnesses.filter(({ status }) => status === 'reached').length;
-  const branches = coverageSummary(answer.result);
+  const branches = coverageSummary(report.result);
   const line = ([mark, colour]: Mark, text: string) =>
-    hanging('    ', text).map((part, at) =>
-      at === 0 ? `  ${colour(mark)}${part.slice(3)}` : part,
+    hanging('    ', text).map((part, index) =>
+      index === 0 ? `  ${colour(mark)}${part.slice(3)}` : part,
     );
   return [
     ...all
-      .filter((one) => !witnesses.includes(one))
-      .flatMap((one) => {
-        const status = statusOf(one) === 'holds' ? '' : ` (${statusOf(one)})`;
-        return line(markOf(one, paint), `${titleOf(one, answer)}${status}`);
+      .filter((property) => !witnesses.includes(property))
+      .flatMap((property) => {
+        const status = statusText(property) === 'holds' ? '' : ` (${statusText(property)})`;
+        return line(markOf(property, paint), `${titleOf(property, report)}${status}`);
       }),
     ...(witnesses.length === 0
       ? []
@@ -39,28 +39,28 @@ export function checklist(answer: CheckReport, paint: Paint): readonly string[] 
 }
 
 /** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */
-export function properties(answer: CheckReport, paint: Paint): readonly string[] {
-  const { result } = answer;
-  const wide = widest(result.properties.map(statusOf));
+export function propertyLines(report: CheckReport, paint: Colours): readonly string[] {
+  const { result } = report;
+  const statusWidth = maxLength(result.properties.map(statusText));
   return result.properties.flatMap((property) => {
     const { scope, status, by } = property;
     const [mark, colour] = markOf(property, paint);
-    const where = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
-    const who = by === undefined ? [] : [`(by ${by})`];
-    const [first, ...others] = wrapped(
-      [titleOf(property, answer), ...who, ...where],
-      WIDTH - wide - 6,
+    const scopeNote = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
+    const processNote = by === undefined ? [] : [`(by ${by})`];
+    const [first, ...others] = wrapItems(
+      [titleOf(property, report), ...processNote, ...scopeNote],
+      WIDTH - statusWidth - 6,
     );
     return [
-      `  ${colour(`${mark} ${statusOf(property).padEnd(wide)}`)}  ${first}`,
-      ...others.map((line) => `${' '.repeat(wide + 6)}${line}`),
+      `  ${colour(`${mark} ${statusText(property).padEnd(statusWidth)}`)}  ${first}`,
+      ...others.map((line) => `${' '.repeat(statusWidth + 6)}${line}`),
     ];
   });
 }
 
-type Mark = readonly [symbol: string, colour: Paint['green']];
+type Mark = readonly [symbol: string, colour: Colours['green']];
 
-function markOf({ status, untested }: PropertyResult, paint: Paint): Mark {
+function markOf({ status, untested }: PropertyResult, paint: Colours): Mark {
   if (untested !== undefined) return ['!', paint.yellow];
   switch (status) {
     case 'holds':
@@ -74,8 +74,8 @@ function markOf({ status, untested }: PropertyResult, paint: Paint): Mark {
   }
 }
 
-function statusOf({ status, kind, path, reason, untested, isSkipped }: PropertyResult): string {
-  if (path?.loop !== undefined) return `violated: ${runOf(path.steps.length, path.loop)}`;
+function statusText({ status, kind, path, reason, untested, isSkipped }: PropertyResult): string {
+  if (path?.loop !== undefined) return `violated: ${lassoText(path.steps.length, path.loop)}`;
   const steps = path === undefined ? '' : counted(path.steps.length, 'step');
   switch (status) {
     case 'reached':
@@ -94,14 +94,14 @@ function statusOf({ status, kind, path, reason, untested, isSkipped }: PropertyR
 }
 
 /** Describes the length of an infinite execution: its prefix, and its cycle if it has one. */
-const runOf = (steps: number, loop: number): string =>
+const lassoText = (steps: number, loop: number): string =>
   loop === steps
     ? `stops after ${counted(steps, 'step')}`
     : `${counted(loop, 'step')}, then a cycle of ${count(steps - loop)}`;
 
 /** A line that says how many of the model's rules returned more than one value. */
-export function rules(result: CheckResult): readonly string[] {
-  const all = answersOfRules(result);
+export function ruleLines(result: CheckResult): readonly string[] {
+  const all = ruleResultCounts(result);
   const deciding = all.filter(({ answers }) => answers > 1);
   return all.length === 0 || !result.complete
     ? []
@@ -111,7 +111,7 @@ export function rules(result: CheckResult): readonly string[] {
 }
 
 /** The number of different values that each rule of the model returned. */
-export const answersOfRules = ({
+export const ruleResultCounts = ({
   rules = {},
 }: CheckResult): readonly { readonly name: string; readonly answers: number }[] =>
   Object.entries(rules).map(([name, callers]) => ({
@@ -120,11 +120,11 @@ export const answersOfRules = ({
   }));
 
 /** How often each action and fault was taken. */
-export function coverage(result: CheckResult): readonly string[] {
+export function transitionLines(result: CheckResult): readonly string[] {
   const taken = result.actions.filter(({ taken }) => taken > 0);
   const isDiscarded = taken.some(({ name }) => name === 'discard');
   return [
-    ...aligned(taken.map(({ name, taken }) => [name, taken] as const)),
+    ...alignColumns(taken.map(({ name, taken }) => [name, taken] as const)),
     ...(isDiscarded ? [DISCARD] : []),
   ];
 }
@@ -133,18 +133,18 @@ export function coverage(result: CheckResult): readonly string[] {
 const DISCARD = '  discard: a message is dropped because its receiver is down or Byzantine.';
 
 /** The number of transitions that each bound pruned. */
-export const cuts = ({ limits }: CheckResult): readonly string[] =>
-  aligned(limits.map(({ name, limit, cut }) => [`${name} ≤ ${limit}`, cut] as const));
+export const prunedLines = ({ limits }: CheckResult): readonly string[] =>
+  alignColumns(limits.map(({ name, limit, cut }) => [`${name} ≤ ${limit}`, cut] as const));
 
 /** Lays out names and numbers in up to three columns, ordered downward. */
-export function aligned(
+export function alignColumns(
   rows: readonly (readonly [name: string, figure: number | string])[],
 ): readonly string[] {
   const cells = table(
     rows.map(([name, figure]) => [name, typeof figure === 'string' ? figure : count(figure)]),
     [1],
   );
-  const columns = Math.max(1, Math.min(3, Math.floor((WIDTH + 2) / (widest(cells) + 6))));
+  const columns = Math.max(1, Math.min(3, Math.floor((WIDTH + 2) / (maxLength(cells) + 6))));
   const height = Math.ceil(cells.length / columns);
   return Array.from({ length: height }, (_, row) =>
     clip(`  ${cells.filter((_, index) => index % height === row).join('      ')}`, WIDTH),
@@ -152,26 +152,26 @@ export function aligned(
 }
 
 /** The speed and memory use of the search. */
-export function figures(result: CheckResult): readonly string[] {
+export function performanceLines(result: CheckResult): readonly string[] {
   const { states, transitions, seconds, modelRuns, hashBits } = result;
   if (result.reexecution || result.isCovering)
     return [`  ${count(perSecond(states, seconds))} ${unitOf(result)}s/s`];
   return [
-    `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${bytes(result.bytesPerState)} per state`,
-    ...(modelRuns === undefined ? [] : [runsText(modelRuns, transitions)]),
-    ...(hashBits === undefined ? [] : [hashedText(states, hashBits)]),
+    `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${formatBytes(result.bytesPerState)} per state`,
+    ...(modelRuns === undefined ? [] : [modelCallsText(modelRuns, transitions)]),
+    ...(hashBits === undefined ? [] : [collisionText(states, hashBits)]),
   ].flatMap((line) => wrap(line, WIDTH - 2).map((part) => `  ${part}`));
 }
 
 /** Two of n states have the same hash of b bits with a chance of less than n² / 2ᵇ⁺¹. */
-export const hashedText = (states: number, bits: number): string =>
+export const collisionText = (states: number, bits: number): string =>
   `States were compared by ${bits}-bit fingerprints; the chance of a collision is below 1 in 10^${Math.floor((bits + 1) * Math.log10(2) - 2 * Math.log10(states))}`;
 
-function runsText(modelRuns: number, transitions: number): string {
-  const each = modelRuns > 0 ? Math.floor(transitions / modelRuns) : 0;
-  const share = each > 1 ? `, one per ${counted(each, 'transition')}` : '';
+function modelCallsText(modelRuns: number, transitions: number): string {
+  const perCall = modelRuns > 0 ? Math.floor(transitions / modelRuns) : 0;
+  const share = perCall > 1 ? `, one per ${counted(perCall, 'transition')}` : '';
   return `${counted(modelRuns, 'call')} of model functions${share}`;
 }
 
-const bytes = (value: number): string =>
+const formatBytes = (value: number): string =>
   value < 1000 ? `${value.toFixed(1)} bytes` : counted(Math.round(value), 'byte');

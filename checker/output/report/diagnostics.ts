@@ -7,31 +7,31 @@ import { type Diagnostic, warningsOf } from '../../search/diagnostics/diagnostic
 import type { CheckResult } from '../../search/engine/result.ts';
 import { counted } from './figures.ts';
 import { hanging } from './layout.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 
 /** Without `--details`, a report shows at most this many warnings. */
-const MAX_SHOWN = 8;
+const MAX_WARNINGS = 8;
 
 /** The warnings and notes of a text report. Accepted findings appear only in a detailed one. */
 export function diagnosticLines(
   result: CheckResult,
-  paint: Paint,
+  paint: Colours,
   isDetailed: boolean,
 ): readonly string[] {
   const warnings = warningsOf(result);
-  const shown = isDetailed ? warnings : warnings.slice(0, MAX_SHOWN);
+  const shown = isDetailed ? warnings : warnings.slice(0, MAX_WARNINGS);
   const hidden = warnings.length - shown.length;
   const notes = (result.diagnostics ?? []).filter(
     ({ severity, accepted }) => severity === 'note' && (isDetailed || accepted === undefined),
   );
   return [
-    ...shown.flatMap((warning, at) => [
+    ...shown.flatMap((warning, index) => [
       // Not wrapped, so that the key can be copied.
       paint.bold(paint.yellow(`  ! ${escapeInvisible(headingOf(warning))}`)),
       // Consecutive warnings with the same explanation need it only once.
       ...hanging(
         '    ',
-        shown[at - 1]?.why === warning.why && shown[at - 1]?.remedy === warning.remedy
+        shown[index - 1]?.why === warning.why && shown[index - 1]?.remedy === warning.remedy
           ? warning.seen
           : warning.message,
       ),
@@ -61,7 +61,7 @@ export const diagnosticText = (diagnostic: Diagnostic): string =>
   `${headingOf(diagnostic)} ${diagnostic.accepted === undefined ? diagnostic.message : `${diagnostic.seen} Accepted: ${diagnostic.accepted}`}`;
 
 /** The codes that the field `notes` reported in earlier releases. Programs may expect it to be empty otherwise. */
-const IN_NOTES: readonly FindingCode[] = [
+const NOTE_CODES: readonly FindingCode[] = [
   'unused-step',
   'unsent-message',
   'unknown-field',
@@ -74,5 +74,5 @@ const IN_NOTES: readonly FindingCode[] = [
 /** The field `notes` of the JSON report and of `check()`. */
 export const notesOf = ({ diagnostics = [] }: CheckResult): readonly string[] =>
   diagnostics.flatMap(({ code, property, accepted, message }) =>
-    IN_NOTES.includes(code) && property === undefined && accepted === undefined ? message : [],
+    NOTE_CODES.includes(code) && property === undefined && accepted === undefined ? message : [],
   );

@@ -24,13 +24,13 @@ export function faultBudgets(
 ): readonly string[] {
   const unlimited = FAULTS.filter((fault) => valuesOf(fault).includes(UNLIMITED));
   const limited = FAULTS.flatMap((fault) => {
-    const most = Math.max(0, ...valuesOf(fault).map(Number));
-    return most === 0 || unlimited.includes(fault) ? [] : counted(most, ...FAULT_NOUNS[fault]);
+    const max = Math.max(0, ...valuesOf(fault).map(Number));
+    return max === 0 || unlimited.includes(fault) ? [] : counted(max, ...FAULT_NOUNS[fault]);
   });
   const delays = hasDelay ? Math.max(0, ...valuesOf('delay').map(Number)) : 0;
   if (delays > 0) limited.push(counted(delays, 'late response'));
   return [
-    ...limited.map((text, at) => (at === 0 ? `up to ${text}` : text)),
+    ...limited.map((text, index) => (index === 0 ? `up to ${text}` : text)),
     ...unlimited.map((fault) => `any number of ${FAULT_NOUNS[fault][1]}`),
   ];
 }

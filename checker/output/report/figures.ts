@@ -5,8 +5,8 @@ export const count = (value: number): string =>
   String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** A number and its noun: "1 state", "2 states". */
-export const counted = (value: number, one: string, many = `${one}s`): string =>
-  `${count(value)} ${value === 1 ? one : many}`;
+export const counted = (value: number, singular: string, plural = `${singular}s`): string =>
+  `${count(value)} ${value === 1 ? singular : plural}`;
 
 /** A duration: `0.42 s`, `12.3 s`, `5 min 7 s`, `2 h 3 min`. */
 export function duration(seconds: number): string {
@@ -22,4 +22,4 @@ export const perSecond = (value: number, seconds: number): number =>
   seconds > 0 ? Math.round(value / seconds) : 0;
 
 /** Rounds a number for JSON output. @param scale 1000 for three decimals */
-export const rounded = (value: number, parts: number): number => Math.round(value * parts) / parts;
+export const rounded = (value: number, scale: number): number => Math.round(value * scale) / scale;

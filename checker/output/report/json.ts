@@ -7,13 +7,13 @@ import { rounded } from './figures.ts';
 import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
 
 /** Converts the result of a check to the object that `--format json` prints for scripts and CI. Its field names are public. */
-export function jsonReport(answer: CheckReport): object {
-  const { result, violates, failsAnyway, seed } = answer;
+export function jsonReport(report: CheckReport): object {
+  const { result, violates, failsAnyway, seed } = report;
   return {
     spec: result.spec,
     variant: result.variant ?? null,
     scope: result.scope,
-    scopes: result.scopes?.map(scopeForm),
+    scopes: result.scopes?.map(jsonScope),
     parameters: result.parameters,
     strategy: result.strategy,
     seed: STRATEGIES[result.strategy].isSeeded ? seed : undefined,
@@ -62,9 +62,9 @@ export function jsonReport(answer: CheckReport): object {
       foundByAudit: property.foundByAudit,
       state: property.state,
       ...shorteningOf(property, result),
-      trace: answer.traceOf(property),
+      trace: report.traceOf(property),
       pruned:
-        answer.pruned?.trace.property.name === property.name ? answer.pruned.trace : undefined,
+        report.pruned?.trace.property.name === property.name ? report.pruned.trace : undefined,
     })),
     actions: result.actions,
     limits: result.limits,
@@ -72,7 +72,7 @@ export function jsonReport(answer: CheckReport): object {
 }
 
 /** The summary of one scope, in a check of several. */
-const scopeForm = ({
+const jsonScope = ({
   scope,
   parameters,
   outcome,

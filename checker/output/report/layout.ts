@@ -1,7 +1,7 @@
 /** Wraps, indents and aligns plain text, so that reports fit a terminal of 100 columns. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 
 /** The maximum line width of a report, in columns. */
 export const WIDTH = 100;
@@ -27,7 +27,7 @@ export function hanging(heading: string, text: string, width: number = WIDTH): r
 }
 
 /** Wraps a list of items, breaking inside an item only if it does not fit on a line. */
-export const wrapped = (
+export const wrapItems = (
   items: readonly string[],
   width: number,
   separator = ' ',
@@ -37,25 +37,27 @@ export const wrapped = (
 };
 
 /** Splits a string into lines. Lines that are too long are wrapped with an indent, after a record or a comma if possible. */
-export const folded = (text: string): readonly string[] =>
+export const wrapLines = (text: string): readonly string[] =>
   text
     .trimEnd()
     .split('\n')
     .flatMap((line) => {
       if (line.length <= WIDTH) return [line];
-      const start = line.slice(0, LEAD.exec(line)?.[0].length ?? 0);
-      const words = line.slice(start.length);
+      const start = line.slice(0, LINE_PREFIX.exec(line)?.[0].length ?? 0);
+      const rest = line.slice(start.length);
       const width = WIDTH - start.length - 2;
       const indent = ' '.repeat(start.length + 2);
       const parts =
         [/(?<!\}(?:,| and)) /g, /(?<!,) /g]
-          .map((glued) => wrap(words.replaceAll(glued, '\u00a0'), width))
-          .find((clauses) => widest(clauses) <= width) ?? wrap(words, width);
-      return parts.map((part, at) => (at === 0 ? start : indent) + part.replaceAll('\u00a0', ' '));
+          .map((glued) => wrap(rest.replaceAll(glued, '\u00a0'), width))
+          .find((clauses) => maxLength(clauses) <= width) ?? wrap(rest, width);
+      return parts.map(
+        (part, index) => (index === 0 ? start : indent) + part.replaceAll('\u00a0', ' '),
+      );
     });
 
 /** The prefix of a line that continuation lines are indented past: spaces, or the number of a step and its process. */
-const LEAD = /^(?:\*? +\d+ {2}(?:\S+ {2,})?| *)/;
+const LINE_PREFIX = /^(?:\*? +\d+ {2}(?:\S+ {2,})?| *)/;
 
 /**
  * Lays out a table whose columns are as wide as their widest cells. Control characters are escaped.
@@ -66,11 +68,11 @@ export function table(
   right: readonly number[] = [],
 ): readonly string[] {
   const rows = cells.map((row) => row.map(escapeInvisible));
-  const widths = rows[0]?.map((_, at) => widest(rows.map((row) => row[at]!))) ?? [];
+  const widths = rows[0]?.map((_, index) => maxLength(rows.map((row) => row[index]!))) ?? [];
   return rows.map((row) =>
     row
-      .map((cell, at) =>
-        right.includes(at) ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!),
+      .map((cell, index) =>
+        right.includes(index) ? cell.padStart(widths[index]!) : cell.padEnd(widths[index]!),
       )
       .join('  '),
   );
@@ -81,13 +83,13 @@ export const clip = (text: string, width: number): string =>
   text.length <= width ? text : `${text.slice(0, Math.max(0, width - 1))}…`;
 
 /** The length of the longest string. */
-export const widest = (texts: readonly string[]): number =>
-  texts.reduce((most, { length }) => Math.max(most, length), 0);
+export const maxLength = (strings: readonly string[]): number =>
+  strings.reduce((max, { length }) => Math.max(max, length), 0);
 
 /** The lines of a section with its heading; none if it would be empty. */
 export const section = (
   heading: string,
   lines: readonly string[],
-  paint: Paint,
+  paint: Colours,
 ): readonly string[] =>
   lines.every((line) => line.trim() === '') ? [] : ['', paint.bold(heading), ...lines];

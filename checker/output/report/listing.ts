@@ -5,7 +5,7 @@ import { counted } from './figures.ts';
 import { clip, table, WIDTH } from './layout.ts';
 
 /** One line for each spec: its name, its number of variants and its description. */
-export function listing(specs: readonly Spec[]): string {
+export function specList(specs: readonly Spec[]): string {
   if (specs.length === 0)
     return 'There are no specs in specs/. To add an example: npx holds init\n';
   const rows = specs.map(({ name, variants, about }) => [
@@ -19,7 +19,7 @@ export function listing(specs: readonly Spec[]): string {
 }
 
 /** The list of specs for `--format json`. */
-export const jsonListing = (specs: readonly Spec[]): object => ({
+export const jsonSpecList = (specs: readonly Spec[]): object => ({
   specs: specs.map(({ name, about, properties, parameters, variants }) => ({
     name,
     about,

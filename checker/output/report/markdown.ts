@@ -10,18 +10,18 @@ export const markdownTable = (
   [
     `| ${heading.join(' | ')} |`,
     `|${'---|'.repeat(heading.length)}`,
-    ...rows.map((cells) => `| ${cells.map(cell).join(' | ')} |`),
+    ...rows.map((cells) => `| ${cells.map(cellText).join(' | ')} |`),
   ].join('\n');
 
 /** Escapes the characters that Markdown would read as a tag or as the end of a table cell. */
-export const markdownText = (text: string): string =>
+export const escapeMarkdown = (text: string): string =>
   escapeInvisible(text).replaceAll('|', '\\|').replaceAll('<', '&lt;');
 
 /** The text of a table cell with several lines. */
-const cell = (lines: readonly string[]): string => lines.map(markdownText).join('<br>');
+const cellText = (lines: readonly string[]): string => lines.map(escapeMarkdown).join('<br>');
 
 /** Replaces the text between two markers; returns undefined if the document lacks them. */
-export function withText(
+export function replaceBetween(
   document: string,
   [first, last]: readonly [string, string],
   text: string,

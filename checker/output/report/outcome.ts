@@ -30,9 +30,9 @@ export interface CheckReport {
   /** Whether every scope was searched with the settings that the spec declares. */
   readonly hasDeclaredSettings: boolean;
   /** The option to suggest for trying larger configurations, if there is one. */
-  readonly beyond?: string | undefined;
+  readonly wideningOption?: string | undefined;
   /** The options to suggest for adding guided search to an unfinished check, if there are any. */
-  readonly deeper?: string | undefined;
+  readonly guidedOptions?: string | undefined;
   /** Whether the time limit is that of `--for`. */
   readonly isBudgeted?: boolean;
   /** The spec's environment options, other than its settings. */
@@ -58,7 +58,7 @@ export const titleOf = ({ name }: PropertyResult, { labels = {} }: CheckReport):
   Object.hasOwn(labels, name) ? `${labels[name]}: ${name}` : name;
 
 /** Whether a property is violated, or a witness is unreachable. */
-export const failed = ({ status }: PropertyResult): boolean =>
+export const isFailed = ({ status }: PropertyResult): boolean =>
   status === 'violated' || status === 'unreachable';
 
 /** Whether a warning shows that the search has tested nothing, so that the verdict is UNTESTED. */
@@ -78,7 +78,7 @@ export const missingWitnesses = ({ result }: CheckReport): readonly PropertyResu
  * unreachable witness. Undefined if no property failed.
  */
 export function failureToShow({ result, violates }: CheckReport): PropertyResult | undefined {
-  const failures = result.properties.filter(failed);
+  const failures = result.properties.filter(isFailed);
   return (
     failures.find(({ name }) => name === violates) ??
     failures.find(({ status }) => status === 'violated') ??
@@ -114,7 +114,7 @@ export const isAsDeclared = (report: CheckReport): boolean =>
 export function expectationOf(report: CheckReport): Expectation {
   const { result, violates } = report;
   if (result.outcome === 'inconclusive') return 'undecided';
-  const failures = result.properties.filter(failed);
+  const failures = result.properties.filter(isFailed);
   if (violates === undefined) {
     if (result.outcome === 'violated') return 'violated';
     if (isUntested(result)) return 'untested';
@@ -133,7 +133,7 @@ export const missesDeclaredLimit = ({
 }: Pick<CheckReport, 'result' | 'violates' | 'declaredLimit'>): boolean =>
   declaredLimit !== undefined &&
   (stopped === 'states' || stopped === 'random walks never end') &&
-  !properties.some((one) => one.name === violates && failed(one));
+  !properties.some((property) => property.name === violates && isFailed(property));
 
 /** The message for a variant that misses its declared limit. */
 export const declaredLimitText = (limit: number, unit: string): string =>
@@ -146,7 +146,7 @@ export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): strin
   isCovering ? 'covering state' : reexecution === undefined ? 'state' : 'execution';
 
 /** The size of a search: `12 states`, or `12 executions`. */
-export const sizeOf = (result: Size): string => counted(result.states, unitOf(result));
+export const sizeText = (result: Size): string => counted(result.states, unitOf(result));
 
 /** Describes the interleavings that an unfinished search of async code did complete. */
 export function completedText({ awaited, ...rest }: Reexecution): string {
@@ -158,7 +158,7 @@ export function completedText({ awaited, ...rest }: Reexecution): string {
 }
 
 /** The settings of a result that may be fault budgets. */
-export const faultsOf = ({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] =>
+export const faultSettings = ({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] =>
   reexecution === undefined ? FAULTS : [...FAULTS, 'delay'];
 
 /** The progress of a search that started at the end of a saved trace (`--from`). */

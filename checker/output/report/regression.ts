@@ -5,7 +5,7 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
-import { type CheckError, faultLines, isFault, jsonFault } from './check-error.ts';
+import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import { diagnosticText } from './diagnostics.ts';
 import { counted, duration, rounded } from './figures.ts';
 import { hanging } from './layout.ts';
@@ -16,10 +16,10 @@ import {
   failureToShow,
   isAsDeclared,
   missesDeclaredLimit,
-  sizeOf,
+  sizeText,
 } from './outcome.ts';
-import type { Paint } from './paint.ts';
-import { meaningOf, verdictOf } from './verdict.ts';
+import type { Colours } from './paint.ts';
+import { explainVerdict, verdictOf } from './verdict.ts';
 
 /** A generated file, compared with the new result. */
 export interface ComparedFile {
@@ -41,14 +41,14 @@ export interface Regression {
 }
 
 /** A row of the report: a check, or the error that prevented it. */
-export type Row = Regression | CheckError;
+export type RegressionRow = Regression | CheckError;
 
 /** Whether a check has the result and the counterexample files that its spec declares. */
-export function stateOf(row: Row): 'passed' | 'failed' | 'undecided' {
-  if (isFault(row)) return row.kind === 'limit' ? 'undecided' : 'failed';
-  const { answer, files } = row;
-  if (expectationOf(answer) === 'undecided' && !missesDeclaredLimit(answer)) return 'undecided';
-  const isPassed = isAsDeclared(answer) && !failsStrictly(answer) && files.every(isCurrent);
+export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided' {
+  if (isCheckError(row)) return row.kind === 'limit' ? 'undecided' : 'failed';
+  const { answer: report, files } = row;
+  if (expectationOf(report) === 'undecided' && !missesDeclaredLimit(report)) return 'undecided';
+  const isPassed = isAsDeclared(report) && !failsStrictly(report) && files.every(isCurrent);
   return isPassed ? 'passed' : 'failed';
 }
 
@@ -57,34 +57,34 @@ export const isCurrent = ({ state }: ComparedFile): boolean =>
   state === 'identical' || state === 'equivalent' || state === 'written';
 
 /** The name of a check: the spec, and its variant if there is one. */
-export const subjectOf = ({ spec, variant }: Selection): string =>
+export const checkName = ({ spec, variant }: Selection): string =>
   variant === undefined ? spec : `${spec} ${variant}`;
 
 /**
  * The line of a check, followed by its problems.
  * @param width the width of the name column
  */
-export function regressionLines(row: Row, width: number, paint: Paint): string {
+export function regressionLines(row: RegressionRow, width: number, paint: Colours): string {
   const [mark, colour] = {
     passed: ['✓', paint.green] as const,
     failed: ['✗', paint.red] as const,
     undecided: ['?', paint.yellow] as const,
-  }[stateOf(row)];
-  if (isFault(row)) {
-    const name = escapeInvisible(subjectOf(row)).padEnd(width);
-    return [`${colour(mark)} ${name}  ${colour('not checked')}`, ...faultLines(row), ''].join('\n');
+  }[rowStatus(row)];
+  if (isCheckError(row)) {
+    const name = escapeInvisible(checkName(row)).padEnd(width);
+    return [`${colour(mark)} ${name}  ${colour('not checked')}`, ...errorLines(row), ''].join('\n');
   }
   const { result } = row.answer;
   const cells = [
-    `${colour(mark)} ${escapeInvisible(subjectOf(result)).padEnd(width)}`,
+    `${colour(mark)} ${escapeInvisible(checkName(result)).padEnd(width)}`,
     colour(verdictOf(row.answer).padEnd(12)),
-    sizeOf(result).padStart(18),
+    sizeText(result).padStart(18),
     duration(result.seconds).padStart(8),
-    ...shown(row),
+    ...counterexampleCells(row),
   ];
   const problems = [
     ...problemsOf(row),
-    ...warningsOf(result).map((one) => `Warning: ${diagnosticText(one)}`),
+    ...warningsOf(result).map((warning) => `Warning: ${diagnosticText(warning)}`),
   ].flatMap((problem) => hanging('    ', problem.replaceAll('\n', ' ')));
   // Not wrapped, so that it can be copied.
   const command = isAsDeclared(row.answer) ? [] : [`    To reproduce: ${row.command}`];
@@ -92,8 +92,8 @@ export function regressionLines(row: Row, width: number, paint: Paint): string {
 }
 
 /** The length of the counterexample, and whether its files were written. */
-function shown({ answer, files }: Regression): readonly string[] {
-  const path = failureToShow(answer)?.path;
+function counterexampleCells({ answer: report, files }: Regression): readonly string[] {
+  const path = failureToShow(report)?.path;
   if (path === undefined) return [];
   const written = files.some(({ state }) => state === 'written') ? ['written'] : [];
   return [counted(path.steps.length, 'step').padStart(8), ...written];
@@ -103,14 +103,14 @@ const STRICT = 'With --strict, a warning fails the check.';
 
 /** The problems of a check that has not passed, one sentence each. */
 export function problemsOf(regression: Regression): readonly string[] {
-  const { answer, files } = regression;
-  if (stateOf(regression) === 'passed') return [];
-  if (!isAsDeclared(answer)) return meaningOf(answer);
-  return [...wrongFiles(files), ...(failsStrictly(answer) ? [STRICT] : [])];
+  const { answer: report, files } = regression;
+  if (rowStatus(regression) === 'passed') return [];
+  if (!isAsDeclared(report)) return explainVerdict(report);
+  return [...fileProblems(files), ...(failsStrictly(report) ? [STRICT] : [])];
 }
 
 /** One sentence for each file that is missing, outdated or inaccessible. */
-export const wrongFiles = (files: readonly ComparedFile[]): readonly string[] =>
+export const fileProblems = (files: readonly ComparedFile[]): readonly string[] =>
   files
     .filter((file) => !isCurrent(file))
     .map(({ path, state, failure }) =>
@@ -125,20 +125,20 @@ export const wrongFiles = (files: readonly ComparedFile[]): readonly string[] =>
  * @param shared the generated files that cover all specs
  */
 export function regressionSummary(
-  rows: readonly Row[],
+  rows: readonly RegressionRow[],
   planned: number,
   shared: readonly ComparedFile[],
-  paint: Paint,
+  paint: Colours,
 ): string {
-  const wrong = wrongFiles(shared);
-  const passed = rows.filter((one) => stateOf(one) === 'passed').length;
-  const files = [...shared, ...rows.flatMap((one) => (isFault(one) ? [] : one.files))];
+  const problems = fileProblems(shared);
+  const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
+  const files = [...shared, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
   const line = `${passed} of ${counted(planned, 'check')} as expected`;
   return [
     '',
     paint.bold(passed === planned ? paint.green(line) : paint.red(line)),
-    ...wrong.map((problem) => paint.red(problem)),
+    ...problems.map((problem) => paint.red(problem)),
     ...(files.every(isCurrent)
       ? []
       : ['If the change is intended, update the files: npm run check -- --all --update']),
@@ -169,28 +169,28 @@ export const obsoleteText = (paths: readonly string[], isRemoved: boolean): stri
 
 /** The regression run for `--format json`. */
 export const jsonRegression = (
-  rows: readonly Row[],
+  rows: readonly RegressionRow[],
   planned: number,
   shared: readonly ComparedFile[],
   obsolete: readonly string[],
 ): object => ({
   passed:
     rows.length === planned &&
-    rows.every((one) => stateOf(one) === 'passed') &&
+    rows.every((row) => rowStatus(row) === 'passed') &&
     shared.every(isCurrent),
   planned,
   files: shared,
   obsolete,
-  checks: rows.map((one) =>
-    isFault(one)
+  checks: rows.map((row) =>
+    isCheckError(row)
       ? {
-          ...jsonFault(one),
-          state: stateOf(one),
+          ...jsonError(row),
+          state: rowStatus(row),
           files: [],
-          problems: [one.message],
+          problems: [row.message],
           diagnostics: [],
         }
-      : jsonCheck(one),
+      : jsonCheck(row),
   ),
 });
 
@@ -199,7 +199,7 @@ function jsonCheck(regression: Regression): object {
   return {
     spec: result.spec,
     variant: result.variant ?? null,
-    state: stateOf(regression),
+    state: rowStatus(regression),
     outcome: result.outcome,
     violates: violates ?? null,
     complete: result.complete,

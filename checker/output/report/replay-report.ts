@@ -1,12 +1,12 @@
 import type { ReplayResult } from '../../search/trace/replay.ts';
-import { folded, hanging } from './layout.ts';
-import type { Paint } from './paint.ts';
+import { hanging, wrapLines } from './layout.ts';
+import type { Colours } from './paint.ts';
 
 /** Formats the output of the `replay` command: a saved trace, and then whether the current model still reproduces it. */
-export const replayReport = (trace: string, replayed: ReplayResult, paint: Paint): string =>
-  [...folded(trace), '', ...verdict(replayed, paint), ''].join('\n');
+export const replayReport = (trace: string, replayed: ReplayResult, paint: Colours): string =>
+  [...wrapLines(trace), '', ...verdictLines(replayed, paint), ''].join('\n');
 
-function verdict(replayed: ReplayResult, paint: Paint): readonly string[] {
+function verdictLines(replayed: ReplayResult, paint: Colours): readonly string[] {
   if (replayed.verdict === 'confirmed' && replayed.isPartial)
     return [
       `${paint.bold(paint.green('confirmed'))}  The current model produces the same verdict and visible steps.`,
@@ -15,9 +15,9 @@ function verdict(replayed: ReplayResult, paint: Paint): readonly string[] {
   if (replayed.verdict === 'confirmed')
     return [`${paint.bold(paint.green('confirmed'))}  The current model produces the same trace.`];
   const { at, differences } = replayed;
-  const place = typeof at === 'number' ? `in step ${at}` : `in the ${at}`;
+  const location = typeof at === 'number' ? `in step ${at}` : `in the ${at}`;
   return [
-    `${paint.bold(paint.red('differs'))}  ${place}`,
+    `${paint.bold(paint.red('differs'))}  ${location}`,
     ...differences.flatMap((line) => hanging('  ', line)),
   ];
 }

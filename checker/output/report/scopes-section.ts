@@ -9,41 +9,41 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
 import { count, counted, duration } from './figures.ts';
 import { hanging, table } from './layout.ts';
-import { sizeOf } from './outcome.ts';
+import { sizeText } from './outcome.ts';
 
 /** Whether a result combines several scopes. */
-export const isOfSeveral = ({ scope, scopes }: CheckResult): boolean =>
+export const hasSeveralScopes = ({ scope, scopes }: CheckResult): boolean =>
   scope === undefined && scopes !== undefined;
 
 /** The results of the scopes that a result combines, or else the result itself. */
 export const searchesOf = (result: CheckResult): readonly CheckResult[] =>
-  isOfSeveral(result) ? (result.scopes ?? []) : [result];
+  hasSeveralScopes(result) ? (result.scopes ?? []) : [result];
 
 /**
  * One line with the size of each scope, if there are several.
  * @param isDetailed whether to add the settings in which the scopes differ, and the number of transitions that bounds pruned
  */
-export function scopes(result: CheckResult, isDetailed: boolean): readonly string[] {
-  const all = isOfSeveral(result) ? (result.scopes ?? []) : [];
-  const rowOf = (one: CheckResult) => [
-    one.scope ?? '',
-    sizeOf(one),
-    duration(one.seconds),
-    one.complete ? '' : 'incomplete',
+export function scopeLines(result: CheckResult, isDetailed: boolean): readonly string[] {
+  const all = hasSeveralScopes(result) ? (result.scopes ?? []) : [];
+  const rowOf = (search: CheckResult) => [
+    search.scope ?? '',
+    sizeText(search),
+    duration(search.seconds),
+    search.complete ? '' : 'incomplete',
   ];
   const lines = table(all.map(rowOf), [1, 2]).map((line) => `  ${line}`.trimEnd());
   if (!isDetailed) return lines;
-  return all.flatMap(({ parameters, limits }, at) => {
+  return all.flatMap(({ parameters, limits }, index) => {
     const settings = headingSettings(parameters).filter(([name, value]) =>
       all.some((other) => other.parameters[name] !== value),
     );
-    const cuts = limits
+    const pruned = limits
       .filter(({ cut }) => cut > 0)
       .map(({ name, cut }) => `${count(cut)} by ${name}`);
     return [
-      lines[at]!,
+      lines[index]!,
       ...hanging('      ', settings.map(formatSetting).join(', ')),
-      ...(cuts.length === 0 ? [] : hanging('      transitions pruned: ', cuts.join(', '))),
+      ...(pruned.length === 0 ? [] : hanging('      transitions pruned: ', pruned.join(', '))),
     ];
   });
 }
@@ -54,32 +54,37 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
   const searches = all.filter(({ isCovering }) => isCovering);
   if (searches.some(({ stopped }) => stopped !== undefined && stopped !== 'interrupted'))
     return [MAY_NOT_END];
-  const complete = searches.filter((one) => one.complete);
+  const complete = searches.filter((search) => search.complete);
   if (complete.length === 0) return [];
   const skipped = new Map(
     complete.flatMap(({ properties }) =>
-      properties.flatMap((one) => (one.isSkipped ? [[one.name, one] as const] : [])),
+      properties.flatMap((property) =>
+        property.isSkipped ? [[property.name, property] as const] : [],
+      ),
     ),
   );
-  const isOpen = (name: string) =>
-    result.properties.some((one) => one.name === name && one.isSkipped);
-  const listed = (areOpen: boolean) =>
+  const isUndecided = (name: string) =>
+    result.properties.some((property) => property.name === name && property.isSkipped);
+  const listSkipped = (areUndecided: boolean) =>
     joinNames(
       [...skipped.values()]
         // Where other scopes exist, only those count for the witnesses.
-        .filter(({ name, kind }) => isOpen(name) === areOpen && (areOpen || !isWitness(kind)))
+        .filter(
+          ({ name, kind }) =>
+            isUndecided(name) === areUndecided && (areUndecided || !isWitness(kind)),
+        )
         .map(({ name, reason }) => `"${name}" (${reason})`),
       'conjunction',
       Infinity,
     );
-  const [open, elsewhere] = [listed(true), listed(false)];
+  const [undecided, elsewhere] = [listSkipped(true), listSkipped(false)];
   return [
-    ...proved(complete, complete.length < all.length),
+    ...provedRemarks(complete, complete.length < all.length),
     ...(elsewhere === '' ? [] : [`Only the other scopes check ${elsewhere}.`]),
-    ...(open === ''
+    ...(undecided === ''
       ? []
       : [
-          `A search with network=any does not decide ${open}. To check these too, use a scope with another network.`,
+          `A search with network=any does not decide ${undecided}. To check these too, use a scope with another network.`,
         ]),
   ];
 }
@@ -87,9 +92,12 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
 const MAY_NOT_END =
   'The search with network=any did not finish. The protocol may rely on ordered or exactly-once delivery, since duplicates can then lead to endlessly many states. Otherwise, try fewer processes or lower bounds.';
 
-function proved(searches: readonly CheckResult[], areThereOthers: boolean): readonly string[] {
-  const holding = searches[0]!.properties.filter((_, at) =>
-    searches.every(({ properties }) => properties[at]?.status === 'holds'),
+function provedRemarks(
+  searches: readonly CheckResult[],
+  hasOtherScopes: boolean,
+): readonly string[] {
+  const holding = searches[0]!.properties.filter((_, index) =>
+    searches.every(({ properties }) => properties[index]?.status === 'holds'),
   );
   if (holding.length === 0) return [];
   const isUnlimited = (fault: string) =>
@@ -98,7 +106,7 @@ function proved(searches: readonly CheckResult[], areThereOthers: boolean): read
     isUnlimited('crash') && isUnlimited('restart')
       ? ', and any number of crashes and restarts'
       : '';
-  const where = areThereOthers
+  const where = hasOtherScopes
     ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${joinNames(searches.map(({ scope }) => `'${scope}'`))}, `
     : '';
   const subject = `${counted(holding.length, 'safety property', 'safety properties')} ${holding.length === 1 ? 'holds' : 'hold'}`;

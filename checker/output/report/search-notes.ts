@@ -1,5 +1,5 @@
 import type { CheckResult } from '../../search/engine/result.ts';
-import { hashedText } from './details.ts';
+import { collisionText } from './details.ts';
 import { counted, duration } from './figures.ts';
 import { hanging } from './layout.ts';
 
@@ -9,11 +9,13 @@ import { hanging } from './layout.ts';
  */
 export const searchNotes = (result: CheckResult): readonly string[] =>
   [
-    ...notTakenYet(result),
-    ...(result.hashBits !== undefined && result.states >= MANY
-      ? [`${hashedText(result.states, result.hashBits)}. --engine reference compares them in full.`]
+    ...untakenActionsNote(result),
+    ...(result.hashBits !== undefined && result.states >= COLLISION_NOTE_STATES
+      ? [
+          `${collisionText(result.states, result.hashBits)}. --engine reference compares them in full.`,
+        ]
       : []),
-    ...fromFolder(result),
+    ...restoredNote(result),
     ...(result.busiest === undefined
       ? []
       : [
@@ -21,7 +23,12 @@ export const searchNotes = (result: CheckResult): readonly string[] =>
         ]),
   ].flatMap((note) => hanging('  ', note));
 
-function notTakenYet({ actions, complete, outcome, stopped }: CheckResult): readonly string[] {
+function untakenActionsNote({
+  actions,
+  complete,
+  outcome,
+  stopped,
+}: CheckResult): readonly string[] {
   const untaken = actions.filter(({ taken }) => taken === 0).map(({ name }) => name);
   return complete ||
     stopped === 'continuations exhausted' ||
@@ -32,7 +39,7 @@ function notTakenYet({ actions, complete, outcome, stopped }: CheckResult): read
 }
 
 /** A note on the states that a `--disk` search restored from its folder. */
-function fromFolder({ restored, isOutdated }: CheckResult): readonly string[] {
+function restoredNote({ restored, isOutdated }: CheckResult): readonly string[] {
   if (isOutdated)
     return ['Started from scratch: the --disk folder was written by another version of Holds.'];
   if (restored === undefined) return [];
@@ -43,8 +50,8 @@ function fromFolder({ restored, isOutdated }: CheckResult): readonly string[] {
 }
 
 /** From this number of states, every report gives the chance of a fingerprint collision. Below it, only the details do. */
-const MANY = 10_000_000;
+const COLLISION_NOTE_STATES = 10_000_000;
 
 /** The evidence that a declared symmetry is wrong. */
-export const asymmetry = ({ asymmetry: report }: CheckResult): readonly string[] =>
+export const asymmetryLines = ({ asymmetry: report }: CheckResult): readonly string[] =>
   report === undefined ? [] : report.split('\n').flatMap((line) => hanging('  ', line));

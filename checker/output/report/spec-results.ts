@@ -35,9 +35,9 @@ export interface SpecResults {
 }
 
 /** Collects the results from the checks of a spec and its variants, which must all have ended as expected. */
-export function resultsOf(
+export function collectSpecResults(
   { about, section, model }: Pick<Spec, 'about' | 'section' | 'model'>,
-  picture: string | null,
+  diagram: string | null,
   { result }: CheckReport,
   variants: readonly CheckReport[],
 ): SpecResults {
@@ -48,7 +48,7 @@ export function resultsOf(
     isReexecuted: result.reexecution && true,
     about,
     section,
-    picture,
+    picture: diagram,
     scopes: (result.scopes ?? [result]).map(
       ({ scope = null, parameters, states, transitions, depth, isCovering }) => ({
         name: scope,
@@ -60,10 +60,11 @@ export function resultsOf(
       }),
     ),
     properties: properties.map(({ name, kind, status }) => ({ name, kind, status })),
-    variants: variants.map(({ result: broken, violates = '' }) => ({
-      name: broken.variant ?? '',
+    variants: variants.map(({ result: variantResult, violates = '' }) => ({
+      name: variantResult.variant ?? '',
       violates,
-      steps: broken.properties.find(({ name }) => name === violates)?.path?.steps.length ?? null,
+      steps:
+        variantResult.properties.find(({ name }) => name === violates)?.path?.steps.length ?? null,
     })),
   };
 }

@@ -17,7 +17,7 @@ const MAX_DEPTHS = 5;
  * Names the parts that were still growing when a search stopped. Whether they would grow forever is unknown.
  * @param isMerging whether equal messages are merged already
  */
-export function growingParts({ parts = [] }: CheckResult, isMerging = false): string {
+export function growingPartsText({ parts = [] }: CheckResult, isMerging = false): string {
   const growing = parts.filter((part) => growthOf(part) > 1).sort(byGrowth);
   const named = growing
     .slice(0, MAX_NAMED)
@@ -31,8 +31,8 @@ export function growingParts({ parts = [] }: CheckResult, isMerging = false): st
 }
 
 /** The frontier of an unfinished search, the sizes of its last depths, and its use of memory. */
-export function whereItStopped(result: CheckResult): readonly string[] {
-  const stopped = result.scopes?.find((one) => one.stopped !== undefined) ?? result;
+export function frontierLines(result: CheckResult): readonly string[] {
+  const stopped = result.scopes?.find((scope) => scope.stopped !== undefined) ?? result;
   const { frontier, levels = [], bytesPerState, strategy } = stopped;
   if (frontier === undefined) return [];
   const last = levels.slice(-MAX_DEPTHS);
@@ -55,7 +55,7 @@ export function whereItStopped(result: CheckResult): readonly string[] {
  * Lists the parts of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
  * suggest a sweep that shows how much each fault multiplies the states.
  */
-export function stateParts({ parts = [], parameters }: CheckResult): readonly string[] {
+export function statePartLines({ parts = [], parameters }: CheckResult): readonly string[] {
   const rows = parts
     .filter(({ values }) => values > 1)
     .sort(byGrowth)
@@ -89,5 +89,5 @@ const nameOf = ({ name }: StatePart): string => (name === 'network' ? 'messages 
 const growthOf = ({ most: [early, late] }: StatePart): number =>
   late > early ? late / Math.max(1, early) : 1;
 
-const byGrowth = (one: StatePart, other: StatePart): number =>
-  growthOf(other) - growthOf(one) || other.values - one.values;
+const byGrowth = (a: StatePart, b: StatePart): number =>
+  growthOf(b) - growthOf(a) || b.values - a.values;

@@ -3,11 +3,11 @@
 import type { Selection } from '../../language/spec/selection.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { type CheckError, isFault } from './check-error.ts';
+import { type CheckError, isCheckError } from './check-error.ts';
 import { count } from './figures.ts';
 import { hanging, table } from './layout.ts';
 import { type CheckReport, failureToShow, unitOf } from './outcome.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 import { colourOf, verdictOf } from './verdict.ts';
 
 /** The result of a check with one combination of settings, or why the model cannot be checked with them. */
@@ -18,46 +18,46 @@ export interface SweepRow {
 }
 
 /** A line for each combination: its values, the outcome, the number of states, and the steps of the counterexample. */
-export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Paint): string {
+export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Colours): string {
   const [first] = rows;
   if (first === undefined) return '';
   const heading = [
     ...Object.keys(first.combination),
     'outcome',
-    `${isFault(first.answer) ? 'state' : unitOf(first.answer.result)}s`,
+    `${isCheckError(first.answer) ? 'state' : unitOf(first.answer.result)}s`,
     'steps',
   ];
-  const cells = rows.map(({ combination, answer }) => [
+  const cells = rows.map(({ combination, answer: report }) => [
     ...Object.values(combination).map(String),
-    ...resultCells(answer),
+    ...resultCells(report),
   ]);
   const [top, ...others] = table([heading, ...cells], [...heading.keys()]);
-  const lines = rows.map(({ answer }, at) => {
-    const text = hanging(`  ${others[at]}  `, noteOn(answer)).join('\n').trimEnd();
-    const [outcome] = resultCells(answer);
-    const colour = isFault(answer) ? paint.red : colourOf(verdictOf(answer), paint);
+  const lines = rows.map(({ answer: report }, index) => {
+    const text = hanging(`  ${others[index]}  `, noteText(report)).join('\n').trimEnd();
+    const [outcome] = resultCells(report);
+    const colour = isCheckError(report) ? paint.red : colourOf(verdictOf(report), paint);
     return text.replace(outcome, colour);
   });
   const title = `  ${paint.bold(escapeInvisible(subject))}`;
   return ['', title, '', `  ${top}`, ...lines, '', ''].join('\n');
 }
 
-const resultCells = (answer: CheckReport | CheckError): readonly [string, string, string] =>
-  isFault(answer)
+const resultCells = (report: CheckReport | CheckError): readonly [string, string, string] =>
+  isCheckError(report)
     ? ['not checked', '', '']
     : [
-        verdictOf(answer),
-        count(answer.result.states),
-        String(failureToShow(answer)?.path?.steps.length ?? ''),
+        verdictOf(report),
+        count(report.result.states),
+        String(failureToShow(report)?.path?.steps.length ?? ''),
       ];
 
 /** The property that failed, or why there is no result; empty if everything holds. */
-const noteOn = (answer: CheckReport | CheckError): string =>
-  isFault(answer) ? answer.message.replaceAll(/\s+/g, ' ') : failureOf(answer);
+const noteText = (report: CheckReport | CheckError): string =>
+  isCheckError(report) ? report.message.replaceAll(/\s+/g, ' ') : failureText(report);
 
 /** The property that failed; empty if none did. */
-function failureOf(answer: CheckReport): string {
-  const property = failureToShow(answer);
+function failureText(report: CheckReport): string {
+  const property = failureToShow(report);
   if (property === undefined) return '';
   return `"${property.name}"${property.status === 'unreachable' ? ' is unreachable' : ''}`;
 }
@@ -66,10 +66,11 @@ function failureOf(answer: CheckReport): string {
 export const jsonSweep = ({ spec, variant }: Selection, rows: readonly SweepRow[]): object => ({
   spec,
   variant: variant ?? null,
-  combinations: rows.map(({ combination, answer }) => {
-    if (isFault(answer)) return { settings: combination, ...NOT_CHECKED, error: answer.message };
-    const { outcome, complete, states } = answer.result;
-    const property = failureToShow(answer);
+  combinations: rows.map(({ combination, answer: report }) => {
+    if (isCheckError(report))
+      return { settings: combination, ...NOT_CHECKED, error: report.message };
+    const { outcome, complete, states } = report.result;
+    const property = failureToShow(report);
     return {
       settings: combination,
       outcome,

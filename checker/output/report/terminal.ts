@@ -1,16 +1,30 @@
 /** Assembles the text report that `check` prints, and the lines that name the files that it saved. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { circumstances } from './circumstances.ts';
-import { checklist, coverage, cuts, figures, properties, rules } from './details.ts';
+import { searchSummary } from './circumstances.ts';
+import {
+  checklistLines,
+  performanceLines,
+  propertyLines,
+  prunedLines,
+  ruleLines,
+  transitionLines,
+} from './details.ts';
 import { diagnosticLines } from './diagnostics.ts';
-import { folded, hanging, section, WIDTH, wrap } from './layout.ts';
+import { hanging, section, WIDTH, wrap, wrapLines } from './layout.ts';
 import { type CheckReport, expectationOf } from './outcome.ts';
-import type { Paint } from './paint.ts';
-import { scopes } from './scopes-section.ts';
-import { asymmetry, searchNotes } from './search-notes.ts';
-import { stateParts, whereItStopped } from './state-parts-section.ts';
-import { colourOf, meaningOf, remarks, verdictOf, WORDS, withWarnings } from './verdict.ts';
+import type { Colours } from './paint.ts';
+import { scopeLines } from './scopes-section.ts';
+import { asymmetryLines, searchNotes } from './search-notes.ts';
+import { frontierLines, statePartLines } from './state-parts-section.ts';
+import {
+  colourOf,
+  explainVerdict,
+  headlineRemarks,
+  VERDICT_LABELS,
+  verdictOf,
+  warningCountText,
+} from './verdict.ts';
 
 /** A file that was written, or could not be written for the reason in `failure`. */
 export interface SavedFile {
@@ -19,7 +33,7 @@ export interface SavedFile {
 }
 
 /** The contents of a text report besides the result. */
-export interface Shown {
+export interface ReportOptions {
   /** The formatted counterexamples, or a witness. */
   readonly traces?: readonly string[];
   /** Why the only counterexample violates its property, unless the formatted trace already ends with that. */
@@ -33,29 +47,33 @@ export interface Shown {
  * end of the output. Anything that qualifies the verdict is always included; long lists need `isDetailed`.
  */
 export function terminalReport(
-  answer: CheckReport,
-  paint: Paint,
-  { traces = [], cause, isDetailed = false }: Shown = {},
+  report: CheckReport,
+  paint: Colours,
+  { traces = [], cause, isDetailed = false }: ReportOptions = {},
 ): string {
-  const { result } = answer;
+  const { result } = report;
   return [
     '',
-    ...title(answer, paint),
+    ...titleLines(report, paint),
     '',
-    ...circumstances(answer, isDetailed),
-    ...section('Scopes', isDetailed || !result.complete ? scopes(result, isDetailed) : [], paint),
-    ...(isDetailed ? details(answer, paint) : above(checklist(answer, paint))),
-    ...section('Where the search stopped', whereItStopped(result), paint),
-    ...section('Largest parts of the state', stateParts(result), paint),
-    ...section('Asymmetry', asymmetry(result), paint),
-    ...above([...diagnosticLines(result, paint, isDetailed), ...searchNotes(result)]),
-    ...traces.flatMap((trace) => ['', ...folded(trace)]),
+    ...searchSummary(report, isDetailed),
+    ...section(
+      'Scopes',
+      isDetailed || !result.complete ? scopeLines(result, isDetailed) : [],
+      paint,
+    ),
+    ...(isDetailed ? detailSections(report, paint) : afterBlankLine(checklistLines(report, paint))),
+    ...section('Where the search stopped', frontierLines(result), paint),
+    ...section('Largest parts of the state', statePartLines(result), paint),
+    ...section('Asymmetry', asymmetryLines(result), paint),
+    ...afterBlankLine([...diagnosticLines(result, paint, isDetailed), ...searchNotes(result)]),
+    ...traces.flatMap((trace) => ['', ...wrapLines(trace)]),
     '',
-    headline(answer, paint),
+    headline(report, paint),
     '',
-    ...meaningOf(answer, traces.length > 0).flatMap((text, at) => [
+    ...explainVerdict(report, traces.length > 0).flatMap((text, index) => [
       ...hanging('  ', text.replaceAll('\n', ' ')),
-      ...(at === 0 && cause ? folded(cause.replaceAll(/^(?=.)/gm, '  ')) : []),
+      ...(index === 0 && cause ? wrapLines(cause.replaceAll(/^(?=.)/gm, '  ')) : []),
     ]),
     '',
     '',
@@ -63,70 +81,70 @@ export function terminalReport(
 }
 
 /** The name of the spec, and what it checks. */
-const title = ({ result: { spec }, about }: CheckReport, paint: Paint): readonly string[] =>
+const titleLines = ({ result: { spec }, about }: CheckReport, paint: Colours): readonly string[] =>
   wrap(about ? `${spec}: ${about}` : spec, WIDTH).map((line) => paint.bold(line));
 
-const details = (answer: CheckReport, paint: Paint): readonly string[] => [
-  ...section('Properties', properties(answer, paint), paint),
-  ...section('Rules', rules(answer.result), paint),
-  ...section('Transitions taken', coverage(answer.result), paint),
-  ...section('Transitions pruned by bounds', cuts(answer.result), paint),
-  ...section('Search', figures(answer.result), paint),
+const detailSections = (report: CheckReport, paint: Colours): readonly string[] => [
+  ...section('Properties', propertyLines(report, paint), paint),
+  ...section('Rules', ruleLines(report.result), paint),
+  ...section('Transitions taken', transitionLines(report.result), paint),
+  ...section('Transitions pruned by bounds', prunedLines(report.result), paint),
+  ...section('Search', performanceLines(report.result), paint),
 ];
 
 /** Puts an empty line before the lines, if there are any. */
-const above = (lines: readonly string[]): readonly string[] =>
+const afterBlankLine = (lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : ['', ...lines];
 
-function headline(answer: CheckReport, paint: Paint): string {
-  const { spec, variant } = answer.result;
-  const verdict = verdictOf(answer);
+function headline(report: CheckReport, paint: Colours): string {
+  const { spec, variant } = report.result;
+  const verdict = verdictOf(report);
   const name = variant === undefined ? spec : `${spec}, variant ${variant}`;
-  const notes = remarks(answer).join(', ');
-  const noted =
+  const notes = headlineRemarks(report).join(', ');
+  const notesText =
     notes === ''
       ? ''
-      : `  ${expectationOf(answer) === 'as expected' ? paint.green(notes) : paint.bold(paint.red(notes))}`;
+      : `  ${expectationOf(report) === 'as expected' ? paint.green(notes) : paint.bold(paint.red(notes))}`;
   const title = [
     paint.bold(escapeInvisible(name)),
-    ...withWarnings(answer).map((text) => paint.bold(paint.yellow(text))),
+    ...warningCountText(report).map((text) => paint.bold(paint.yellow(text))),
   ];
-  return `  ${paint.bold(colourOf(verdict, paint)(WORDS[verdict]))}  ${title.join(', ')}${noted}`;
+  return `  ${paint.bold(colourOf(verdict, paint)(VERDICT_LABELS[verdict]))}  ${title.join(', ')}${notesText}`;
 }
 
 /** The lines about written files. */
-export const savedFiles = (files: readonly SavedFile[], paint: Paint): string =>
+export const savedFileLines = (files: readonly SavedFile[], paint: Colours): string =>
   [
     ...files.map(({ path, failure }) =>
       failure === undefined
         ? escapeInvisible(`  written  ${path}`)
-        : notWritten(path, failure, paint),
+        : writeErrorLine(path, failure, paint),
     ),
     '',
     '',
   ].join('\n');
 
-const notWritten = (path: string, failure: string, paint: Paint): string =>
+const writeErrorLine = (path: string, failure: string, paint: Colours): string =>
   paint.red(escapeInvisible(`  not written  ${path}: ${failure}`));
 
 /**
  * The last lines of a report with a trace: the path of its diagram, and the commands that open it.
  * @param path the path of the files, without an extension
  */
-export function savedTrace(
+export function savedTraceLines(
   path: string,
   files: readonly SavedFile[],
-  paint: Paint,
+  paint: Colours,
   canExplore = true,
 ): string {
-  const isThere = (ending: string) =>
-    files.some((one) => one.path === `${path}.${ending}` && one.failure === undefined);
+  const isSaved = (extension: string) =>
+    files.some((file) => file.path === `${path}.${extension}` && file.failure === undefined);
   return [
     ...files.flatMap(({ path, failure }) =>
-      failure === undefined ? [] : notWritten(path, failure, paint),
+      failure === undefined ? [] : writeErrorLine(path, failure, paint),
     ),
-    ...(isThere('svg') ? [escapeInvisible(`  diagram  ${path}.svg`)] : []),
-    ...(isThere('json')
+    ...(isSaved('svg') ? [escapeInvisible(`  diagram  ${path}.svg`)] : []),
+    ...(isSaved('json')
       ? ['replay ', ...(canExplore ? ['explore'] : [])].map((command) =>
           escapeInvisible(`  ${command}  npm run ${command.trim()} ${path}.json`),
         )

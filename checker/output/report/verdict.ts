@@ -16,9 +16,9 @@ import {
   completedText,
   declaredLimitText,
   expectationOf,
-  failed,
   failureToShow,
-  faultsOf,
+  faultSettings,
+  isFailed,
   isUntested,
   MISSED_BY_ENGINE,
   missesDeclaredLimit,
@@ -27,11 +27,11 @@ import {
   titleOf,
   unitOf,
 } from './outcome.ts';
-import type { Paint } from './paint.ts';
+import type { Colours } from './paint.ts';
 import { anyNetworkRemarks } from './scopes-section.ts';
-import { growingParts } from './state-parts-section.ts';
+import { growingPartsText } from './state-parts-section.ts';
 
-export const WORDS = {
+export const VERDICT_LABELS = {
   holds: 'HOLDS',
   violated: 'VIOLATED',
   inconclusive: 'INCONCLUSIVE',
@@ -39,17 +39,17 @@ export const WORDS = {
 } as const;
 
 /** The verdict to display. It is UNTESTED if no property is violated, but a witness is unreachable or a warning shows a vacuous pass. */
-export const verdictOf = (answer: CheckReport): keyof typeof WORDS =>
-  answer.result.outcome === 'holds' &&
-  (isUntested(answer.result) || (missingWitnesses(answer).length > 0 && !isOneScope(answer)))
+export const verdictOf = (report: CheckReport): keyof typeof VERDICT_LABELS =>
+  report.result.outcome === 'holds' &&
+  (isUntested(report.result) || (missingWitnesses(report).length > 0 && !isSingleScope(report)))
     ? 'untested'
-    : answer.result.outcome;
+    : report.result.outcome;
 
 /** Whether the user selected a single scope, which need not reach the witnesses that other scopes reach. */
-const isOneScope = ({ result, hasDeclaredSettings }: CheckReport): boolean =>
+const isSingleScope = ({ result, hasDeclaredSettings }: CheckReport): boolean =>
   result.scope !== undefined && !hasDeclaredSettings;
 
-export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['green'] =>
+export const colourOf = (verdict: keyof typeof VERDICT_LABELS, paint: Colours): Colours['green'] =>
   ({
     holds: paint.green,
     violated: paint.red,
@@ -61,95 +61,101 @@ export const colourOf = (verdict: keyof typeof WORDS, paint: Paint): Paint['gree
  * The paragraphs that explain the verdict. They say that properties hold only after a complete search.
  * @param isTraceShown whether the report also prints the counterexamples with their reasons
  */
-export function meaningOf(answer: CheckReport, isTold = false): readonly string[] {
-  switch (answer.result.outcome) {
+export function explainVerdict(report: CheckReport, isTraceShown = false): readonly string[] {
+  switch (report.result.outcome) {
     case 'holds':
-      return [...wholeSpace(answer), ...failures(answer, isTold), ...unexpectedResult(answer)];
+      return [
+        ...explainPass(report),
+        ...failureTexts(report, isTraceShown),
+        ...unexpectedResult(report),
+      ];
     case 'violated':
       return [
-        ...failures(answer, isTold),
-        ...unchanged(answer),
-        ...unexpectedResult(answer),
-        ...unfinished(answer),
-        ...endOf(answer),
-        ...notDecided(answer),
+        ...failureTexts(report, isTraceShown),
+        ...unchangedRemark(report),
+        ...unexpectedResult(report),
+        ...unfinishedRemark(report),
+        ...growthRemarks(report),
+        ...undecidedTexts(report),
       ];
     case 'inconclusive':
-      if (answer.result.complete && answer.result.stopped === undefined)
+      if (report.result.complete && report.result.stopped === undefined)
         return [
-          ...failures(answer, isTold),
-          ...anyNetworkRemarks(answer.result),
-          ...notDecided(answer),
-          ...prunedAdvice(answer),
+          ...failureTexts(report, isTraceShown),
+          ...anyNetworkRemarks(report.result),
+          ...undecidedTexts(report),
+          ...prunedAdvice(report),
         ];
-      if (answer.result.stopped === 'continuations exhausted')
+      if (report.result.stopped === 'continuations exhausted')
         return [
-          `${shortfall(answer)} No violation was found, but executions that begin differently were not checked.`,
-          ...notDecided(answer),
+          `${explainStop(report)} No violation was found, but executions that begin differently were not checked.`,
+          ...undecidedTexts(report),
         ];
-      if (answer.result.isUnchecked) return [`${shortfall(answer)} No violation was found.`];
+      if (report.result.isUnchecked) return [`${explainStop(report)} No violation was found.`];
       return [
-        `${shortfall(answer)} No violation was found, but the unexplored ${unitOf(answer.result)}s may contain one.`,
-        ...(answer.result.reexecution ? [completedText(answer.result.reexecution)] : []),
-        ...anyNetworkRemarks(answer.result),
-        ...endOf(answer),
-        ...(answer.deeper ? [`To look for bugs that lie deeper, try ${answer.deeper}.`] : []),
+        `${explainStop(report)} No violation was found, but the unexplored ${unitOf(report.result)}s may contain one.`,
+        ...(report.result.reexecution ? [completedText(report.result.reexecution)] : []),
+        ...anyNetworkRemarks(report.result),
+        ...growthRemarks(report),
+        ...(report.guidedOptions
+          ? [`To look for bugs that lie deeper, try ${report.guidedOptions}.`]
+          : []),
       ];
   }
 }
 
 /** The parts of the state that were still growing when the search stopped. */
-const endOf = ({ result, choices }: CheckReport): readonly string[] =>
-  result.parts === undefined ? [] : [growingParts(result, choices?.equalMessages === 'merged')];
+const growthRemarks = ({ result, choices }: CheckReport): readonly string[] =>
+  result.parts === undefined ? [] : [growingPartsText(result, choices?.equalMessages === 'merged')];
 
 /** The end of the headline if there are warnings: `with 2 warnings`. */
-export function withWarnings({ result }: CheckReport): readonly string[] {
+export function warningCountText({ result }: CheckReport): readonly string[] {
   const { length } = warningsOf(result);
   return length === 0 ? [] : [`with ${counted(length, 'warning')}`];
 }
 
 /** Remarks for the headline: how many witnesses are missing, and whether a variant violates what it must. */
-export function remarks(answer: CheckReport): readonly string[] {
-  const missing = missingWitnesses(answer).length;
-  const expectation = expectationOf(answer);
+export function headlineRemarks(report: CheckReport): readonly string[] {
+  const missing = missingWitnesses(report).length;
+  const expectation = expectationOf(report);
   const isSurprise =
     expectation === 'another violated' ||
     expectation === 'not violated' ||
-    missesDeclaredLimit(answer);
+    missesDeclaredLimit(report);
   return [
     ...(missing === 0
       ? []
       : [
-          `${counted(missing, 'witness', 'witnesses')} not reached${isOneScope(answer) ? ' in this scope' : ''}`,
+          `${counted(missing, 'witness', 'witnesses')} not reached${isSingleScope(report) ? ' in this scope' : ''}`,
         ]),
-    ...(answer.result.prefix !== undefined && expectation === 'undecided'
+    ...(report.result.prefix !== undefined && expectation === 'undecided'
       ? ['searched only from the end of the trace']
       : []),
-    ...(failureToShow(answer)?.unconfirmed ? ['not confirmed'] : []),
+    ...(failureToShow(report)?.unconfirmed ? ['not confirmed'] : []),
     ...(expectation === 'as expected' ? ['as expected'] : isSurprise ? ['NOT as expected'] : []),
     ...(expectation === 'fails anyway' ? ['the original model violates it too'] : []),
   ];
 }
 
-function wholeSpace(answer: CheckReport): readonly string[] {
-  const { reexecution } = answer.result;
-  if (answer.result.properties.length === 0 && reexecution === undefined)
+function explainPass(report: CheckReport): readonly string[] {
+  const { reexecution } = report.result;
+  if (report.result.properties.length === 0 && reexecution === undefined)
     return [
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
     ];
   return [
-    `Every ${reexecution ? 'execution' : 'state'} within these bounds was ${answer.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${ownBounds(answer.result)}`,
+    `Every ${reexecution ? 'execution' : 'state'} within these bounds was ${report.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${modelBoundsText(report.result)}`,
     ...(reexecution?.caveats ?? []),
-    ...anyNetworkRemarks(answer.result),
-    ...aboutWarnings(answer),
-    answer.isBudgeted
+    ...anyNetworkRemarks(report.result),
+    ...warningAdvice(report),
+    report.isBudgeted
       ? 'This verdict does not cover larger configurations.'
-      : `Larger configurations were not checked.${answer.beyond === undefined ? '' : ` To try some, add ${answer.beyond}.`}`,
-    ...withoutFaults(answer.result),
+      : `Larger configurations were not checked.${report.wideningOption === undefined ? '' : ` To try some, add ${report.wideningOption}.`}`,
+    ...faultAdvice(report.result),
   ];
 }
 
-function aboutWarnings({ result, isStrict }: CheckReport): readonly string[] {
+function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
   if (warningsOf(result).length === 0) return [];
   const effect = isStrict
     ? 'With --strict, a warning fails the check.'
@@ -160,43 +166,46 @@ function aboutWarnings({ result, isStrict }: CheckReport): readonly string[] {
 }
 
 /** A hint for a model that can have faults, and was searched without any. */
-function withoutFaults({ parameters, reexecution, scopes = [] }: CheckResult): readonly string[] {
-  const all = [parameters, ...scopes.map((one) => one.parameters)];
-  const known = faultsOf({ reexecution }).filter((fault) => parameters[fault] !== undefined);
-  if (known.length === 0 || known.some((fault) => all.some((one) => one[fault] !== 0))) return [];
-  const some = (['crash', 'pause'] as const).filter((fault) => known.includes(fault));
+function faultAdvice({ parameters, reexecution, scopes = [] }: CheckResult): readonly string[] {
+  const all = [parameters, ...scopes.map((scope) => scope.parameters)];
+  const known = faultSettings({ reexecution }).filter((fault) => parameters[fault] !== undefined);
+  if (known.length === 0 || known.some((fault) => all.some((settings) => settings[fault] !== 0)))
+    return [];
+  const suggested = (['crash', 'pause'] as const).filter((fault) => known.includes(fault));
   return [
-    `No faults were injected. To allow one, add ${some.map((fault) => `--set ${fault}=1`).join(' or ')}.`,
+    `No faults were injected. To allow one, add ${suggested.map((fault) => `--set ${fault}=1`).join(' or ')}.`,
   ];
 }
 
 /** A sentence on what remains within the model's own bounds, if they pruned anything. */
-function ownBounds(result: CheckResult): string {
-  const words = wordsOfCuts(result);
-  return words.length === 0 ? '' : ` The search covered ${joinNames(words)}.`;
+function modelBoundsText(result: CheckResult): string {
+  const descriptions = wordsOfCuts(result);
+  return descriptions.length === 0 ? '' : ` The search covered ${joinNames(descriptions)}.`;
 }
 
 /** The failed properties. The one with the counterexample comes first. */
-function failures(answer: CheckReport, isTold: boolean): readonly string[] {
-  const shown = failureToShow(answer);
-  const elsewhere = isOneScope(answer) ? missingWitnesses(answer) : [];
-  const all = answer.result.properties.filter((one) => failed(one) && !elsewhere.includes(one));
+function failureTexts(report: CheckReport, isTraceShown: boolean): readonly string[] {
+  const shown = failureToShow(report);
+  const elsewhere = isSingleScope(report) ? missingWitnesses(report) : [];
+  const all = report.result.properties.filter(
+    (property) => isFailed(property) && !elsewhere.includes(property),
+  );
   const isTypeError = all.some(({ reason }) => reason?.includes('failed: TypeError: '));
   return [
     ...all
-      .sort((one, other) => Number(other === shown) - Number(one === shown))
-      .flatMap((one) =>
-        isTold && one === shown && one.path && !one.unconfirmed
-          ? toldFailure(one, answer)
-          : failureText(one, answer),
+      .sort((a, b) => Number(b === shown) - Number(a === shown))
+      .flatMap((property) =>
+        isTraceShown && property === shown && property.path && !property.unconfirmed
+          ? announceFailure(property, report)
+          : failureText(property, report),
       ),
-    ...(elsewhere.length > 0 ? [notInScope(elsewhere, answer)] : []),
+    ...(elsewhere.length > 0 ? [notInScopeText(elsewhere, report)] : []),
     ...(isTypeError ? [NOT_TYPE_CHECKED] : []),
   ];
 }
 
 /** One sentence on all witnesses that the chosen scope does not reach. */
-function notInScope(witnesses: readonly PropertyResult[], { result }: CheckReport): string {
+function notInScopeText(witnesses: readonly PropertyResult[], { result }: CheckReport): string {
   const [are, them] = witnesses.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const names = joinNames(witnesses.map(({ name }) => `"${name}"`));
   return `${names} ${are} not reached in scope '${result.scope}'. Other scopes or settings may reach ${them}.`;
@@ -206,63 +215,65 @@ const NOT_TYPE_CHECKED =
   'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
 /** Announces a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
-function toldFailure(property: PropertyResult, answer: CheckReport): readonly string[] {
+function announceFailure(property: PropertyResult, report: CheckReport): readonly string[] {
   const { name, state, path } = property;
-  const label = titleOf(property, answer) === name ? '' : ` (${answer.labels?.[name]})`;
+  const label = titleOf(property, report) === name ? '' : ` (${report.labels?.[name]})`;
   return [
-    `"${name}"${label} fails ${path?.loop === undefined ? '' : 'in '}${extentOf(property, answer)}.`,
+    `"${name}"${label} fails ${path?.loop === undefined ? '' : 'in '}${traceLengthText(property, report)}.`,
     ...(state === undefined ? [] : [`In the last state: ${inShort(state)}.`]),
-    ...(stops(property) ? [whyItStops(property, answer).trim()].filter(Boolean) : []),
+    ...(endsInStuttering(property)
+      ? [explainStuttering(property, report).trim()].filter(Boolean)
+      : []),
   ];
 }
 
-const stops = ({ path }: PropertyResult): boolean =>
+const endsInStuttering = ({ path }: PropertyResult): boolean =>
   path !== undefined && path.loop === path.steps.length;
 
 /** The length of a counterexample: `after 5 steps (a shortest counterexample)`, or `an infinite fair execution (…)`. */
-function extentOf(property: PropertyResult, { result }: CheckReport): string {
+function traceLengthText(property: PropertyResult, { result }: CheckReport): string {
   const { steps = [], loop } = property.path ?? {};
   return loop === undefined
     ? `after ${counted(steps.length, 'step')}${lengthRemark(property, result)}`
-    : `an infinite fair execution (${lengthText(steps.length, loop)}${shortening(property, result, (text) => `; ${text}`)})`;
+    : `an infinite fair execution (${lengthText(steps.length, loop)}${shorteningRemark(property, result, (text) => `; ${text}`)})`;
 }
 
 /** Why a property has failed, in a sentence. */
-export function failureText(property: PropertyResult, answer: CheckReport): string {
-  if (property.status === 'unreachable' && isOneScope(answer))
-    return notInScope([property], answer);
+export function failureText(property: PropertyResult, report: CheckReport): string {
+  if (property.status === 'unreachable' && isSingleScope(report))
+    return notInScopeText([property], report);
   if (property.status === 'unreachable')
     return `"${property.name}" is unreachable within these bounds, so the other properties may hold only vacuously.`;
   const length = property.path?.steps.length ?? 0;
   if (property.unconfirmed)
     return `The search found a violation of "${property.name}" after ${counted(length, 'step')}, but was stopped before a replay confirmed it.`;
   if (property.path?.loop !== undefined)
-    return `"${property.name}" is violated by ${extentOf(property, answer)}: ${property.reason}.${stops(property) ? whyItStops(property, answer) : ''}`;
+    return `"${property.name}" is violated by ${traceLengthText(property, report)}: ${property.reason}.${endsInStuttering(property) ? explainStuttering(property, report) : ''}`;
   // The author's reason may leave out the state.
   const state = property.state === undefined ? '' : inShort(property.state);
-  return `"${property.name}" is violated ${extentOf(property, answer)}${state && `, with ${state}`}${reasonText(property)}`;
+  return `"${property.name}" is violated ${traceLengthText(property, report)}${state && `, with ${state}`}${reasonText(property)}`;
 }
 
 function lengthRemark(property: PropertyResult, result: CheckResult): string {
   const { prefix, steps = [] } = property.path ?? {};
   if (property.foundByAudit) return '';
   if (prefix === undefined)
-    return isShortest(result) ? ' (a shortest counterexample)' : shortening(property, result);
+    return isShortest(result) ? ' (a shortest counterexample)' : shorteningRemark(property, result);
   return prefix === steps.length
     ? ', within the trace that the search was to continue'
-    : `, of which ${count(prefix)} come${prefix === 1 ? 's' : ''} from the trace${shortening(property, result)}`;
+    : `, of which ${count(prefix)} come${prefix === 1 ? 's' : ''} from the trace${shorteningRemark(property, result)}`;
 }
 
 /** A remark on the length of a trace that a strategy other than breadth-first search has found. */
-function shortening(
+function shorteningRemark(
   property: PropertyResult,
   result: CheckResult,
-  placed = (text: string) => ` (${text})`,
+  format = (text: string) => ` (${text})`,
 ): string {
   const { mayNotBeShortest, shortenedFrom } = shorteningOf(property, result);
   if (!mayNotBeShortest) return '';
   const from = shortenedFrom === undefined ? '' : `shortened from ${count(shortenedFrom)}, but `;
-  return placed(`${from}may not be the shortest`);
+  return format(`${from}may not be the shortest`);
 }
 
 /** Re-execution finds the counterexample with the fewest preemptions and faults instead. */
@@ -277,7 +288,7 @@ function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
 }
 
 /** If a step is enabled where an execution stops, the property cannot already assume `weak(anyStep)`. */
-function whyItStops({ isStuck }: PropertyResult, { result }: CheckReport): string {
+function explainStuttering({ isStuck }: PropertyResult, { result }: CheckReport): string {
   // That finding already explains why a task cannot continue.
   if (result.diagnostics?.some(({ code }) => code === 'task-waits-forever')) return '';
   return isStuck
@@ -286,7 +297,7 @@ function whyItStops({ isStuck }: PropertyResult, { result }: CheckReport): strin
 }
 
 /** The liveness properties that the bounds leave undecided: one sentence for all with the same reason. */
-function notDecided({ result }: CheckReport): readonly string[] {
+function undecidedTexts({ result }: CheckReport): readonly string[] {
   const names = new Map<string, readonly string[]>();
   for (const { name, status, reason, scope, isSkipped } of result.properties) {
     if (status !== 'undecided' || isSkipped || reason === undefined) continue;
@@ -317,23 +328,23 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
 }
 
 /** A remark on the counterexample of a variant whose change plays no part in it. */
-const unchanged = ({ isUnchanged }: CheckReport): readonly string[] =>
+const unchangedRemark = ({ isUnchanged }: CheckReport): readonly string[] =>
   isUnchanged
     ? [
         'In every step of this trace, the replaced rules returned the same values as the original ones.',
       ]
     : [];
 
-function unexpectedResult(answer: CheckReport): readonly string[] {
-  const expected = `The variant ${answer.result.variant} must violate "${answer.violates}"`;
-  switch (expectationOf(answer)) {
+function unexpectedResult(report: CheckReport): readonly string[] {
+  const expected = `The variant ${report.result.variant} must violate "${report.violates}"`;
+  switch (expectationOf(report)) {
     case 'another violated':
       return [`${expected}, but only other violations were found.`];
     case 'not violated':
       return [`${expected}, but within these bounds it does not.`];
     case 'fails anyway':
       return [
-        `The original model also violates "${answer.violates}", so the variant does not show that its change matters.`,
+        `The original model also violates "${report.violates}", so the variant does not show that its change matters.`,
       ];
     default:
       return [];
@@ -341,14 +352,14 @@ function unexpectedResult(answer: CheckReport): readonly string[] {
 }
 
 /** A sentence on the other properties, if a violation or a limit ended the search early. */
-function unfinished(answer: CheckReport): readonly string[] {
-  const { complete, stopped, properties } = answer.result;
+function unfinishedRemark(report: CheckReport): readonly string[] {
+  const { complete, stopped, properties } = report.result;
   if (complete) return [];
   if (properties.some(({ foundByAudit }) => foundByAudit)) return [MISSED_BY_ENGINE];
-  const isOpen = properties.some(({ status }) => status === 'undecided');
+  const hasUndecided = properties.some(({ status }) => status === 'undecided');
   if (stopped !== undefined)
-    return [`${shortfall(answer)}${isOpen ? ' The other properties are undecided.' : ''}`];
-  if (!isOpen) return [];
+    return [`${explainStop(report)}${hasUndecided ? ' The other properties are undecided.' : ''}`];
+  if (!hasUndecided) return [];
   // With --keep-going, only an exception ends a search that has reached no limit.
   return properties.some(({ name }) => name === NO_EXCEPTION)
     ? ['The search cannot continue past an exception, so the other properties are undecided.']
@@ -358,7 +369,7 @@ function unfinished(answer: CheckReport): readonly string[] {
 }
 
 /** Says which `--disk` search ran out of memory, how much it needs, and how to resume it. */
-function lackOfMemory(
+function outOfMemoryText(
   { scope, scopes = [] }: CheckResult,
   { states, megabytes }: NonNullable<CheckResult['lacking']>,
 ): string {
@@ -368,11 +379,11 @@ function lackOfMemory(
 }
 
 /** Why a search ended early, and which option extends it. */
-function shortfall(answer: CheckReport): string {
-  const { result, limits, seed, isBudgeted, declaredLimit } = answer;
-  if (declaredLimit !== undefined && missesDeclaredLimit(answer))
+function explainStop(report: CheckReport): string {
+  const { result, limits, seed, isBudgeted, declaredLimit } = report;
+  if (declaredLimit !== undefined && missesDeclaredLimit(report))
     return declaredLimitText(declaredLimit, unitOf(result));
-  if (result.lacking !== undefined) return lackOfMemory(result, result.lacking);
+  if (result.lacking !== undefined) return outOfMemoryText(result, result.lacking);
   if (result.isUnchecked)
     return `Every state was explored, but ${result.stopped === 'time' ? 'the time limit (--max-seconds)' : 'the interruption'} cut off the checks that follow a search, such as those for purity.`;
   if (isBudgeted && result.stopped === 'time')

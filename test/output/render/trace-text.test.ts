@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { folded, WIDTH } from '../../../checker/output/report/layout.ts';
+import { WIDTH, wrapLines } from '../../../checker/output/report/layout.ts';
 import { everyEnvironment, everyFault, prepared } from './traces.ts';
 
 test('a trace of a protocol', () => {
@@ -55,7 +55,7 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
     .map((name) => traceFromJson(readFileSync(`counterexamples/${name}`, 'utf8')))
     .filter(({ steps, property }) => steps.length <= 25 && property.shows === 'violation');
   const tooLarge = traces.filter((trace) => {
-    const lines = folded(traceToText(trace));
+    const lines = wrapLines(traceToText(trace));
     return lines.length + ABOVE > 50 || lines.some(({ length }) => length > WIDTH);
   });
   expect(tooLarge.map(({ spec, variant }) => `${spec} ${variant}`)).toEqual([]);

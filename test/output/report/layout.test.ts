@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clip, folded, hanging, WIDTH, wrap } from '../../../checker/output/report/layout.ts';
+import { clip, hanging, WIDTH, wrap, wrapLines } from '../../../checker/output/report/layout.ts';
 
 const words = fc.array(fc.stringMatching(/^[a-z,]{1,12}$/), { minLength: 1, maxLength: 60 });
 
@@ -17,7 +17,7 @@ test('wrapping loses no word, and no line is too long', () => {
 test('folding loses no word, and no line is too long', () => {
   fc.assert(
     fc.property(words, (list) => {
-      const lines = folded(`   7  server-1  ${list.join(' ')}`);
+      const lines = wrapLines(`   7  server-1  ${list.join(' ')}`);
       expect(lines.map((line) => line.trim()).join(' ')).toBe(`7  server-1  ${list.join(' ')}`);
       expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(WIDTH);
     }),
@@ -26,7 +26,7 @@ test('folding loses no word, and no line is too long', () => {
 
 test('a long step is broken after commas, below its words', () => {
   const line = `   7  server-1  receives ${Array.from({ length: 9 }, (_, at) => `field ${at} of it`).join(', ')}`;
-  expect(folded(line)).toEqual([
+  expect(wrapLines(line)).toEqual([
     '   7  server-1  receives field 0 of it, field 1 of it, field 2 of it, field 3 of it,',
     '                  field 4 of it, field 5 of it, field 6 of it, field 7 of it, field 8 of it',
   ]);

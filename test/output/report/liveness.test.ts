@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { properties } from '../../../checker/output/report/details.ts';
+import { propertyLines } from '../../../checker/output/report/details.ts';
 import { jsonReport } from '../../../checker/output/report/json.ts';
 import { type CheckReport, expectationOf } from '../../../checker/output/report/outcome.ts';
-import { paintFor } from '../../../checker/output/report/paint.ts';
-import { meaningOf } from '../../../checker/output/report/verdict.ts';
+import { createColours } from '../../../checker/output/report/paint.ts';
+import { explainVerdict } from '../../../checker/output/report/verdict.ts';
 import type { PropertyResult } from '../../../checker/search/engine/result.ts';
 import { holding } from './results.ts';
 
@@ -47,14 +47,14 @@ const answer = (
 
 test('a violation is a stem and a cycle, or stops', () => {
   const violated = answer('violated', [...violations, open]);
-  expect(properties(violated, paintFor(false))).toMatchInlineSnapshot(`
+  expect(propertyLines(violated, createColours(false))).toMatchInlineSnapshot(`
     [
       "  ✗ violated: 5 steps, then a cycle of 4  everyone is answered",
       "  ✗ violated: stops after 3 steps         the lock is free again",
       "  ? undecided within the bounds           a leader is elected",
     ]
   `);
-  expect(meaningOf(violated)).toMatchInlineSnapshot(`
+  expect(explainVerdict(violated)).toMatchInlineSnapshot(`
     [
       ""everyone is answered" is violated by an infinite fair execution (5 steps, then 4 steps forever): from step 2 onwards, the condition is never true for client-1.",
       ""the lock is free again" is violated by an infinite fair execution (3 steps, then stops): from step 1 onwards, the condition is never true again. Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.",
@@ -65,7 +65,7 @@ test('a violation is a stem and a cycle, or stops', () => {
 
 test('a property that the bounds leave open makes the verdict inconclusive, although all states were searched', () => {
   const inconclusive = answer('inconclusive', [...holding.result.properties, open]);
-  expect(meaningOf(inconclusive)).toMatchInlineSnapshot(`
+  expect(explainVerdict(inconclusive)).toMatchInlineSnapshot(`
     [
       ""a leader is elected" is undecided within the bounds: what follows there is not known.",
     ]
@@ -81,7 +81,7 @@ test('a property that the bounds leave open makes the verdict inconclusive, alth
 test('properties that are undecided for the same reason share a sentence', () => {
   const twenty = Array.from({ length: 20 }, (_, index) => ({ ...open, name: `goal ${index + 1}` }));
   const other = { ...open, name: 'another', reason: 'the search went no further' };
-  expect(meaningOf(answer('inconclusive', [...twenty, other]))).toEqual([
+  expect(explainVerdict(answer('inconclusive', [...twenty, other]))).toEqual([
     '"goal 1", "goal 2", "goal 3" and 17 more are undecided within the bounds: what follows there is not known.',
     '"another" is undecided within the bounds: the search went no further.',
   ]);

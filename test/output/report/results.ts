@@ -67,7 +67,7 @@ const answer = (result: CheckResult, violates?: string): CheckReport => ({
   kind: 'protocol',
   violates,
   hasDeclaredSettings: true,
-  beyond: '--for 10m',
+  wideningOption: '--for 10m',
   limits: { megabytes: 3072 },
   seed: 1,
   traceOf: () => undefined,

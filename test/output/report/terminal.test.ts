@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
-import { paintFor } from '../../../checker/output/report/paint.ts';
-import { stateParts } from '../../../checker/output/report/state-parts-section.ts';
-import { savedTrace, terminalReport } from '../../../checker/output/report/terminal.ts';
+import { createColours } from '../../../checker/output/report/paint.ts';
+import { statePartLines } from '../../../checker/output/report/state-parts-section.ts';
+import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
 import { reductionFindings } from '../../../checker/search/diagnostics/reductions.ts';
 import { combinedResult } from '../../../checker/search/engine/combined-result.ts';
 import type { Stop } from '../../../checker/search/engine/result.ts';
 import { harmless, holding, stopped, surprising, violated } from './results.ts';
 
-const plain = paintFor(false);
+const plain = createColours(false);
 
 /** The report in one line, for tests that do not depend on line breaks. */
 const unbroken = (report: string): string => report.replaceAll(/\s+/g, ' ');
@@ -127,14 +127,14 @@ test('the files that were written, how to replay one, and why one was not', () =
   const path = 'counterexamples/register/stale-reads';
   const svg = { path: `${path}.svg`, failure: 'ENOSPC: no space left on device, write' };
   const json = { path: `${path}.json` };
-  expect(savedTrace(path, [json, svg], plain)).toMatchInlineSnapshot(`
+  expect(savedTraceLines(path, [json, svg], plain)).toMatchInlineSnapshot(`
     "  not written  counterexamples/register/stale-reads.svg: ENOSPC: no space left on device, write
       replay   npm run replay counterexamples/register/stale-reads.json
       explore  npm run explore counterexamples/register/stale-reads.json
 
     "
   `);
-  expect(savedTrace(path, [svg], plain)).not.toContain('replay');
+  expect(savedTraceLines(path, [svg], plain)).not.toContain('replay');
 });
 
 test('a violation of something else', () => {
@@ -193,7 +193,7 @@ test('a report fits into 100 columns, also with long names and reasons', () => {
 
 test('without colours the text is the same', () => {
   const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
-  const coloured = terminalReport(violated, paintFor(true));
+  const coloured = terminalReport(violated, createColours(true));
   expect(coloured).toMatch(escapes);
   expect(coloured.replaceAll(escapes, '')).toBe(terminalReport(violated, plain));
 });
@@ -221,7 +221,7 @@ test('with symmetry the report has the number of states without reduction', () =
   const { result, ...rest } = holding;
   const reportOf = (isProven: boolean) => {
     const symmetry = { group: 6, unreduced: 7_000_000, isProven };
-    return terminalReport({ ...rest, result: { ...result, symmetry } }, paintFor(false));
+    return terminalReport({ ...rest, result: { ...result, symmetry } }, createColours(false));
   };
   expect(reportOf(true)).toContain('symmetry reduced (6 permutations)');
   expect(reportOf(true)).toContain(
@@ -232,7 +232,7 @@ test('with symmetry the report has the number of states without reduction', () =
 
 test('an unfinished search shows the parts of its states, and a sweep to find the fault that multiplies them', () => {
   const parts = [{ name: 'server.log', values: 3, most: [1, 2] as const }];
-  expect(stateParts({ ...violated.result, parts })).toMatchInlineSnapshot(`
+  expect(statePartLines({ ...violated.result, parts })).toMatchInlineSnapshot(`
     [
       "  server.log  3 values; up to 1 in the first half of the search, then 2",
       "  Faults multiply the state space. To measure by how much, add --sweep loss=0,1 --sweep crash=0,2",

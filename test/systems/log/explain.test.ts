@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { each, eachPair, logOf, reachable, spec } from '../../../checker/index.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { paintFor } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/paint.ts';
 import { compareLog } from '../../../checker/systems/log/compare.ts';
 import type { Shown } from '../../../checker/systems/log/mapping.ts';
 import { differenceTrace, logReport } from '../../../checker/systems/log/report/report.ts';
@@ -21,7 +21,7 @@ const changed = (number: number, fields: Partial<Line>): readonly Line[] =>
 function report(lines: readonly unknown[]): string {
   const compared = compareLog(lockServerLog, lines);
   const trace = differenceTrace(compared);
-  return logReport(compared, paintFor(false), trace && traceToText(trace));
+  return logReport(compared, createColours(false), trace && traceToText(trace));
 }
 
 test('a run of the system is explained, whatever the order of its hosts', () => {

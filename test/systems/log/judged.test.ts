@@ -8,7 +8,7 @@ import {
   spec,
   vocabulary,
 } from '../../../checker/index.ts';
-import { paintFor } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/paint.ts';
 import { compareLog } from '../../../checker/systems/log/compare.ts';
 import { logReport } from '../../../checker/systems/log/report/report.ts';
 
@@ -95,7 +95,7 @@ test('long states are judged up to a fixed amount of work, and the report says h
   });
   const mapping = logOf(pages, pagesSpec, { state: {}, message: () => undefined });
   const log = ['write', 'fill', 'write', 'write'].map((act) => ({ process: 'shop', act }));
-  const report = logReport(compareLog(mapping, log), paintFor(false));
+  const report = logReport(compareLog(mapping, log), createColours(false));
   expect(report).toContain(
     'Properties, checked in the first 2 of 4 states of the log\n  ✓ holds       a page has at most 6 million letters\n',
   );

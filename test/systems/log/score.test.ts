@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paintFor } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/paint.ts';
 import { compareLog } from '../../../checker/systems/log/compare.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 import { logReport } from '../../../checker/systems/log/report/report.ts';
@@ -8,7 +8,7 @@ import { longRaftLog, raftLog } from './long-raft-log.ts';
 import { sendingOthers } from './wrong-model.ts';
 
 const report = (mapping: LogMapping, lines: readonly unknown[]) =>
-  logReport(compareLog(mapping, lines), paintFor(false));
+  logReport(compareLog(mapping, lines), createColours(false));
 
 test('mistakes of a model are findings, the most frequent first', () => {
   const resume = (server: unknown, line: unknown) =>

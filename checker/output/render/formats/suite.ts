@@ -3,17 +3,17 @@ import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnos
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { CheckError } from '../../report/check-error.ts';
-import { type CheckReport, failed, failureToShow, unitOf } from '../../report/outcome.ts';
+import { type CheckReport, failureToShow, isFailed, unitOf } from '../../report/outcome.ts';
 import {
   type ComparedFile,
+  checkName,
+  fileProblems,
   isCurrent,
   problemsOf,
   type Regression,
-  stateOf,
-  subjectOf,
-  wrongFiles,
+  rowStatus,
 } from '../../report/regression.ts';
-import { failureText, meaningOf, verdictOf, WORDS } from '../../report/verdict.ts';
+import { explainVerdict, failureText, VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
 import type { Place, Places } from './places.ts';
 
 /** One check, for the formats for continuous integration. */
@@ -102,7 +102,7 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
     cases: [
       {
         name: 'is as declared',
-        state: stateOf(regression),
+        state: rowStatus(regression),
         message: escapeInvisibleInLines(problemsOf(regression).join('\n')),
         place: places?.ofProperty(property),
       },
@@ -112,7 +112,7 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
 
 /** What could not be checked, with one case: the error. */
 export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite => ({
-  name: escapeInvisible(subjectOf(subject)),
+  name: escapeInvisible(checkName(subject)),
   verdict: 'NOT CHECKED',
   seconds: 0,
   states: 0,
@@ -137,17 +137,17 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   cases: files.map((file) => ({
     name: file.path,
     state: isCurrent(file) ? 'passed' : 'failed',
-    message: wrongFiles([file]).join(),
+    message: fileProblems([file]).join(),
     place: { file: file.path },
   })),
 });
 
 function suiteOf(answer: CheckReport, places: Places | undefined): Omit<Suite, 'cases'> {
   const { seconds, states } = answer.result;
-  const name = escapeInvisible(subjectOf(answer.result));
+  const name = escapeInvisible(checkName(answer.result));
   return {
     name,
-    verdict: WORDS[verdictOf(answer)],
+    verdict: VERDICT_LABELS[verdictOf(answer)],
     seconds,
     states,
     unit: unitOf(answer.result),
@@ -166,8 +166,8 @@ function judged(
   const { result, violates } = answer;
   if (status === 'unreachable' && !answer.hasDeclaredSettings)
     return ['undecided', 'This witness is not reached with these settings.'];
-  if (failed(property)) return ['failed', failureText(property, answer)];
-  const [why] = result.outcome === 'inconclusive' ? meaningOf(answer) : [ENDED];
+  if (isFailed(property)) return ['failed', failureText(property, answer)];
+  const [why] = result.outcome === 'inconclusive' ? explainVerdict(answer) : [ENDED];
   if (status === 'undecided') return ['undecided', reason ?? why];
   return name === violates && result.outcome !== 'inconclusive'
     ? [

@@ -1,11 +1,11 @@
 import type { Trace } from '../../../search/trace/trace.ts';
-import { WIDTH, widest } from '../../report/layout.ts';
+import { maxLength, WIDTH } from '../../report/layout.ts';
 import { entriesOf } from './folding.ts';
 
 /** The steps of a trace with real servers, for the terminal. A star marks those that matter. */
 export function statementLines(trace: Trace, isWhole: boolean): readonly string[] {
   const entries = entriesOf(trace, isWhole);
-  const width = widest(entries.map(({ task }) => task)) + 2;
+  const width = maxLength(entries.map(({ task }) => task)) + 2;
   const lines = entries.flatMap(({ number = '', task, text, changes, note }) => {
     const line = `${note ? '*' : ' '}${String(number).padStart(3)}  ${task.padEnd(width)}${text}`;
     const joined = changes.length === 0 ? line : `${line}: ${changes.join(', ')}`;

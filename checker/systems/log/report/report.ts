@@ -1,7 +1,7 @@
 import { joinNames } from '../../../language/values/format.ts';
 import { count, counted } from '../../../output/report/figures.ts';
 import { clip, hanging, section } from '../../../output/report/layout.ts';
-import type { Paint } from '../../../output/report/paint.ts';
+import type { Colours } from '../../../output/report/paint.ts';
 import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/judge.ts';
 import { OF_ENVIRONMENT } from '../../../search/semantics/transition-text.ts';
@@ -37,7 +37,7 @@ function missingSenders({ explanation }: Compared): string | undefined {
 }
 
 /** The report of a compared log. @param past the text of the steps that led to the first difference */
-export function logReport(compared: Compared, paint: Paint, past?: string): string {
+export function logReport(compared: Compared, paint: Colours, past?: string): string {
   const { explanation, protocol, source, configuration } = compared;
   const [first] = explanation.differences;
   const titled = ({ line, at, part }: Difference) =>
@@ -100,7 +100,10 @@ const violated = ({ configuration, judged }: Compared): readonly string[] =>
     return !isWitness(kind) && found !== undefined && 'line' in found ? [name] : [];
   });
 
-function properties({ configuration, judged, source }: Compared, paint: Paint): readonly string[] {
+function properties(
+  { configuration, judged, source }: Compared,
+  paint: Colours,
+): readonly string[] {
   const { findings } = judged;
   return configuration.properties.flatMap(({ name, kind }) => {
     const found = findings.get(name);

@@ -1,7 +1,7 @@
-import { aligned } from '../../../output/report/details.ts';
+import { alignColumns } from '../../../output/report/details.ts';
 import { count } from '../../../output/report/figures.ts';
 import { clip, hanging, section, WIDTH } from '../../../output/report/layout.ts';
-import type { Paint } from '../../../output/report/paint.ts';
+import type { Colours } from '../../../output/report/paint.ts';
 import type { Compared } from '../../log/compare.ts';
 import { comparison, TITLES } from './difference.ts';
 
@@ -10,7 +10,7 @@ const MOST_FINDINGS = 3;
 const MOST_FIELDS = 3;
 
 /** How often the model explains each kind of step, and what differs most often. */
-export function score({ explanation, source }: Compared, paint: Paint): readonly string[] {
+export function score({ explanation, source }: Compared, paint: Colours): readonly string[] {
   const { findings, tallies } = explanation;
   const total = findings.reduce((sum, one) => sum + one.count, 0);
   const shown = findings.slice(0, MOST_FINDINGS).flatMap(({ name, count: times, first }) => {
@@ -26,7 +26,7 @@ export function score({ explanation, source }: Compared, paint: Paint): readonly
     ...section('Most frequent mismatches', total > 1 ? shown : [], paint),
     ...section(
       'Matched steps',
-      aligned(
+      alignColumns(
         tallies.map(({ name, steps, explained }) => [
           name,
           explained < steps ? `${count(explained)} of ${count(steps)}` : count(steps),
