@@ -1,7 +1,7 @@
 import { availableParallelism, cpus } from 'node:os';
 import { Command } from 'commander';
 import { UsageError } from '../../checker/language/errors.ts';
-import { counted } from '../../checker/output/report/figures.ts';
+import { counted } from '../../checker/output/report/numbers.ts';
 import { checkOut, compare, HEADER, rowOf, together } from './against.ts';
 import { CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';

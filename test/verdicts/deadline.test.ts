@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { behaviour, forEach, invariant, type Spec, spec, system } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../checker/output/render/trace-json.ts';
-import { createColours } from '../../checker/output/report/paint.ts';
+import { createColours } from '../../checker/output/report/colours.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { combineScopeResults } from '../../checker/search/check-scopes.ts';

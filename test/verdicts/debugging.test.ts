@@ -15,7 +15,7 @@ import {
 } from '../../checker/index.ts';
 import { configure, configureScopes } from '../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../checker/output/render/trace-json.ts';
-import { createColours } from '../../checker/output/report/paint.ts';
+import { createColours } from '../../checker/output/report/colours.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { checkScopes } from '../../checker/search/check-scopes.ts';

@@ -10,9 +10,9 @@ import {
   errorText,
   jsonError,
 } from '../../output/report/check-error.ts';
-import { duration } from '../../output/report/figures.ts';
+import { createColours } from '../../output/report/colours.ts';
+import { duration } from '../../output/report/numbers.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
-import { createColours } from '../../output/report/paint.ts';
 import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';

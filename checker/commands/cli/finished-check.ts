@@ -7,22 +7,22 @@ import { formatJsonFile } from '../../language/values/escape.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { type Suite, suiteOfCheck } from '../../output/render/formats/suite.ts';
 import { causeToText, executionToText, traceToText } from '../../output/render/trace-text.ts';
+import { type Colours, createColours } from '../../output/report/colours.ts';
+import { jsonReport } from '../../output/report/json.ts';
+import { wrapLines } from '../../output/report/layout.ts';
+import { type CheckReport, failureToShow } from '../../output/report/outcome.ts';
+import {
+  type ReportOptions,
+  savedTraceLines,
+  terminalReport,
+} from '../../output/report/terminal.ts';
 import {
   jsonWidening,
   reproduceAdvice,
   reproduceCommand,
   wideningNotes,
   wideningReport,
-} from '../../output/report/beyond.ts';
-import { jsonReport } from '../../output/report/json.ts';
-import { wrapLines } from '../../output/report/layout.ts';
-import { type CheckReport, failureToShow } from '../../output/report/outcome.ts';
-import { type Colours, createColours } from '../../output/report/paint.ts';
-import {
-  type ReportOptions,
-  savedTraceLines,
-  terminalReport,
-} from '../../output/report/terminal.ts';
+} from '../../output/report/widening.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { Deadline } from '../../search/engine/limits/deadline.ts';
 import { nowIn } from '../../search/engine/limits/running-call.ts';

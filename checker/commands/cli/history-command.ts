@@ -1,5 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
-import { createColours } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
 import { checkFile } from '../../systems/histories/check-file.ts';

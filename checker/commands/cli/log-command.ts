@@ -1,7 +1,7 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { textPage } from '../../output/explorer/html.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
-import { createColours } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { compareLog } from '../../systems/log/compare.ts';

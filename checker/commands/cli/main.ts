@@ -2,7 +2,7 @@ import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/suggestions.ts';
 import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
 import { errorText } from '../../output/report/check-error.ts';
-import { jsonSpecList, specList } from '../../output/report/listing.ts';
+import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';

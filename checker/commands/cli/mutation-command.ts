@@ -1,6 +1,8 @@
 import { LimitReached, ModelError } from '../../language/errors.ts';
 import { type Mutant, mutantsOf } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import type { CheckError } from '../../output/report/check-error.ts';
+import { createColours } from '../../output/report/colours.ts';
 import {
   isUndecided,
   isUnexplained,
@@ -11,11 +13,9 @@ import {
   mutationHeading,
   mutationLine,
   mutationSummary,
-} from '../../output/report/ablation.ts';
-import type { CheckError } from '../../output/report/check-error.ts';
-import { duration } from '../../output/report/figures.ts';
+} from '../../output/report/mutations.ts';
+import { duration } from '../../output/report/numbers.ts';
 import { failureToShow, missingWitnesses } from '../../output/report/outcome.ts';
-import { createColours } from '../../output/report/paint.ts';
 import { explainVerdict } from '../../output/report/verdict.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';

@@ -11,7 +11,7 @@ import { traceToShiViz } from '../../output/render/formats/shiviz.ts';
 import { placedBy, type Suite } from '../../output/render/formats/suite.ts';
 import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
 import { dotToSvg } from '../../output/render/svg.ts';
-import { createColours } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { stateGraphOf } from '../../search/trace/state-graph.ts';

@@ -1,6 +1,6 @@
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { count, counted, duration, perSecond } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
+import { count, counted, duration, perSecond } from '../../output/report/numbers.ts';
 import type { DiskProgress, Progress } from '../../search/engine/result.ts';
 import type { Output } from '../outside/io.ts';
 import type { Counts } from '../queue/submit.ts';

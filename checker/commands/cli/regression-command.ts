@@ -12,6 +12,7 @@ import {
 } from '../../output/render/formats/suite.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
+import { type Colours, createColours } from '../../output/report/colours.ts';
 import { maxLength } from '../../output/report/layout.ts';
 import {
   expectationOf,
@@ -19,7 +20,6 @@ import {
   isAsDeclared,
   isFailed,
 } from '../../output/report/outcome.ts';
-import { type Colours, createColours } from '../../output/report/paint.ts';
 import {
   type ComparedFile,
   checkName,

@@ -5,7 +5,7 @@ import { suggestion } from '../../language/suggestions.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
-import { createColours } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { executorOf } from '../../search/executor.ts';

@@ -3,7 +3,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
-import { createColours } from '../../output/report/paint.ts';
+import { createColours } from '../../output/report/colours.ts';
 import { checkName } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';
 import { EXIT, type ExitCode, exitCodeOf, exitCodeWith, faultOf } from './exit-code.ts';

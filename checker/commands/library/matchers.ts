@@ -7,9 +7,10 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { a, aBoolean, isObject, validateArguments } from '../../language/validators.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
+import { createColours } from '../../output/report/colours.ts';
 import { diagnosticText } from '../../output/report/diagnostics.ts';
-import { counted } from '../../output/report/figures.ts';
 import { wrapLines } from '../../output/report/layout.ts';
+import { counted } from '../../output/report/numbers.ts';
 import {
   completedText,
   declaredLimitText,
@@ -17,7 +18,6 @@ import {
   MISSED_BY_ENGINE,
   unitOf,
 } from '../../output/report/outcome.ts';
-import { createColours } from '../../output/report/paint.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';

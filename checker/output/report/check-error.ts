@@ -1,8 +1,8 @@
 /** Represents and formats a check that ended with an error instead of a verdict, so that a batch can report it beside the other results. */
 
 import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/escape.ts';
+import type { Colours } from './colours.ts';
 import { wrapLines } from './layout.ts';
-import type { Colours } from './paint.ts';
 
 /** A spec, a variant or a module that could not be checked. */
 export interface CheckError {

@@ -3,10 +3,10 @@
 import { uniqueForms } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
-import { count, counted, perSecond } from './figures.ts';
+import type { Colours } from './colours.ts';
 import { clip, hanging, maxLength, table, WIDTH, wrap, wrapItems } from './layout.ts';
+import { count, counted, perSecond } from './numbers.ts';
 import { type CheckReport, titleOf, unitOf } from './outcome.ts';
-import type { Colours } from './paint.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
 export function checklistLines(report: CheckReport, paint: Colours): readonly string[] {

@@ -5,9 +5,9 @@ import { acceptKey } from '../../language/spec/accept.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { counted } from './figures.ts';
+import type { Colours } from './colours.ts';
 import { hanging } from './layout.ts';
-import type { Colours } from './paint.ts';
+import { counted } from './numbers.ts';
 
 /** Without `--details`, a report shows at most this many warnings. */
 const MAX_WARNINGS = 8;

@@ -1,6 +1,6 @@
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS, type ProtocolFault } from '../../language/spec/faults.ts';
-import { counted } from './figures.ts';
+import { counted } from './numbers.ts';
 
 const FAULT_NOUNS: Readonly<Record<ProtocolFault, readonly [singular: string, plural: string]>> = {
   loss: ['lost message', 'lost messages'],

@@ -3,7 +3,7 @@ import { reachedBy } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { notesOf } from './diagnostics.ts';
-import { rounded } from './figures.ts';
+import { rounded } from './numbers.ts';
 import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
 
 /** Converts the result of a check to the object that `--format json` prints for scripts and CI. Its field names are public. */

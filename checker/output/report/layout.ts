@@ -1,7 +1,7 @@
 /** Wraps, indents and aligns plain text, so that reports fit a terminal of 100 columns. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
-import type { Colours } from './paint.ts';
+import type { Colours } from './colours.ts';
 
 /** The maximum line width of a report, in columns. */
 export const WIDTH = 100;

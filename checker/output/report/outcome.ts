@@ -13,7 +13,7 @@ import type {
 } from '../../search/engine/result.ts';
 import type { Pruned } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { counted } from './figures.ts';
+import { counted } from './numbers.ts';
 
 /** The result of a check, with those of its inputs that reports need. */
 export interface CheckReport {

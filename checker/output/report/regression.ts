@@ -6,9 +6,10 @@ import type { Selection } from '../../language/spec/selection.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
+import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
-import { counted, duration, rounded } from './figures.ts';
 import { hanging } from './layout.ts';
+import { counted, duration, rounded } from './numbers.ts';
 import {
   type CheckReport,
   expectationOf,
@@ -18,7 +19,6 @@ import {
   missesDeclaredLimit,
   sizeText,
 } from './outcome.ts';
-import type { Colours } from './paint.ts';
 import { explainVerdict, verdictOf } from './verdict.ts';
 
 /** A generated file, compared with the new result. */

@@ -1,6 +1,6 @@
 import type { ReplayResult } from '../../search/trace/replay.ts';
+import type { Colours } from './colours.ts';
 import { hanging, wrapLines } from './layout.ts';
-import type { Colours } from './paint.ts';
 
 /** Formats the output of the `replay` command: a saved trace, and then whether the current model still reproduces it. */
 export const replayReport = (trace: string, replayed: ReplayResult, paint: Colours): string =>

@@ -7,8 +7,8 @@ import { formatSetting, headingSettings } from '../../language/spec/heading-sett
 import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/judge.ts';
-import { count, counted, duration } from './figures.ts';
 import { hanging, table } from './layout.ts';
+import { count, counted, duration } from './numbers.ts';
 import { sizeText } from './outcome.ts';
 
 /** Whether a result combines several scopes. */

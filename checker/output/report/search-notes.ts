@@ -1,7 +1,7 @@
 import type { CheckResult } from '../../search/engine/result.ts';
 import { collisionText } from './details.ts';
-import { counted, duration } from './figures.ts';
 import { hanging } from './layout.ts';
+import { counted, duration } from './numbers.ts';
 
 /**
  * The notes of a text report on the search itself: actions not taken so far, the chance of a fingerprint collision, states restored from

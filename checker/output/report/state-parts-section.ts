@@ -5,8 +5,8 @@
 import { FAULTS } from '../../language/spec/faults.ts';
 import type { StatePart } from '../../search/diagnostics/state-parts.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { count, counted } from './figures.ts';
 import { clip, hanging, table, WIDTH } from './layout.ts';
+import { count, counted } from './numbers.ts';
 
 /** The number of parts to list, of growing parts to name in a sentence, and of depths whose sizes are shown. */
 const MAX_ROWS = 6;

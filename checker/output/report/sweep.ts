@@ -4,10 +4,10 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { type CheckError, isCheckError } from './check-error.ts';
-import { count } from './figures.ts';
+import type { Colours } from './colours.ts';
 import { hanging, table } from './layout.ts';
+import { count } from './numbers.ts';
 import { type CheckReport, failureToShow, unitOf } from './outcome.ts';
-import type { Colours } from './paint.ts';
 import { colourOf, verdictOf } from './verdict.ts';
 
 /** The result of a check with one combination of settings, or why the model cannot be checked with them. */

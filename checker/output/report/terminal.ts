@@ -1,7 +1,7 @@
 /** Assembles the text report that `check` prints, and the lines that name the files that it saved. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { searchSummary } from './circumstances.ts';
+import type { Colours } from './colours.ts';
 import {
   checklistLines,
   performanceLines,
@@ -13,9 +13,9 @@ import {
 import { diagnosticLines } from './diagnostics.ts';
 import { hanging, section, WIDTH, wrap, wrapLines } from './layout.ts';
 import { type CheckReport, expectationOf } from './outcome.ts';
-import type { Colours } from './paint.ts';
 import { scopeLines } from './scopes-section.ts';
 import { asymmetryLines, searchNotes } from './search-notes.ts';
+import { searchSummary } from './search-summary.ts';
 import { frontierLines, statePartLines } from './state-parts-section.ts';
 import {
   colourOf,

@@ -10,7 +10,8 @@ import { wordsOfCuts } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import { inShort, lengthText } from '../../search/trace/wording.ts';
-import { count, counted } from './figures.ts';
+import type { Colours } from './colours.ts';
+import { count, counted } from './numbers.ts';
 import {
   type CheckReport,
   completedText,
@@ -27,7 +28,6 @@ import {
   titleOf,
   unitOf,
 } from './outcome.ts';
-import type { Colours } from './paint.ts';
 import { anyNetworkRemarks } from './scopes-section.ts';
 import { growingPartsText } from './state-parts-section.ts';
 

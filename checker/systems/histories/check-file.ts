@@ -1,4 +1,4 @@
-import { counted } from '../../output/report/figures.ts';
+import { counted } from '../../output/report/numbers.ts';
 import { keyOf } from '../../search/linearizability/same.ts';
 import type { RecordedCall } from './called-object.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';

@@ -10,8 +10,8 @@ import {
 } from '../../language/validators.ts';
 import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
-import { count, counted } from '../../output/report/figures.ts';
 import { clip, table } from '../../output/report/layout.ts';
+import { count, counted } from '../../output/report/numbers.ts';
 import { answeredText } from '../../search/linearizability/call-text.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';

@@ -1,7 +1,7 @@
 import { a, isObject, listOf, validateArguments } from '../../language/validators.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { counted } from '../../output/report/figures.ts';
 import { clip } from '../../output/report/layout.ts';
+import { counted } from '../../output/report/numbers.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
 import { strongestLevel } from './strongest-level.ts';
 import { isRefused, type RecordedTransaction } from './transaction.ts';

@@ -7,7 +7,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/validators.ts';
-import { counted } from '../../output/report/figures.ts';
+import { counted } from '../../output/report/numbers.ts';
 import { randomTransactions } from './random-transactions.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { count, counted, duration, perSecond } from '../../../checker/output/report/figures.ts';
+import { count, counted, duration, perSecond } from '../../../checker/output/report/numbers.ts';
 
 test.each([
   [0, '0'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
-import { createColours } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/colours.ts';
 import { statePartLines } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
 import { reductionFindings } from '../../../checker/search/diagnostics/reductions.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { each, eachPair, logOf, reachable, spec } from '../../../checker/index.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { createColours } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/colours.ts';
 import { compareLog } from '../../../checker/systems/log/compare.ts';
 import type { Shown } from '../../../checker/systems/log/mapping.ts';
 import { differenceTrace, logReport } from '../../../checker/systems/log/report/report.ts';

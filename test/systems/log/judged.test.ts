@@ -8,7 +8,7 @@ import {
   spec,
   vocabulary,
 } from '../../../checker/index.ts';
-import { createColours } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/colours.ts';
 import { compareLog } from '../../../checker/systems/log/compare.ts';
 import { logReport } from '../../../checker/systems/log/report/report.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createColours } from '../../../checker/output/report/paint.ts';
+import { createColours } from '../../../checker/output/report/colours.ts';
 import { compareLog } from '../../../checker/systems/log/compare.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 import { logReport } from '../../../checker/systems/log/report/report.ts';

@@ -1,6 +1,6 @@
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
-import { counted, duration } from '../../report/figures.ts';
+import { counted, duration } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
 import { type Case, hasFailed, placeOf, type Suite } from './suite.ts';

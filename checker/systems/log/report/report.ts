@@ -1,7 +1,7 @@
 import { joinNames } from '../../../language/values/format.ts';
-import { count, counted } from '../../../output/report/figures.ts';
+import type { Colours } from '../../../output/report/colours.ts';
 import { clip, hanging, section } from '../../../output/report/layout.ts';
-import type { Colours } from '../../../output/report/paint.ts';
+import { count, counted } from '../../../output/report/numbers.ts';
 import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/judge.ts';
 import { OF_ENVIRONMENT } from '../../../search/semantics/transition-text.ts';

@@ -1,7 +1,7 @@
+import type { Colours } from '../../../output/report/colours.ts';
 import { alignColumns } from '../../../output/report/details.ts';
-import { count } from '../../../output/report/figures.ts';
 import { clip, hanging, section, WIDTH } from '../../../output/report/layout.ts';
-import type { Colours } from '../../../output/report/paint.ts';
+import { count } from '../../../output/report/numbers.ts';
 import type { Compared } from '../../log/compare.ts';
 import { comparison, TITLES } from './difference.ts';
 

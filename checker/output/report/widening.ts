@@ -10,10 +10,10 @@ import { changedFrom } from '../../search/widening/guided-targets.ts';
 import type { Searched } from '../../search/widening/results.ts';
 import type { Widened } from '../../search/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
-import { count, counted, duration, rounded } from './figures.ts';
+import type { Colours } from './colours.ts';
 import { clip, hanging, table, WIDTH } from './layout.ts';
+import { count, counted, duration, rounded } from './numbers.ts';
 import type { CheckReport } from './outcome.ts';
-import type { Colours } from './paint.ts';
 
 /** The maximum width of a scope's name in a table. */
 const MAX_NAME_WIDTH = 36;

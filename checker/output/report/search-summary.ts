@@ -8,8 +8,8 @@ import { ordinaryAmong } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
-import { count, counted, duration } from './figures.ts';
 import { WIDTH, wrapItems } from './layout.ts';
+import { count, counted, duration } from './numbers.ts';
 import { type CheckReport, continuationOf, faultSettings, sizeText } from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 

@@ -1,8 +1,8 @@
 /** Formats the list of a project's specs, which the command line prints to show what can be checked. */
 
 import type { Spec } from '../../language/spec/spec.ts';
-import { counted } from './figures.ts';
 import { clip, table, WIDTH } from './layout.ts';
+import { counted } from './numbers.ts';
 
 /** One line for each spec: its name, its number of variants and its description. */
 export function specList(specs: readonly Spec[]): string {

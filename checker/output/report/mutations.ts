@@ -5,10 +5,10 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { Widened } from '../../search/widening/widen.ts';
-import { scopeLine } from './beyond.ts';
-import { count, counted } from './figures.ts';
+import type { Colours } from './colours.ts';
 import { hanging, table } from './layout.ts';
-import type { Colours } from './paint.ts';
+import { count, counted } from './numbers.ts';
+import { scopeLine } from './widening.ts';
 
 /** The result of checking a mutant, in which one rule or durable field is replaced. */
 export type MutationResult =
