@@ -140,13 +140,14 @@ async function checkAndReport(
   const configurations = start ? [start.configuration] : configuredScopes(spec, request);
   rejectOptionsForAnyNetwork(configurations, { '--for': time !== undefined });
   const left = () => (time ?? 0) - seconds();
-  const check = time === undefined ? tools.check : stoppingIfHopeless(tools.check, time, left);
+  const check =
+    time === undefined ? tools.runSearch : stoppingIfHopeless(tools.runSearch, time, left);
   const own = secondsFromNow();
   const searched = await stoppable(io, (signal) =>
     searchScopes(
       configurations,
       { ...request, prefix: start?.prefix },
-      { ...tools, check },
+      { ...tools, runSearch: check },
       signal,
     ),
   );
@@ -204,7 +205,7 @@ async function spendRest(
   tools: Tools,
   left: () => number,
 ): Promise<Finished> {
-  const { io, check, lanes } = tools;
+  const { io, runSearch: check, lanes } = tools;
   const { spec, answer } = checked;
   const { keep, variant, engine, symmetry } = request;
   const { strategy } = answer.result;
@@ -221,7 +222,12 @@ async function spendRest(
   const { widened, isInterrupted } = await stoppable(io, async (signal) => {
     const limits = limitsOf(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
-    const widened = await widen({ spec, variant, check, options }, scopes, { lanes, left }, kept);
+    const widened = await widen(
+      { spec, variant, runSearch: check, options },
+      scopes,
+      { lanes, left },
+      kept,
+    );
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();

@@ -58,7 +58,7 @@ export async function main(
     const processors = new SearchPool({ script, most, megabytes, onOutput }, here);
     try {
       const lanes = { most, served: () => most };
-      return await run(request, all, { io, check: processors.check, lanes });
+      return await run(request, all, { io, runSearch: processors.run, lanes });
     } finally {
       processors.close();
     }
@@ -108,7 +108,7 @@ async function withQueue<Result>(
   try {
     return await command({
       io: { ...io, out: { ...io.out, write } },
-      check: submission.check,
+      runSearch: submission.run,
       lanes: { most: QUEUED, served: () => Math.max(1, submission.running) },
     });
   } finally {

@@ -100,7 +100,7 @@ export async function runMutation(
 async function widenRows(
   rows: readonly Row[],
   request: MutationRequest,
-  { io, check, lanes }: Tools,
+  { io, runSearch: check, lanes }: Tools,
   signal: AbortSignal,
   seconds: number,
 ): Promise<void> {
@@ -118,7 +118,7 @@ async function widenRows(
     const onProgress = () => line.show(text, used());
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const widened = await widen(
-      { spec, removal: ablation.removal, check, options },
+      { spec, removal: ablation.removal, runSearch: check, options },
       { complete: scopes, unfinished: [] },
       { lanes, left: () => end - used() },
     );

@@ -27,7 +27,7 @@ import type { SearchFlags } from './request.ts';
 /** The functions that commands use. */
 export interface Tools {
   readonly io: Io;
-  readonly check: typeof checkConfiguration;
+  readonly runSearch: typeof checkConfiguration;
   readonly lanes: Lanes;
 }
 
@@ -62,7 +62,7 @@ export async function stoppable<Result>(
 export async function searchScopes(
   configurations: readonly Configuration[],
   request: SearchFlags & { readonly prefix?: Path | undefined } & Pick<SearchOptions, 'show'>,
-  { io, check, lanes }: Tools,
+  { io, runSearch: check, lanes }: Tools,
   signal: AbortSignal,
   prefix = '',
 ): Promise<CheckReport> {

@@ -71,7 +71,7 @@ export class SearchPool {
    * Runs a search in the next idle process or thread. A command asks for most searches at the start. A later one belongs to a row of its
    * report that an earlier search left open, such as the next scope of a variant. It goes before all that wait, so that the row is shown soon.
    */
-  readonly check: Check = (configuration, options) =>
+  readonly run: Check = (configuration, options) =>
     new Promise((settle) => {
       const at = this.#hasResults ? 0 : this.#waiting.length;
       this.#waiting.splice(at, 0, { configuration, options, settle });

@@ -121,7 +121,7 @@ export class Submission {
   }
 
   /** Submits a search, and returns its result; an unfinished one if it was interrupted or given up. */
-  readonly check: typeof checkConfiguration = async (
+  readonly run: typeof checkConfiguration = async (
     configuration,
     { signal, onProgress, ...options },
   ) => {

@@ -24,7 +24,7 @@ export interface Subject extends Pick<Selection, 'variant' | 'removal'> {
 
 /** Everything that a search needs besides its settings. */
 export interface SearchContext extends Subject {
-  readonly check: SearchRunner;
+  readonly runSearch: SearchRunner;
   readonly options: SearchOptions;
 }
 
@@ -80,7 +80,7 @@ export async function runPlannedSearch(
   context: SearchContext,
   search: PlannedSearch,
 ): Promise<Ended> {
-  const { check, options } = context;
+  const { runSearch: check, options } = context;
   const { parameters, seconds, guided } = search;
   const none = { parameters, states: 0, seconds: 0, cuts: {} };
   const configuration = configured(context, search);

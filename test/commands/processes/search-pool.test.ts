@@ -12,7 +12,7 @@ test('a search that goes on with a result comes before those that wait', async (
     return checkConfiguration(configuration, options);
   });
   const search = (seed: number) =>
-    processors.check(configure(lostUpdateSpec), { strategy: 'bfs', seed, limits: {} });
+    processors.run(configure(lostUpdateSpec), { strategy: 'bfs', seed, limits: {} });
   await Promise.all([search(1).then(() => search(4)), search(2), search(3)]);
   expect(begun).toEqual([1, 4, 2, 3]);
 });
