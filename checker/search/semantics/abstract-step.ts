@@ -1,3 +1,5 @@
+/** Refinement checking for single steps: maps the model's states to an abstract system, and finds the action that matches each step. */
+
 import type { Refinement } from '../../language/property/property.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
@@ -8,7 +10,9 @@ import { briefDescriptionOf } from './transition-text.ts';
 /** An action of an abstract system. */
 type AbstractAction = Extract<Transition, { readonly kind: 'action' }>;
 
-/** The change of the abstract system in a step of the model: none, an action, or a change that no action makes, without `transition`. */
+/**
+ * The effect of a step of the model on the abstract system. A change without `transition` matches no action, and violates the refinement.
+ */
 export type AbstractStep =
   | 'stutters'
   | {
@@ -23,14 +27,14 @@ export interface MappingInput {
   readonly world: unknown;
 }
 
-/** The most actions that a reason names. */
+/** The maximum number of actions or states that a reason lists. */
 const MOST_NAMED = 6;
 
 /** The abstract state to which a state is mapped, as plain data. */
 export const abstractForm = ({ map }: Refinement, { view, world }: MappingInput): StateForm =>
   formOfSystemState(map(view, world));
 
-/** Finds the action of the abstract system that explains a step of the model. */
+/** Finds the action of the abstract system that matches a step of the model. */
 export function abstractStep(
   refinement: Refinement,
   before: MappingInput,
@@ -83,7 +87,7 @@ export function stepReason(
   return `no action of ${name} leads from ${from} to ${to}; there ${rest}`;
 }
 
-/** The actions that are possible in the abstract state, with their targets. */
+/** The actions that are enabled in the abstract state, with their target states. */
 export const possibleSteps = (
   { abstract, map }: Refinement,
   { view, world }: MappingInput,

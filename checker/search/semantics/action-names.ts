@@ -3,8 +3,8 @@ import { FAULTS } from '../../language/spec/faults.ts';
 import { nameOfAction } from './transition-text.ts';
 
 /**
- * The transitions that a configured model should take, by the names that they are counted under (see `actionOf`). Discards are
- * left out: in many models no message is sent to a crashed process.
+ * Lists the names of all transitions that a configured model could take (see `actionOf`), so that a report can show which ones a search
+ * never took. Discards are left out, because many models never send a message to a crashed process.
  */
 export function actionNames({
   model,

@@ -1,3 +1,8 @@
+/**
+ * Samples the results of a model's functions and properties along short random walks. Purity checks compare two such samples to detect
+ * hidden mutable state and nondeterminism.
+ */
+
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
@@ -7,14 +12,14 @@ import { brokenBound, transitionSystemOf } from './system-of.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
-/** The answer of a model or a property in a state. */
+/** The result of a transition or a property in one state. */
 export interface Answer {
-  /** Equal exactly for equal answers, also across programs. Instances of different classes with one name and form count as equal. */
+  /** Equal exactly for equal results, also across programs. Instances of different classes with the same name and form count as equal. */
   readonly key: string;
   readonly text: () => string;
 }
 
-/** All answers in one state: the target of each transition, and the reason of each property for the state and the step to it. */
+/** All results in one state: the target of each transition, and each property's reason for the state and the step to it. */
 export interface Answers {
   readonly state: () => string;
   readonly answers: ReadonlyMap<string, Answer>;
@@ -22,13 +27,13 @@ export interface Answers {
 
 /** The number of random walks from initial states. */
 const WALKS = 3;
-/** The number of states of each. */
+/** The number of states in each walk. */
 const LENGTH = 8;
 
 /**
- * The answers of a configured model and its properties along short random walks within the bounds. Equal answers give equal walks.
- * @param given a state about which to ask with one of its successors, instead of initial states and what follows
- * @param first is called with each state before the model is asked about it
+ * Yields the results of a configured model and its properties along short random walks within the bounds. Equal results give equal walks.
+ * @param origin a state to sample with one of its successors, instead of walking from the initial states
+ * @param beforeState is called with each state before the model is evaluated in it
  */
 export function* answersOf(
   configuration: Configuration,
@@ -44,7 +49,7 @@ export function* answersOf(
   }
 }
 
-/** The answers along a random walk of so many states. */
+/** Yields the results along a random walk of `length` states. */
 function* answersFrom(
   configuration: Configuration,
   system: TransitionSystem,
@@ -72,7 +77,7 @@ function* answersFrom(
   }
 }
 
-/** All answers in a state, and on the step to it, with its successors; none after an exception. */
+/** Evaluates all properties and transitions in a state. After an exception there are no successors. */
 export function answersIn(
   { properties }: Configuration,
   system: TransitionSystem,
@@ -97,7 +102,7 @@ export function answersIn(
     successors = system.successors(state);
     for (const { transition, target } of successors) {
       const form = system.form(target);
-      // Words of an action may tell values, whose fields have another order after another start.
+      // An action's description may contain values, whose fields are ordered differently in another run of the program.
       const isTold = transition.kind === 'action' && transition.words !== undefined;
       const question = isTold ? transition.action : descriptionOf(transition);
       note(question, stringifyForm(form), () => formatForm(form));

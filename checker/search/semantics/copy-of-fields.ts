@@ -4,8 +4,8 @@ import type { Cloner } from '../../language/values/clones.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 
 /**
- * A copy of the state of a plain system, or of a history. Its maps from processes keep their order as long as that is the initial one,
- * which a function may rely on.
+ * Clones the state of a state-machine model, or a history variable, so that a purity check can evaluate a function on an equal value. A map
+ * keyed by process ids keeps its order if that is the initial order, because a function may rely on it.
  */
 export function copyOfFields(value: unknown, initial: unknown, copier: Cloner): unknown {
   if (typeof value !== 'object' || value === null || !isPlain(value))

@@ -1,3 +1,5 @@
+/** The transitions of a protocol's environment in the reference semantics: the passing of time, and network partitions. */
+
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Environment, isAmong } from '../../language/spec/faults.ts';
 import { Rising } from '../../language/values/rising.ts';
@@ -46,7 +48,9 @@ export function ticks(
   return [{ transition: { kind: 'late' }, target: late }];
 }
 
-/** Clocks that drift tick one by one. Two of them never differ by more than twice the drift, since both are that close to true time. */
+/**
+ * Drifting clocks tick one at a time. Two of them never differ by more than twice the drift, since each is within the drift of true time.
+ */
 export function clockTicks(turns: readonly Turn[], { drift }: Environment): Successors {
   if (drift === 0) return [];
   const isTooFast = (clock: Rising) =>
@@ -61,7 +65,7 @@ export function clockTicks(turns: readonly Turn[], { drift }: Environment): Succ
 
 const distance = (from: Rising, to: Rising) => Rising.numberOf(to) - Rising.numberOf(from);
 
-/** A partition heals; or, where there is none, any set of links that the spec allows is cut. */
+/** The current partition heals. If there is none, any partition that the spec allows may begin. */
 export function partitions(
   protocol: ProtocolInstance,
   state: ProtocolState,
@@ -76,7 +80,7 @@ export function partitions(
   }));
 }
 
-/** Every partition that is possible; of those that cut the same links only the first. */
+/** Every possible partition. Of several that cut the same links, only the first is included. */
 export function cutsOf(
   { processes }: ProtocolInstance,
   { partitioning, partitions }: Environment,

@@ -1,3 +1,8 @@
+/**
+ * Interprets the terms of fairness assumptions, such as action names and roles. A term divides its transitions into fairness classes, and a
+ * fair execution must be fair to each class separately.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
@@ -14,18 +19,18 @@ import { isFault } from './system-of.ts';
 import type { Transition } from './transition.ts';
 import { messageText, nameOfAction } from './transition-text.ts';
 
-/** A fairness class: its key, which no other class of the term has, and its process, message or member in words. */
+/** A fairness class: a key that is unique within its term, and a label that names its process, message or member. */
 interface FairClass {
   readonly key: string;
   readonly who: string;
-  /** Whether it is a class of one message alone. */
+  /** Whether the class consists of the deliveries of a single message. */
   readonly isOfMessage?: boolean;
 }
 
 /** The class of all transitions of a term that is fair as a whole. */
 const WHOLE: FairClass = { key: '', who: '' };
 
-/** The meaning of fair terms in a model. */
+/** Resolves fairness terms against the actions and roles of a model. */
 export class FairTerms {
   readonly #actions: ReadonlySet<string>;
   readonly #roles: ReadonlyMap<string, string>;
@@ -35,7 +40,7 @@ export class FairTerms {
     this.#roles = new Map(model.processes.map(({ id, roleName }) => [String(id), roleName]));
   }
 
-  /** A term with one meaning: a name means the action that has it, or else a transition of the environment. */
+  /** Resolves a bare name to the action of that name, or else to a transition of the environment. */
   meaningOf(term: FairTerm): Term {
     if (typeof term !== 'string') return term;
     return this.#actions.has(term) ? { action: term } : { environment: term };
@@ -50,7 +55,7 @@ export class FairTerms {
       const { member } = transition;
       return member === undefined ? WHOLE : { key: stringifyForm(member), who: formatForm(member) };
     }
-    // Transitions of all processes at once are one class.
+    // Transitions that affect all processes at once form one class.
     if (!('process' in transition)) return WHOLE;
     const { process } = transition;
     if ('role' in meaning || !('message' in transition)) return { key: process, who: process };
@@ -84,7 +89,7 @@ export class FairTerms {
     return kind === name || (kind === 'deliver' && name === `receive ${transition.message.kind}`);
   }
 
-  /** Whether `of` is the member of an action, or its process or the role of this. */
+  /** Whether `of` is the action's member, its process, or the role of its process. */
   #isOf(transition: Transition, of: Json): boolean {
     if (transition.kind === 'action')
       return (
@@ -116,7 +121,7 @@ const actionsOf = (model: ModelInstance): readonly NamedAction[] => [
   }),
 ];
 
-/** The names of what happens in a protocol without an action. */
+/** The names of a protocol's transitions other than actions: timers, deliveries, time and faults. */
 const environmentOf = (model: ModelInstance): readonly string[] =>
   model.kind === 'system'
     ? []
@@ -138,7 +143,7 @@ export function refuseUnknownTerms(
   const names = actions.map(({ name }) => name);
   const others = environmentOf(model);
   const roles = Object.keys(model.roles);
-  /** What is wrong with a term. */
+  /** Describes the first unknown name in a term, if there is one. */
   const faultIn = (term: FairTerm): string | undefined => {
     const among = (what: string, name: string, known: readonly string[]) =>
       known.includes(name) ? undefined : unknownName(what, name, [...new Set(known)]);

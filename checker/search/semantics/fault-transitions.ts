@@ -1,3 +1,7 @@
+/**
+ * The fault transitions of the reference semantics: message loss and duplication, crashes, pauses, clock faults and Byzantine processes.
+ */
+
 import { isImmutable, Record, Seq } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import { type Message, Step } from '../../language/model/effects.ts';
@@ -54,7 +58,7 @@ const inNetwork = ({ own: { inbox }, environment }: Turn): readonly Envelope[] =
       })
     : distinct(inbox);
 
-/** A process stops. What is durable is kept; the rest of its local state is as at one of its starts. */
+/** A process crashes. Its durable fields survive, and the rest of its local state is reset to one of its initial states. */
 export function crash(turn: Turn): Successors {
   const { own, process, protocol, at } = turn;
   if (!isRunning(own) || !isAmong(process.roleName, turn.environment.crashing)) return [];
@@ -90,7 +94,7 @@ const withoutConnections = (
   })),
 });
 
-/** The fields that a crash changed although the unchanged model keeps them, with both values. */
+/** The fields that a variant loses in a crash although they are durable in the original model, with both values. */
 const forgottenBy = ({ own, process, protocol }: Turn, next: unknown): readonly OverriddenCall[] =>
   (protocol.forgets?.[process.roleName] ?? []).flatMap((rule) => {
     const [answer, replacement] = [fieldOf(own.local, rule), fieldOf(next, rule)];
@@ -109,7 +113,7 @@ export function restart(turn: Turn): Successors {
   return takeStepsOrStay(turn, transition, 'restart', up, run);
 }
 
-/** A process neither acts nor receives for a while. Its timers run on. */
+/** A process is paused: it neither acts nor receives, but its timers keep running. */
 export const pause = (turn: Turn): Successors =>
   turn.own.condition === 'up' && isAmong(turn.process.roleName, turn.environment.pausing)
     ? [
@@ -120,7 +124,7 @@ export const pause = (turn: Turn): Successors =>
       ]
     : [];
 
-/** A paused process goes on. */
+/** A paused process resumes. */
 export const resume = (turn: Turn): Successors =>
   turn.own.condition === 'paused'
     ? [
@@ -164,7 +168,7 @@ export const afterTicks = (timers: Timers, ticks: number): Timers =>
 
 const NO_CLOCK = { timers: {}, ahead: 0, clock: undefined };
 
-/** A process stops following the protocol, for ever. */
+/** A process stops following the protocol, forever. */
 export function byzantine(turn: Turn): Successors {
   const { own, process, protocol, at, environment } = turn;
   if (own.condition !== 'up' || process.role.alphabet === undefined) return [];
@@ -175,7 +179,7 @@ export function byzantine(turn: Turn): Successors {
   return [{ transition, target }];
 }
 
-/** Each Byzantine process may send this process any message of its alphabet that it has not in its inbox already. */
+/** Each Byzantine process may send this process any message of its alphabet that is not already in the inbox. */
 export function lies(turn: Turn): Successors {
   const { own, protocol, process, state } = turn;
   if (own.condition === 'byzantine') return [];
@@ -207,7 +211,7 @@ function alphabetOf({ protocol }: Turn, liar: number): readonly Message[] {
 export const isRunning = ({ condition }: Pick<ProcessState, 'condition'>): boolean =>
   condition === 'up' || condition === 'paused';
 
-/** The local state that a crash leaves: the initial one, with the durable fields kept. */
+/** The local state after a crash: the initial state, with the values of the durable fields preserved. */
 export function afterCrash(local: unknown, initial: unknown, durable: Durable<unknown>): unknown {
   if (durable === 'everything') return local;
   if (durable.length === 0) return initial;

@@ -1,3 +1,5 @@
+/** The network in the reference semantics: the messages in flight to one process, under the spec's ordering, merging and capacity. */
+
 import type { Envelope } from '../../language/model/subject.ts';
 import { type Environment, isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
@@ -17,8 +19,8 @@ export const inboxOf = (
   );
 
 /**
- * The inbox after messages are sent to it, one after the other. A network that merges equal messages drops one that is already in flight,
- * and a full channel drops every new message.
+ * Adds messages to an inbox, in order. A network that merges equal messages drops a message that is already in flight, and a full channel
+ * drops every new message.
  */
 export function withSent(
   environment: Environment,

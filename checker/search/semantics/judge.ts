@@ -1,3 +1,5 @@
+/** Evaluates a property's predicate on a state or a step in the reference semantics, and explains the verdict for a trace. */
+
 import type { Subject } from '../../language/model/subject.ts';
 import { Because, because } from '../../language/property/because.ts';
 import type { StepAtom } from '../../language/property/formula.ts';
@@ -24,13 +26,13 @@ export type { ProcessStep };
 /** The input of a predicate: a state and, for predicates over steps, the step to it. */
 export interface Moment {
   readonly state: StateView;
-  /** Whether it is where a run starts. */
+  /** Whether the state is the initial state of the execution. */
   readonly isStart?: boolean;
-  /** Only if the state changed. */
+  /** The previous state, if the step changed it. */
   readonly before?: StateView | undefined;
-  /** Only if the step changed the local state of a process. */
+  /** The step, if it changed the local state of a process. */
   readonly step?: ProcessStep | undefined;
-  /** The whole run, where it is known. */
+  /** The whole execution, if it is known. */
   readonly past?: ProcessTrace;
 }
 
@@ -42,7 +44,9 @@ export const judge = (predicate: Predicate, moment: Moment): string | undefined 
 export const witness = (predicate: Predicate, moment: Moment): string | undefined =>
   firstCase(predicate, moment, true);
 
-/** The process or pair for which a predicate is true, if it is about each: others need not be as far. Beside a pair there may be none. */
+/**
+ * The process or pair that satisfies a per-process predicate, which the others need not satisfy. Undefined if the pair is the whole role.
+ */
 export function reachedBy({ predicate }: Property<Subject>, moment: Moment): string | undefined {
   if (predicate.over === 'pair' && moment.state.locals(predicate.role).length === 2)
     return undefined;
@@ -70,7 +74,7 @@ export function reasonOf(
     : reason;
 }
 
-/** @param waiting what the processes wait for; a plain system has none, and no faults */
+/** @param waiting a description of what each process waits for; empty for a state-machine model, which has no faults either */
 const deadlock = (reason: string, waiting: readonly string[]): string =>
   [
     `deadlock: ${waiting.length === 0 ? 'no action is' : 'only faults are'} possible, and the state is not final: ${reason}`,
@@ -78,8 +82,8 @@ const deadlock = (reason: string, waiting: readonly string[]): string =>
   ].join('; ');
 
 /**
- * The parts of the state that a violated predicate read, where `reasonOf` gives a reason of the author in place of them; undefined where it
- * gives them itself.
+ * The parts of the state that a violated predicate read, if `reasonOf` returns the author's own reason. Otherwise undefined, because the
+ * reason already lists them.
  */
 export function stateBehind({ predicate }: Property<Subject>, moment: Moment): string | undefined {
   if (predicate.over === 'state' && predicate.checksItself) return undefined;
@@ -89,7 +93,7 @@ export function stateBehind({ predicate }: Property<Subject>, moment: Moment): s
   return undefined;
 }
 
-/** One case of a predicate: the processes, their state as text, and the verdict. */
+/** A predicate applied to one process, one pair or the whole state: the names of the processes, the state that it read, and the verdict. */
 export interface Case {
   readonly who: string;
   readonly detail: string;
@@ -109,7 +113,7 @@ function firstCase(predicate: Predicate, moment: Moment, wanted: boolean): strin
   return undefined;
 }
 
-/** The cases of a predicate; none if only a whole run decides it. Most are evaluated when they are read, so the caller can stop at the one that decides. */
+/** The cases of a predicate; none for a temporal formula. Most are evaluated lazily, so the caller can stop at the decisive one. */
 export function casesOf(predicate: Predicate, moment: Moment): Iterable<Case> {
   const { state, before, step } = moment;
   switch (predicate.over) {
@@ -175,7 +179,7 @@ function* casesOfEach({ role, holds }: EachProcess<Subject>, state: StateView) {
   const { locals, world } = state;
   for (const [self, local] of locals(role)) {
     yield {
-      // Texts are lazy, because most cases need none.
+      // The strings are computed lazily, because most cases need none.
       get who() {
         return `${self}`;
       },
@@ -224,7 +228,7 @@ function caseOfStep(
   };
 }
 
-/** What a predicate reads of the states before and after a step: `served 3, then served 2`. */
+/** Formats the parts of the state that a predicate reads before and after a step: `served 3, then served 2`. */
 function stepRead(holds: StepAtom['holds'], before: StateView, after: StateView): string {
   const from = partsRead(before, (view, world) => holds(view, after.view, world, after.world));
   const to = partsRead(after, (view, world) => holds(before.view, view, before.world, world));

@@ -1,3 +1,5 @@
+/** The reference semantics of state-machine models (`system`), whose actions update the fields of one global state. */
+
 import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { toAlternatives } from '../../language/model/effects.ts';
 import type { MemberChanges, SystemAction, SystemInstance } from '../../language/model/instance.ts';
@@ -12,7 +14,7 @@ import type { StateForm, Transition } from './transition.ts';
 import type { Successor, SystemState, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
-/** A plain system as a transition system: each alternative of each action is a transition. */
+/** The transition system of a state-machine model: each alternative of each action is a transition. */
 export const plainSystem = (system: SystemInstance): TransitionSystem<SystemState> => ({
   initial: system.initial.map(toStateValue),
   successors: (state) => successorsOf(system, state),
@@ -25,12 +27,12 @@ export const plainSystem = (system: SystemInstance): TransitionSystem<SystemStat
     listeners: () => [],
   }),
   form: formOfSystemState,
-  // A copy of a plain object is one with the same fields.
+  // The clone of a plain object is a plain object with the same fields.
   copy: (state, copier) =>
     toStateValue(copyOfFields(state, system.initial[0], copier) as SystemState),
 });
 
-/** Each alternative gives the fields that change; the others stay. */
+/** The successors of a state. Each alternative returns the fields that change, and the others keep their values. */
 export const successorsOf = (
   { name, actions }: SystemInstance,
   state: SystemState,
@@ -49,7 +51,7 @@ export const successorsOf = (
     })),
   );
 
-/** The state field by field. */
+/** The canonical JSON form of each field of a state. */
 export const formOfSystemState = (state: object): StateForm =>
   Object.fromEntries(Object.entries(state).map(([name, value]) => [name, canonicalForm(value)]));
 
@@ -90,9 +92,9 @@ function alternativesOf(
 }
 
 /**
- * The alternatives that an action returned: an array of changes, one change, or none.
- * @param place names the action in the error
- * @throws ModelError if it returned anything else
+ * Validates the result of an action, which is an array of changes, one change or nothing, and returns it as an array.
+ * @param location names the action in the error
+ * @throws ModelError if the action returned anything else
  */
 export function alternativesIn(place: string, changes: unknown): readonly object[] {
   const all = toAlternatives(changes);
@@ -102,11 +104,11 @@ export function alternativesIn(place: string, changes: unknown): readonly object
   );
 }
 
-/** Whether a value has fields that change. A promise or a generator, say, has none. */
+/** Whether a value is a plain object of changed fields, rather than a promise or a generator, say. */
 const isChange = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && isPlain(value);
 
-/** An action in messages: `door: action "open" for {lamp 1}`. In async code, an action that is named after its member is a task. */
+/** Names an action in error messages: `door: action "open" for {lamp 1}`. In async code, an action named after its member is a task. */
 export function placeOf(system: string, { name, member, checksItself }: SystemAction): string {
   if (checksItself && name === member) return `${system}: task "${name}"`;
   return `${system}: action "${name}"${member === undefined ? '' : ` for ${formatModelValue(member)}`}`;

@@ -1,3 +1,5 @@
+/** The transitions of the reference semantics in which a process runs its own code: actions, timers and message deliveries. */
+
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
@@ -71,7 +73,7 @@ export function deliverable({ own, environment, state }: Turn): readonly Envelop
 export const distinct = (inbox: readonly Envelope[]): readonly Envelope[] =>
   uniqueBy(inbox, ({ from, message }) => canonicalKey([from, message]));
 
-/** A transition that is about a message in flight. */
+/** The transition that delivers, discards, loses or duplicates a message in flight. */
 export const aboutMessage = (
   kind: 'deliver' | 'discard' | 'loss' | 'duplication',
   { from, to, message }: Envelope,

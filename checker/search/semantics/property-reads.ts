@@ -3,7 +3,10 @@ import { isLiveness, type Property, predicatesOf } from '../../language/property
 import { casesOf, isWitness, type Moment } from './judge.ts';
 import { Reading } from './state-in-reason.ts';
 
-/** The parts of the state that a property reads where it is decided: `server-1.term`, or `client-2` for all of a local state. */
+/**
+ * Finds the parts of the state that a property reads at the end of a trace, so that reports and diagrams can focus on them:
+ * `server-1.term`, or `client-2` for a whole local state.
+ */
 export function readsOf(
   property: Property<Subject>,
   { state, before = state, step }: Moment,
@@ -31,7 +34,7 @@ export function readsOf(
         reading.forget();
       }
   } catch {
-    // A predicate may tell the copies from the state. What it has read so far counts.
+    // A predicate may throw because it is passed proxies. The reads up to that point still count.
   }
   return reading.paths();
 }

@@ -1,3 +1,5 @@
+/** The global state of a protocol in the reference semantics, with its view for properties and its JSON form for traces. */
+
 import { List, Map } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
@@ -27,7 +29,7 @@ export interface ProtocolState {
   readonly history: unknown;
 }
 
-/** The state of one process, and the messages on their way to it. */
+/** The state of one process, and the messages in flight to it. */
 export interface ProcessState {
   readonly local: unknown;
   readonly condition: Listener['condition'];
@@ -35,9 +37,9 @@ export interface ProcessState {
   readonly timers: Timers;
   /** By how many ticks its clock is ahead of true time. */
   readonly ahead: number;
-  /** What its clock shows, if it can read it. */
+  /** The value of its clock, if its role can read the clock. */
   readonly clock?: Rising | undefined;
-  /** The messages sent to it and not yet received, in the order of `inboxOf`, see inbox.ts. */
+  /** The messages sent to it and not yet received, in the order of `sortInbox`. */
   readonly inbox: readonly Envelope[];
 }
 
@@ -53,7 +55,7 @@ export function isLinkCut(partition: Cut | null, from: ProcessId, to: ProcessId)
 }
 
 /**
- * The number of a process that a property asks about; -1 for null and undefined, which are no process.
+ * The index of a process that a property passes to a function such as `isUp`; -1 for null and undefined.
  * @throws ModelError for anything else, such as the name of a process
  */
 export function numberOfProcess(processes: ProtocolInstance['processes'], asked: unknown): number {
@@ -133,6 +135,6 @@ function formOfProcess({ local, condition, timers, ahead, clock }: ProcessState)
   return condition === 'up' ? timed : { [`#${condition}`]: timed };
 }
 
-/** The form of plain data with a kind is an object with the same kind. */
+/** The JSON form of a message. The cast is safe because the canonical form of a plain object keeps its `kind`. */
 export const formOfMessage = (message: Message): MessageForm =>
   canonicalForm(message) as MessageForm;

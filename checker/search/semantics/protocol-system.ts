@@ -1,3 +1,5 @@
+/** The reference semantics of protocols: combines the transitions of processes, faults and the environment into one transition system. */
+
 import type { Step } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Environment, FAULTS, NO_FAULTS } from '../../language/spec/faults.ts';
@@ -73,7 +75,7 @@ function counted(
   return { ...target, faults: { ...target.faults, [fault]: target.faults[fault] + 1 } };
 }
 
-/** Each message in flight stays an object of its own, also among equal ones. */
+/** Clones a state. Each message in flight remains a distinct object, even if it equals another. */
 const copyOfState = (state: ProtocolState, history: unknown, copier: Cloner): ProtocolState => ({
   faults: copier.copyOf(state.faults),
   partition: copier.copyOf(state.partition),
@@ -86,13 +88,13 @@ const copyOfState = (state: ProtocolState, history: unknown, copier: Cloner): Pr
   history: copyOfFields(state.history, history, copier),
 });
 
-/** Transitions of plain systems, of all processes at once, and of a message that `deliveries` discards. */
+/** The transitions of state-machine models, those that affect all processes at once, and discards, which `deliveries` generates. */
 type Others = 'action' | 'tick' | 'late' | 'clock tick' | 'partition' | 'heal' | 'discard';
 
-/** What may happen to one process. */
+/** The kinds of transitions that affect a single process. */
 export type OfAProcess = Exclude<Transition['kind'], Others>;
 
-/** What may happen to one process, in this order. */
+/** The generator of each kind of transition of a single process, in the order of exploration. */
 const OF_A_PROCESS = {
   act: actions,
   timer: dueTimers,
@@ -109,7 +111,7 @@ const OF_A_PROCESS = {
   lie: lies,
 } satisfies Record<OfAProcess, (turn: Turn) => Successors>;
 
-/** The transitions of each process in turn, then those of all at once. */
+/** The transitions of each process in turn, followed by those that affect all processes. */
 function successorsOf(
   protocol: ProtocolInstance,
   environment: Environment,

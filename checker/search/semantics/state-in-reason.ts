@@ -1,3 +1,5 @@
+/** Tracks which parts of a state a predicate reads, so that the reason of a counterexample shows only the relevant fields. */
+
 import { Map as ImmutableMap, List, Record } from 'immutable';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
@@ -6,16 +8,16 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import { isObject } from '../../language/values/shape.ts';
 import type { StateView } from './state-view.ts';
 
-/** The most characters of all parts together, before they are shortened. */
+/** The maximum total length of the parts. Longer parts are truncated. */
 const LONGEST = 240;
 
-/** The least room for a shortened part. */
+/** The minimum length to which a part is truncated. */
 const LEAST = 80;
 
-/** The local state of a process, a field of a plain system, or a part of the world, such as the history. */
+/** The local state of a process, a field of a state-machine model, or a part of the world, such as the history. */
 interface Part {
   readonly value: unknown;
-  /** The names that a predicate read of it; undefined if it is no record. */
+  /** The fields that the predicate read; undefined if the value is not a record. */
   readonly read: Set<string> | undefined;
 }
 
@@ -26,7 +28,7 @@ const ALL = '*';
 export class Reading {
   readonly parts = new Map<string, Part>();
 
-  /** The same value, which records the fields that are read of it. */
+  /** Wraps a value in a proxy that records which fields are read. */
   readonly watched = (name: string | ProcessId, value: unknown): unknown => {
     const part = this.parts.get(`${name}`) ?? {
       value,
@@ -36,7 +38,7 @@ export class Reading {
     return part.read !== undefined && isRecord(value) ? noting(value, part.read) : value;
   };
 
-  /** The same state, which records what is read of it. */
+  /** Wraps a state in proxies that record which parts are read. */
   of(state: StateView): StateView {
     const locals = (role: string) =>
       state.locals(role).map(([self, local]) => [self, this.watched(self, local)] as const);
@@ -55,7 +57,7 @@ export class Reading {
     for (const { read } of this.parts.values()) read?.clear();
   }
 
-  /** What was read: `server-1.term`, or the name of a part that was read as a whole. */
+  /** The paths that were read: `server-1.term`, or the name of a part that was read as a whole. */
   paths(): readonly string[] {
     return [...this.parts].flatMap(([name, { value, read }]) => {
       if (read === undefined || read.has(ALL)) return name;
@@ -66,9 +68,9 @@ export class Reading {
 }
 
 /**
- * The parts of a state that a predicate reads, for the reason of a counterexample: `server-1 {term 1, commit 0}`, `served 3`. Long values
- * are shortened. A predicate that reads nothing shows the whole state.
- * @param evaluate evaluates the predicate once more. Its arguments note what is read; `watched` makes others that do.
+ * Formats the parts of a state that a predicate reads: `server-1 {term 1, commit 0}`, `served 3`. Long values are truncated. If the
+ * predicate reads nothing, the whole state is shown.
+ * @param evaluate evaluates the predicate again on arguments that record reads; `track` wraps further values
  */
 export function partsRead(
   state: StateView,
@@ -79,7 +81,7 @@ export function partsRead(
   try {
     evaluate(view, world, reading.watched);
   } catch {
-    // A predicate may tell the copies from the state. What it has read so far is shown.
+    // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   }
   const used = [...reading.parts].filter(([, { read }]) => read?.size !== 0);
   if (reading.parts.size === 0)
@@ -97,7 +99,7 @@ export function partsRead(
   );
 }
 
-/** A record without the fields that were not read; all of it, if none was read by its name. */
+/** A record without its unread fields; the whole record if no field was read by name. */
 function onlyRead(form: Json, read: ReadonlySet<string> | undefined): Json {
   if (read === undefined || read.has(ALL) || !isObject(form)) return form;
   const fields = Object.entries(form).filter(([name]) => read.has(name));
@@ -109,7 +111,7 @@ const isRecord = (value: unknown): value is object =>
   value !== null &&
   (Object.getPrototypeOf(value) === Object.prototype || Record.isRecord(value));
 
-/** The same object, which notes the names that are read. */
+/** A proxy that adds the name of each field that is read to `read`. */
 const noting = (value: object, read: Set<string>): unknown =>
   new Proxy(value, {
     get(target, name) {

@@ -1,15 +1,15 @@
 import type { Envelope } from '../../language/model/subject.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 
-/** A state as predicates see it. */
+/** A state as predicates and bounds see it. It lets one evaluator serve both protocols and state-machine models. */
 export interface StateView {
   readonly view: unknown;
   readonly world: unknown;
-  /** The messages sent and not yet received. Each is an object of its own, also among equal ones. */
+  /** The messages sent and not yet received. Each is a distinct object, even if it equals another. */
   readonly inFlight: readonly Envelope[];
   /** The processes of a role and their local states, in order; none in a plain system. */
   locals(role: string): readonly (readonly [ProcessId, unknown])[];
-  /** What each process can react to; nothing in a plain system. */
+  /** The status of each process and the messages that it handles, to explain deadlocks; empty for a state-machine model. */
   listeners(): readonly Listener[];
 }
 

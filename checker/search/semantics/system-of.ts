@@ -1,3 +1,5 @@
+/** The entry point of the reference semantics: builds a configuration's transition system, and checks bounds and deadlock on its states. */
+
 import { callNamed, ModelError, UsageError } from '../../language/errors.ts';
 import type { Configuration, Limit } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
@@ -22,9 +24,7 @@ export const needsStates = (spec: string, feature: string): UsageError =>
     `${feature} does not work with ${spec}, which uses real servers or live fakes. Its code is re-executed in this process for each schedule, and no states are stored.`,
   );
 
-/**
- * @throws ModelError if an initial state is beyond a bound. A search would silently skip it with all states that follow.
- */
+/** @throws ModelError if an initial state exceeds a bound, because a search would silently skip it and all its successors */
 export function refuseInitialBeyond(configuration: Configuration): void {
   const system = transitionSystemOf(configuration);
   for (const state of system.initial) {
@@ -37,7 +37,7 @@ export function refuseInitialBeyond(configuration: Configuration): void {
   }
 }
 
-/** The first bound that a state is beyond: of those on each process, on the messages, on the state, on rising numbers. */
+/** The first bound that a state exceeds. Bounds are checked in this order: per process, on messages, on the state, on rising numbers. */
 export const brokenBound = (
   { spec, bounds }: Configuration,
   state: ModelState,
@@ -67,7 +67,7 @@ function isBeyond({ limit, measure }: Limit, state: ModelState, view: StateView)
   }
 }
 
-/** Whether nothing but faults can happen. A transition that a bound cuts can happen. */
+/** Whether only faults are enabled. A transition that a bound prunes still counts as enabled. */
 export const isDeadlock = (successors: readonly Successor[]): boolean =>
   successors.every(({ transition }) => isFault(transition));
 

@@ -7,8 +7,8 @@ import type { StateView } from './state-view.ts';
 import type { StateForm, Transition } from './transition.ts';
 
 /**
- * How a model behaves, on plain values: the definition of what Holds explores, in words in
- * `docs/semantics.md`. It is written to be read, not to be fast.
+ * The reference semantics of a model, on ordinary values. It defines what Holds explores (see `docs/semantics.md`), and it confirms the
+ * fast engine's results, so it is written for clarity rather than speed.
  */
 export interface TransitionSystem<State = ModelState> {
   readonly initial: readonly State[];
@@ -18,9 +18,9 @@ export interface TransitionSystem<State = ModelState> {
   key(state: State): string;
   /** The state as properties and bounds see it. */
   view(state: State): StateView;
-  /** The state as traces write it. */
+  /** The JSON form of the state, as traces store it. */
   form(state: State): StateForm;
-  /** An equal state made of copies. */
+  /** A structurally equal clone of the state. */
   copy(state: State, copier: Cloner): State;
 }
 
@@ -38,9 +38,9 @@ export interface Successor<State = ModelState> {
   readonly written?: object;
   /** As in `Choice`. */
   readonly reads?: string;
-  /** What the model says that it chose among several steps. */
+  /** The model's label for the alternative that it chose among several steps. */
   readonly choice?: unknown;
-  /** The rules that a variant replaces, if the original would have given another answer. */
+  /** The rules for which the variant returned a different result than the original model would have. */
   readonly overruled?: readonly OverriddenCall[];
 }
 

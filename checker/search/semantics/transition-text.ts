@@ -1,18 +1,20 @@
+/** Names and descriptions of transitions, for traces, diagrams and the per-action counts of a report. */
+
 import { FAULTS } from '../../language/spec/faults.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm, formatRecordFields } from '../../language/values/format.ts';
 import type { Cut, MessageForm, Transition } from './transition.ts';
 
-/** Equal for equal transitions, whatever the order of their fields. */
+/** A key that is equal for equal transitions, whatever the order of their fields. */
 export function textOfTransition(transition: Transition): string {
   if (transition.kind !== 'action') return stringifyForm({ ...transition });
   const { choice: _, words: __, ...rest } = transition;
   return stringifyForm(rest);
 }
 
-/** A transition in a line: `server-1: receives vote {term 1} from server-2`. */
+/** Describes a transition in one line: `server-1: receives vote {term 1} from server-2`. */
 export function descriptionOf(transition: Transition): string {
-  // Words of an action do not name its member, such as the process that runs some code.
+  // An action's own description does not name its member, such as the process that runs the code.
   const isTold = transition.kind === 'action' && transition.words !== undefined;
   const where = isTold ? formatForm(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';
@@ -40,17 +42,17 @@ export function actionOf(transition: Transition): string {
   return transition.kind === 'deliver' ? `receive ${transition.message.kind}` : transition.kind;
 }
 
-/** The name that an action of a process is counted under: `action restart` if the fault `restart` would be counted with it. */
+/** The name under which a process's action is counted. It gets a prefix, as in `action restart`, if it would clash with a built-in name. */
 export const nameOfAction = (action: string): string =>
   OF_ENVIRONMENT.has(action) || /^(timer|receive) /.test(action) ? `action ${action}` : action;
 
-/** The names of transitions that no function of a role makes. */
+/** The names of the environment's transitions, which run no function of a role. */
 export const OF_ENVIRONMENT: ReadonlySet<string> = new Set([
   ...FAULTS,
   ...['discard', 'resume', 'heal', 'lie', 'drift', 'tick', 'clock tick'],
 ]);
 
-/** The process that a transition happens to; none in a plain system, or where it happens to all. */
+/** The process that a transition affects, which is its lane in a diagram. Undefined for a state-machine model, or if it affects all. */
 export const laneOf = (transition: Transition): string | undefined =>
   'process' in transition ? transition.process : undefined;
 

@@ -1,6 +1,9 @@
 import type { Json } from '../../language/values/canonical.ts';
 
-/** What happened in one transition, as plain data. Processes are named by the text of their id. */
+/**
+ * The label of one transition, as plain data, from which traces, diagrams and fairness classes are derived. Processes are named by their
+ * ids.
+ */
 export type Transition =
   | { readonly kind: 'act'; readonly process: string; readonly action: string }
   | {
@@ -30,13 +33,13 @@ export type Transition =
       readonly kind: 'action';
       readonly action: string;
       readonly member?: Json;
-      /** The member that the action chose in the state. Only for the reader: the target identifies the transition. */
+      /** The member that the action chose in the state. It is for display only, since the target state identifies the transition. */
       readonly choice?: Json;
-      /** What happens, if the action has its own words. Only for the reader, too. */
+      /** The action's own description of the step, also for display only. */
       readonly words?: string;
     };
 
-/** The links that a partition cuts: all between some processes and the others, or only those out of them or in to them. */
+/** A network partition: it cuts all links between the processes in `away` and the rest, or only their outgoing or incoming links. */
 export interface Cut {
   readonly away: readonly string[];
   readonly links: 'both' | 'out' | 'in';
@@ -46,10 +49,11 @@ export interface Cut {
 export type MessageForm = { readonly kind: string; readonly [field: string]: Json };
 
 /**
- * A state as plain data, slot by slot: of a protocol, each process's local state by its id (as
- * `{"#down": state}` while it is crashed, `#paused` or `#byzantine`; the state itself as `{"#timed": state, "timers": …,
- * "ahead": …, "clock": …}` while a timer is running or its clock deviates or can be read), `network` (the messages in flight, sorted by their text),
- * `faults` (how often each has happened), `partition` where there may be one, and `history` where there is one; of a
- * plain system, its fields.
+ * A state as JSON, with one entry (slot) per component. A state-machine model has a slot for each field. A protocol has:
+ * - each process's local state, by id. It is wrapped as `{"#timed": state, "timers": …, "ahead": …, "clock": …}` while a timer is running
+ *   or its clock deviates or can be read, and then as `{"#down": state}`, `#paused` or `#byzantine` unless the process is up;
+ * - `network`: the messages in flight, sorted;
+ * - `faults`: how often each fault has happened;
+ * - `partition` and `history`, if the model can have them.
  */
 export type StateForm = { readonly [slot: string]: Json };

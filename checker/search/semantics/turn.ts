@@ -1,3 +1,5 @@
+/** Runs a function of one process in the reference semantics, and applies the steps that it returns to the protocol's state. */
+
 import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { Step, toAlternatives } from '../../language/model/effects.ts';
 import type { ProtocolInstance, ProtocolProcess, StepKind } from '../../language/model/instance.ts';
@@ -22,12 +24,12 @@ import type { Transition } from './transition.ts';
 import type { Successor } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
-/** One process in one state of its protocol, from which the transitions of the process start. */
+/** One process in one state of its protocol: the context from which the process's transitions are generated. */
 export interface Turn {
   readonly protocol: ProtocolInstance;
   readonly environment: Environment;
   readonly state: ProtocolState;
-  /** The number of the process. */
+  /** The index of the process. */
   readonly at: number;
   readonly process: ProtocolProcess;
   /** The state of the process. */

@@ -2,7 +2,7 @@ import { List } from 'immutable';
 import { joinNames } from '../../language/values/format.ts';
 import type { Listener, StateView } from './state-view.ts';
 
-/** What each process waits for in a deadlock: `client-1, client-2: waiting for granted`, `server: down`. */
+/** Describes what each process waits for, to explain a deadlock: `client-1, client-2: waiting for granted`, `server: down`. */
 export const waits = ({ listeners }: StateView): readonly string[] =>
   Array.from(
     List(listeners()).groupBy(waitOf),
