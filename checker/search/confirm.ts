@@ -8,7 +8,13 @@ import type { Decision, Exploration } from './engine/engine.ts';
 import type { Deadline } from './engine/limits/deadline.ts';
 import { nowIn } from './engine/limits/running-call.ts';
 import type { PropertyResult } from './engine/result.ts';
-import { isWitness, type Moment, reachedBy, reasonOf, stateBehind } from './semantics/judge.ts';
+import {
+  formatViolatingState,
+  isWitness,
+  type PredicateInput,
+  reasonOf,
+  witnessingProcesses,
+} from './semantics/judge.ts';
 import { exceptionAt, NO_EXCEPTION } from './trace/failure.ts';
 import { examineLasso } from './trace/lasso.ts';
 import { lastMoment } from './trace/replay.ts';
@@ -119,13 +125,13 @@ export function refuseImpurityIn(configuration: Configuration, runs: readonly Ru
       refuseImpurity(configuration, run.system, state, 0, new CloneCache());
 }
 
-function violationAt(property: Property<Subject>, moment: Moment) {
+function violationAt(property: Property<Subject>, moment: PredicateInput) {
   const reason = reasonOf(property, moment);
   if (isWitness(property.kind)) {
-    const by = reachedBy(property, moment);
+    const by = witnessingProcesses(property, moment);
     return { reason, ...(by !== undefined && { by }) };
   }
-  const state = stateBehind(property, moment);
+  const state = formatViolatingState(property, moment);
   return { reason, ...(state !== undefined && { state }) };
 }
 

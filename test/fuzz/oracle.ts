@@ -4,7 +4,7 @@ import type { Configuration } from '../../checker/language/spec/configuration.ts
 import { ReferenceSearch } from '../../checker/search/engine/reference/search.ts';
 import { reasonOf } from '../../checker/search/semantics/judge.ts';
 import {
-  brokenBound,
+  exceededBound,
   isDeadlock,
   transitionSystemOf,
 } from '../../checker/search/semantics/system-of.ts';
@@ -48,7 +48,7 @@ export class Oracle {
   /** Returns undefined if the model is too small or too large, or starts beyond a bound. */
   static of(configuration: Configuration): Oracle | undefined {
     const system = cached(transitionSystemOf(configuration));
-    if (system.initial.some((state) => brokenBound(configuration, state, system.view(state))))
+    if (system.initial.some((state) => exceededBound(configuration, state, system.view(state))))
       return undefined;
     const search = searchOf(configuration, system, system.key);
     return search && search.states >= MIN_STATES

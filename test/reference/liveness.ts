@@ -12,7 +12,7 @@ import { type Json, stringifyForm } from '../../checker/language/values/canonica
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { casesOf } from '../../checker/search/semantics/judge.ts';
 import type { StateView } from '../../checker/search/semantics/state-view.ts';
-import { brokenBound, transitionSystemOf } from '../../checker/search/semantics/system-of.ts';
+import { exceededBound, transitionSystemOf } from '../../checker/search/semantics/system-of.ts';
 import type { Transition } from '../../checker/search/semantics/transition.ts';
 import type {
   ModelState,
@@ -96,7 +96,7 @@ function graphOf(
     if (states.length > most) return undefined;
     for (const { transition, target } of system.successors(here)) {
       if (system.key(target) === system.key(here)) continue;
-      const isCut = brokenBound(configuration, target, system.view(target)) !== undefined;
+      const isCut = exceededBound(configuration, target, system.view(target)) !== undefined;
       steps.push({ from, to: isCut ? null : numberOf(target), transition });
     }
   }

@@ -3,7 +3,7 @@ import type { ProtocolInstance } from '../../checker/language/model/instance.ts'
 import type { Configuration } from '../../checker/language/spec/configuration.ts';
 import { ProcessId } from '../../checker/language/values/process-id.ts';
 import { Rising } from '../../checker/language/values/rising.ts';
-import { inboxOf } from '../../checker/search/semantics/inbox.ts';
+import { sortInbox } from '../../checker/search/semantics/inbox.ts';
 import { isLinkCut, type ProtocolState } from '../../checker/search/semantics/protocol-state.ts';
 import { transitionSystemOf } from '../../checker/search/semantics/system-of.ts';
 import type { ModelState } from '../../checker/search/semantics/transition-system.ts';
@@ -58,7 +58,7 @@ const called = (
   processes: processes.map(({ id }) => {
     const from = processes.findIndex((one) => (names.get(one.id) ?? one.id) === id);
     const renamed = inNames(own[from], names) as ProtocolState['processes'][number];
-    return { ...renamed, inbox: inboxOf(environment, renamed.inbox) };
+    return { ...renamed, inbox: sortInbox(environment, renamed.inbox) };
   }),
   history: inNames(history, names),
 });

@@ -3,11 +3,11 @@ import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { isWitness, judge, reasonOf } from '../../search/semantics/judge.ts';
-import { brokenBound, isDeadlock, isFault } from '../../search/semantics/system-of.ts';
+import { findViolation, isWitness, reasonOf } from '../../search/semantics/judge.ts';
+import { exceededBound, isDeadlock, isFault } from '../../search/semantics/system-of.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
-import { descriptionOf, messageText } from '../../search/semantics/transition-text.ts';
+import { descriptionOf, formatMessage } from '../../search/semantics/transition-text.ts';
 import { NO_EXCEPTION, taskFailureAt } from '../../search/trace/failure.ts';
 import { lastMoment } from '../../search/trace/replay.ts';
 import { after, endOf, type Run } from '../../search/trace/run.ts';
@@ -106,7 +106,7 @@ export class Position {
     const reason = unlessThrown(() => {
       if (kind === 'deadlock-free' && !this.#isDeadlock) return undefined;
       const moment = lastMoment(this.run);
-      return isLiveness(kind) ? judge(predicate, moment) : reasonOf(property, moment);
+      return isLiveness(kind) ? findViolation(predicate, moment) : reasonOf(property, moment);
     });
     const isFound = reason !== undefined;
     if (isLiveness(kind)) return { name, kind, answer: isFound ? 'false here' : 'true here' };
@@ -125,7 +125,7 @@ function choicesAfter(configuration: Configuration, run: Run): readonly Choice[]
   const names = successors.map(({ transition }) => descriptionOf(transition));
   return successors.map((successor, number) => {
     const { target } = successor;
-    const bound = brokenBound(configuration, target, run.system.view(target));
+    const bound = exceededBound(configuration, target, run.system.view(target));
     const isAlone = names.indexOf(names[number]!) === names.lastIndexOf(names[number]!);
     return {
       number,
@@ -150,7 +150,7 @@ function effectsOf(
   return [
     ...(scene?.changes ?? []),
     ...(scene?.shared ?? []),
-    ...sent.map(({ message, to }) => `sends ${messageText(message)} to ${to.join(', ')}`),
+    ...sent.map(({ message, to }) => `sends ${formatMessage(message)} to ${to.join(', ')}`),
   ];
 }
 

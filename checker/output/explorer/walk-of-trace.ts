@@ -1,7 +1,7 @@
 import stringify from 'json-stable-stringify';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
-import { textOfTransition } from '../../search/semantics/transition-text.ts';
+import { transitionKey } from '../../search/semantics/transition-text.ts';
 import { follow, type Run, startsOf, statesOf } from '../../search/trace/run.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import { traceStep } from '../../search/trace/trace-of.ts';
@@ -38,12 +38,10 @@ function choicesOf(run: Run): readonly number[] {
   const { system, steps } = run;
   const states = statesOf(run);
   return steps.map(({ transition, target }, index) => {
-    const [text, key] = [textOfTransition(transition), system.key(target)];
+    const [text, key] = [transitionKey(transition), system.key(target)];
     return system
       .successors(states[index]!)
-      .findIndex(
-        (one) => textOfTransition(one.transition) === text && system.key(one.target) === key,
-      );
+      .findIndex((one) => transitionKey(one.transition) === text && system.key(one.target) === key);
   });
 }
 

@@ -1,4 +1,4 @@
-import { eventText } from '../../search/semantics/transition-text.ts';
+import { describeEvent } from '../../search/semantics/transition-text.ts';
 import { isIgnored, neverArriving, type Scene } from '../../search/trace/story.ts';
 import { briefFields } from '../../search/trace/wording.ts';
 import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-style.ts';
@@ -19,7 +19,7 @@ export function stepText(scene: Scene, width: number): readonly Paragraph[] {
 export const stepTitle = ({ transition, isByzantine }: Scene): string =>
   transition.kind === 'lie'
     ? `lies to ${transition.to}`
-    : eventText(transition, isByzantine, ({ kind }) => kind);
+    : describeEvent(transition, isByzantine, ({ kind }) => kind);
 
 /** The effects of a step that its arrows do not show. */
 const asidesOf = (scene: Scene): readonly string[] => [

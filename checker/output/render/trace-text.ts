@@ -1,7 +1,7 @@
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatRecordFields } from '../../language/values/format.ts';
-import { eventText } from '../../search/semantics/transition-text.ts';
+import { describeEvent } from '../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../search/trace/beginning.ts';
 import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/frames-to-draw.ts';
 import {
@@ -150,7 +150,7 @@ function abstractStep({ abstract }: Trace, scene: Scene): readonly string[] {
 
 /** A step without its process: `receives vote {term 1} from server-2 (step 3)`. */
 export function transitionText({ number, transition, isByzantine, received }: Scene): string {
-  const event = eventText(transition, isByzantine, briefMessage);
+  const event = describeEvent(transition, isByzantine, briefMessage);
   if (!('message' in transition)) return event;
   const text = `${event} from ${transition.from}`;
   if (received === undefined || received.start === number - 1) return text;

@@ -6,8 +6,8 @@ import { areEqualForms, stringifyForm } from '../../language/values/canonical.ts
 import type { SearchedState } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { DECIDED_BY, type DecidedBy } from '../engine/reference/search.ts';
-import { isWitness, type Moment, reasonOf } from '../semantics/judge.ts';
-import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
+import { isWitness, type PredicateInput, reasonOf } from '../semantics/judge.ts';
+import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { type Arrival, type Run, runTo } from '../trace/run.ts';
@@ -101,7 +101,7 @@ export class AuditedGraph {
       const known = this.nodes.get(key);
       // A step property gets the target itself and not an equal state, so that it shares the parts that did not change.
       const to = this.#arrival(from, successor);
-      if (known === undefined && brokenBound(this.#configuration, to.state, to.view)) continue;
+      if (known === undefined && exceededBound(this.#configuration, to.state, to.view)) continue;
       next.push(known ?? this.#add(key, to, counterparts, next.length));
       if (known !== from) this.#checkStep(to);
     }
@@ -141,7 +141,7 @@ export class AuditedGraph {
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(by: DecidedBy, at: Arrival, moment: Moment): void {
+  #check(by: DecidedBy, at: Arrival, moment: PredicateInput): void {
     for (const property of this.#open) {
       const { kind, name } = property;
       if (DECIDED_BY[kind] !== by) continue;

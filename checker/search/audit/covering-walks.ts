@@ -3,7 +3,7 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { ProtocolState } from '../semantics/protocol-state.ts';
-import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
+import { exceededBound, transitionSystemOf } from '../semantics/system-of.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { statesOf } from '../trace/run.ts';
 import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
@@ -43,7 +43,7 @@ export function walkAnyNetwork(
     const among = calm.length > 0 && random(4) > 0 ? calm : useful;
     const first = random(Math.max(1, among.length));
     return [...among.slice(first), ...among.slice(0, first), ...useful].find(
-      ({ target }) => brokenBound(configuration, target, system.view(target)) === undefined,
+      ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
   };
   while (work < budget && graph.missed === undefined) {

@@ -4,7 +4,7 @@ import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { casesOf, isWitness, type Moment } from '../semantics/judge.ts';
+import { casesOf, isWitness, type PredicateInput } from '../semantics/judge.ts';
 import { isDeadlock } from '../semantics/system-of.ts';
 import { examineLasso } from '../trace/lasso.ts';
 import { type Run, statesOf } from '../trace/run.ts';
@@ -64,7 +64,7 @@ function violatedByLasso(
   return configuration.properties.flatMap((one, at) => (isViolated(one) ? [[at, prefix]] : []));
 }
 
-function momentAt({ system, start, steps }: Run, length: number): Moment {
+function momentAt({ system, start, steps }: Run, length: number): PredicateInput {
   const last = steps[length - 1];
   if (last === undefined) return { state: system.view(start), isStart: true };
   const before = steps[length - 2]?.target ?? start;
@@ -74,7 +74,7 @@ function momentAt({ system, start, steps }: Run, length: number): Moment {
     : { state, before: system.view(before), step: last.step };
 }
 
-function isDecidedAt({ kind, predicate }: Property<Subject>, moment: Moment): boolean {
+function isDecidedAt({ kind, predicate }: Property<Subject>, moment: PredicateInput): boolean {
   for (const { verdict } of casesOf(predicate, moment))
     if ((verdict === true) === isWitness(kind)) return true;
   return false;

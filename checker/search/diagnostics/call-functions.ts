@@ -4,7 +4,7 @@ import { type Predicate, predicatesOf } from '../../language/property/property.t
 import { wrapPredicate } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { casesOf, type Moment } from '../semantics/judge.ts';
+import { casesOf, type PredicateInput } from '../semantics/judge.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import { transitionSystemOf } from '../semantics/system-of.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
@@ -28,7 +28,7 @@ export function callFunctions(
     ),
   );
   const ofSteps = predicates.filter(({ over }) => OF_STEPS.includes(over));
-  const judge = (all: readonly Predicate[], moment: Moment) => {
+  const judge = (all: readonly Predicate[], moment: PredicateInput) => {
     for (const predicate of all) attempt(() => [...casesOf(predicate, moment)]);
   };
   const viewOf = (state: ModelState) => {

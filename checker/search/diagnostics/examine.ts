@@ -2,8 +2,8 @@ import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
-import { ambiguousFairness } from '../semantics/fairness-class.ts';
-import { isWitness, judge } from '../semantics/judge.ts';
+import { findAmbiguousFairness } from '../semantics/fairness-class.ts';
+import { findViolation, isWitness } from '../semantics/judge.ts';
 import { transitionSystemOf } from '../semantics/system-of.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { endOf, type Run, statesOf } from '../trace/run.ts';
@@ -48,7 +48,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
   const whyVacuous = ({ kind, predicate }: Property<Subject>) => {
     if (view && readsNothing(predicate, view)) return 'it reads nothing of the state';
     const isMet = (state: ModelState) =>
-      judge(predicate, { state: system.view(state) }) === undefined;
+      findViolation(predicate, { state: system.view(state) }) === undefined;
     const isMetAtOnce = kind === 'eventually' && system.initial.every(isMet);
     return isMetAtOnce ? 'its goal is already true in every initial state' : undefined;
   };
@@ -60,7 +60,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
   const findings = [
     ...fields.filter(({ property }) => complete || property === undefined || isViolated(property)),
     ...(exploration.unsentFields ?? []),
-    ...properties.flatMap((property) => ambiguousFairness(configuration, property)),
+    ...properties.flatMap((property) => findAmbiguousFairness(configuration, property)),
     ...((model.kind === 'system' && model.findings?.(complete)) || []),
   ];
   return {

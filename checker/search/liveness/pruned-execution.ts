@@ -4,7 +4,7 @@ import type { Configuration, Limit } from '../../language/spec/configuration.ts'
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { casesOf } from '../semantics/judge.ts';
 import type { StateView } from '../semantics/state-view.ts';
-import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
+import { exceededBound, transitionSystemOf } from '../semantics/system-of.ts';
 import type { Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { type Arrival, runTo } from '../trace/run.ts';
@@ -53,7 +53,7 @@ export function prunedExecution(
     return system.successors(from.state).some((successor) => {
       effort++;
       const view = system.view(successor.target);
-      const bound = brokenBound(configuration, successor.target, view);
+      const bound = exceededBound(configuration, successor.target, view);
       if (bound === undefined)
         add({ state: successor.target, view, incoming: { from, successor } }, from);
       else if (isOpen || found === undefined) {

@@ -2,7 +2,11 @@ import { type Fairness, type FairTerm, termName } from '../../language/property/
 import type { Formula, StateAtom, StepAtom } from '../../language/property/formula.ts';
 import type { Refinement } from '../../language/property/property.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
-import { abstractForm, type MappingInput, possibleSteps } from '../semantics/abstract-step.ts';
+import {
+  abstractForm,
+  enabledAbstractSteps,
+  type MappingInput,
+} from '../semantics/abstract-step.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import { transitionOf } from '../semantics/plain-system.ts';
 import type { Transition } from '../semantics/transition.ts';
@@ -49,7 +53,7 @@ function fairTo(
   /** The abstract states to which the class leads from the one that a state is mapped to. */
   const targets = (state: MappingInput): readonly string[] => {
     const here = stringifyForm(abstractForm(refinement, state));
-    return possibleSteps(refinement, state)
+    return enabledAbstractSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
       .map(({ leadsTo }) => stringifyForm(leadsTo))
       .filter((target) => target !== here);

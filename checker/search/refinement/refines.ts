@@ -22,7 +22,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/validators.ts';
-import { refuseUnknownTerms } from '../semantics/fairness-class.ts';
+import { validateFairnessTerms } from '../semantics/fairness-class.ts';
 import { keptFairness } from './kept-fairness.ts';
 
 interface RefinementDefinition<S extends Subject, Parameters, State, AbstractParameters> {
@@ -81,7 +81,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
       name: also,
       at: (values) => {
         const refinement = refinementAt(values);
-        refuseUnknownTerms(refinement.abstract, [{ name: also, fairness: kept }]);
+        validateFairnessTerms(refinement.abstract, [{ name: also, fairness: kept }]);
         const formula = keptFairness(refinement, kept);
         return {
           kind: 'formula',

@@ -3,7 +3,7 @@
 import type { Refinement } from '../../language/property/property.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
-import { alternativesIn, formOfSystemState, transitionOf } from './plain-system.ts';
+import { formOfSystemState, transitionOf, validateAlternatives } from './plain-system.ts';
 import type { StateForm, Transition } from './transition.ts';
 import { briefDescriptionOf } from './transition-text.ts';
 
@@ -28,14 +28,14 @@ export interface MappingInput {
 }
 
 /** The maximum number of actions or states that a reason lists. */
-const MOST_NAMED = 6;
+const MAX_LISTED = 6;
 
 /** The abstract state to which a state is mapped, as plain data. */
 export const abstractForm = ({ map }: Refinement, { view, world }: MappingInput): StateForm =>
   formOfSystemState(map(view, world));
 
 /** Finds the action of the abstract system that matches a step of the model. */
-export function abstractStep(
+export function findAbstractStep(
   refinement: Refinement,
   before: MappingInput,
   after: MappingInput,
@@ -43,7 +43,7 @@ export function abstractStep(
   const from = abstractForm(refinement, before);
   const to = abstractForm(refinement, after);
   if (stringifyForm(from) === stringifyForm(to)) return 'stutters';
-  const taken = possibleSteps(refinement, before).find(
+  const taken = enabledAbstractSteps(refinement, before).find(
     (one) => stringifyForm(one.leadsTo) === stringifyForm(to),
   );
   return {
@@ -62,46 +62,51 @@ export const changedSlots = (before: StateForm, after: StateForm): StateForm =>
   );
 
 /** Why an initial state is not mapped to an initial state of the abstract system; undefined if it is. */
-export function startReason(refinement: Refinement, state: MappingInput): string | undefined {
+export function checkInitialRefinement(
+  refinement: Refinement,
+  state: MappingInput,
+): string | undefined {
   const { name, initial } = refinement.abstract;
   const form = abstractForm(refinement, state);
   const starts = initial.map(formOfSystemState);
   if (starts.some((start) => stringifyForm(start) === stringifyForm(form))) return undefined;
-  return `${name} does not start in ${formatForm(form)}, but in ${listed(starts.map(formatForm))}`;
+  return `${name} does not start in ${formatForm(form)}, but in ${formatAlternatives(starts.map(formatForm))}`;
 }
 
 /** Why the abstract system cannot take a step; undefined if it can. */
-export function stepReason(
+export function checkStepRefinement(
   refinement: Refinement,
   before: MappingInput,
   after: MappingInput,
 ): string | undefined {
-  const step = abstractStep(refinement, before, after);
+  const step = findAbstractStep(refinement, before, after);
   if (step === 'stutters' || step.transition !== undefined) return undefined;
   const { name } = refinement.abstract;
   const [from, to] = [before, after].map((one) => formatForm(abstractForm(refinement, one)));
-  const actions = possibleSteps(refinement, before).map(({ transition }) =>
+  const actions = enabledAbstractSteps(refinement, before).map(({ transition }) =>
     briefDescriptionOf(transition),
   );
-  const rest = actions.length === 0 ? 'nothing is possible' : `it can only ${listed(actions)}`;
+  const rest =
+    actions.length === 0 ? 'nothing is possible' : `it can only ${formatAlternatives(actions)}`;
   return `no action of ${name} leads from ${from} to ${to}; there ${rest}`;
 }
 
 /** The actions that are enabled in the abstract state, with their target states. */
-export const possibleSteps = (
+export const enabledAbstractSteps = (
   { abstract, map }: Refinement,
   { view, world }: MappingInput,
 ): readonly { readonly transition: AbstractAction; readonly leadsTo: StateForm }[] => {
   const state = map(view, world);
   return abstract.actions.flatMap((action) =>
-    alternativesIn(`${abstract.name}: action "${action.name}"`, action.act(state as never)).map(
-      (changes) => ({
-        transition: transitionOf(action),
-        leadsTo: formOfSystemState({ ...state, ...changes }),
-      }),
-    ),
+    validateAlternatives(
+      `${abstract.name}: action "${action.name}"`,
+      action.act(state as never),
+    ).map((changes) => ({
+      transition: transitionOf(action),
+      leadsTo: formOfSystemState({ ...state, ...changes }),
+    })),
   );
 };
 
-const listed = (texts: readonly string[]): string =>
-  joinNames([...new Set(texts)], 'disjunction', MOST_NAMED);
+const formatAlternatives = (items: readonly string[]): string =>
+  joinNames([...new Set(items)], 'disjunction', MAX_LISTED);

@@ -21,7 +21,7 @@ export function actionNames({
   );
   const recovers = processes.some(({ role }) => role.recover);
   const faults = FAULTS.filter((one) => budget[one] > 0 || (one === 'restart' && recovers));
-  const others = {
+  const environmentSteps = {
     heal: budget.partition > 0,
     resume: budget.pause > 0,
     lie: budget.byzantine > 0,
@@ -36,7 +36,9 @@ export function actionNames({
       ...(timers.length > 0 || (hasClocks && drift === 0) ? ['tick'] : []),
       ...(hasClocks && drift > 0 ? ['clock tick'] : []),
       ...faults,
-      ...Object.entries(others).flatMap(([name, isThere]) => (isThere ? [name] : [])),
+      ...Object.entries(environmentSteps).flatMap(([name, isPossible]) =>
+        isPossible ? [name] : [],
+      ),
     ]),
   ];
 }

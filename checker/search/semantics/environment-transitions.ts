@@ -7,7 +7,7 @@ import { afterTicks, isRunning } from './fault-transitions.ts';
 import { deliverable } from './process-transitions.ts';
 import { isLinkCut, type ProcessState, type ProtocolState } from './protocol-state.ts';
 import type { Cut } from './transition.ts';
-import { isLeft, type Successors, type Turn, withProcess } from './turn.ts';
+import { isWithinBudget, type ProcessContext, type Successors, withProcess } from './turn.ts';
 
 /**
  * A tick passes for all processes, if a timer is running. In a synchronous network a tick is possible only when no timer is due and no
@@ -15,14 +15,14 @@ import { isLeft, type Successors, type Turn, withProcess } from './turn.ts';
  * message is the fault `late`.
  */
 export function ticks(
-  turns: readonly Turn[],
+  contexts: readonly ProcessContext[],
   state: ProtocolState,
   environment: Environment,
 ): Successors {
   const running = state.processes.flatMap(({ timers }) => Object.values(timers));
-  const areExact = environment.drift === 0 && state.processes.some(({ clock }) => clock);
-  if (!areExact && !running.some((left) => left > 0)) return [];
-  const after = (inboxOf: (own: ProcessState) => ProcessState['inbox']): ProtocolState => ({
+  const hasExactClocks = environment.drift === 0 && state.processes.some(({ clock }) => clock);
+  if (!hasExactClocks && !running.some((left) => left > 0)) return [];
+  const advance = (inboxOf: (own: ProcessState) => ProcessState['inbox']): ProtocolState => ({
     ...state,
     processes: state.processes.map((own) => ({
       ...own,
@@ -32,34 +32,37 @@ export function ticks(
     })),
   });
   if (!environment.synchronous)
-    return [{ transition: { kind: 'tick' }, target: after(({ inbox }) => inbox) }];
-  const up = turns.filter(({ own }) => own.condition === 'up');
-  if (up.some(({ own }) => Object.values(own.timers).includes(0))) return [];
-  if (!up.some((turn) => deliverable(turn).length > 0)) {
-    const target = after(({ condition, inbox }) =>
+    return [{ transition: { kind: 'tick' }, target: advance(({ inbox }) => inbox) }];
+  const up = contexts.filter(({ processState: own }) => own.condition === 'up');
+  if (up.some(({ processState: own }) => Object.values(own.timers).includes(0))) return [];
+  if (!up.some((context) => deliverable(context).length > 0)) {
+    const target = advance(({ condition, inbox }) =>
       inbox.filter(
         ({ from, to }) => condition === 'paused' && !isLinkCut(state.partition, from, to),
       ),
     );
     return [{ transition: { kind: 'tick' }, target }];
   }
-  if (!isLeft(state, environment, 'late')) return [];
-  const late = after((own) => (isRunning(own) ? own.inbox : []));
+  if (!isWithinBudget(state, environment, 'late')) return [];
+  const late = advance((own) => (isRunning(own) ? own.inbox : []));
   return [{ transition: { kind: 'late' }, target: late }];
 }
 
 /**
  * Drifting clocks tick one at a time. Two of them never differ by more than twice the drift, since each is within the drift of true time.
  */
-export function clockTicks(turns: readonly Turn[], { drift }: Environment): Successors {
+export function clockTicks(
+  contexts: readonly ProcessContext[],
+  { drift }: Environment,
+): Successors {
   if (drift === 0) return [];
   const isTooFast = (clock: Rising) =>
-    turns.some(({ own }) => own.clock && distance(own.clock, clock) >= 2 * drift);
-  return turns.flatMap((turn) => {
-    const { clock } = turn.own;
+    contexts.some(({ processState: own }) => own.clock && distance(own.clock, clock) >= 2 * drift);
+  return contexts.flatMap((context) => {
+    const { clock } = context.processState;
     if (clock === undefined || isTooFast(clock)) return [];
-    const transition = { kind: 'clock tick', process: String(turn.process.id) } as const;
-    return [{ transition, target: withProcess(turn, { clock: clock.next }) }];
+    const transition = { kind: 'clock tick', process: String(context.process.id) } as const;
+    return [{ transition, target: withProcess(context, { clock: clock.next }) }];
   });
 }
 
@@ -73,15 +76,15 @@ export function partitions(
 ): Successors {
   if (state.partition !== null)
     return [{ transition: { kind: 'heal' }, target: { ...state, partition: null } }];
-  if (!isLeft(state, environment, 'partition')) return [];
-  return cutsOf(protocol, environment).map((partition) => ({
+  if (!isWithinBudget(state, environment, 'partition')) return [];
+  return possiblePartitions(protocol, environment).map((partition) => ({
     transition: { kind: 'partition', ...partition },
     target: { ...state, partition },
   }));
 }
 
 /** Every possible partition. Of several that cut the same links, only the first is included. */
-export function cutsOf(
+export function possiblePartitions(
   { processes }: ProtocolInstance,
   { partitioning, partitions }: Environment,
 ): readonly Cut[] {
@@ -93,16 +96,16 @@ export function cutsOf(
     { away: [name], links: 'out' },
     { away: [name], links: 'in' },
   ]);
-  const cuts = [
+  const candidates = [
     ...(partitions === 'one-way' ? [] : twoSided),
     ...(partitions === 'symmetric' ? [] : oneSided),
   ];
   const byLinks = new Map<string, Cut>();
-  for (const cut of cuts) {
+  for (const candidate of candidates) {
     const links = processes.flatMap(({ id: from }) =>
-      processes.flatMap(({ id: to }) => (isLinkCut(cut, from, to) ? [`${from}>${to}`] : [])),
+      processes.flatMap(({ id: to }) => (isLinkCut(candidate, from, to) ? [`${from}>${to}`] : [])),
     );
-    if (links.length > 0 && !byLinks.has(links.join())) byLinks.set(links.join(), cut);
+    if (links.length > 0 && !byLinks.has(links.join())) byLinks.set(links.join(), candidate);
   }
   return [...byLinks.values()];
 }
@@ -110,6 +113,6 @@ export function cutsOf(
 /** Every subset, in the order of binary counting. */
 function subsetsOf(names: readonly string[]): readonly (readonly string[])[] {
   const subsets: (readonly string[])[] = [[]];
-  for (const name of names) subsets.push(...subsets.map((some) => [...some, name]));
+  for (const name of names) subsets.push(...subsets.map((subset) => [...subset, name]));
   return subsets;
 }

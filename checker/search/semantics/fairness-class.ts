@@ -17,14 +17,14 @@ import { formatForm } from '../../language/values/format.ts';
 import { actionNames } from './action-names.ts';
 import { isFault } from './system-of.ts';
 import type { Transition } from './transition.ts';
-import { messageText, nameOfAction } from './transition-text.ts';
+import { formatMessage, nameOfAction } from './transition-text.ts';
 
 /** A fairness class: a key that is unique within its term, and a label that names its process, message or member. */
 interface FairClass {
   readonly key: string;
   readonly who: string;
   /** Whether the class consists of the deliveries of a single message. */
-  readonly isOfMessage?: boolean;
+  readonly isSingleMessage?: boolean;
 }
 
 /** The class of all transitions of a term that is fair as a whole. */
@@ -41,16 +41,16 @@ export class FairTerms {
   }
 
   /** Resolves a bare name to the action of that name, or else to a transition of the environment. */
-  meaningOf(term: FairTerm): Term {
+  resolve(term: FairTerm): Term {
     if (typeof term !== 'string') return term;
     return this.#actions.has(term) ? { action: term } : { environment: term };
   }
 
   /** The fairness class of a transition under a term; undefined if the term does not include the transition. */
   classOf(term: FairTerm, transition: Transition): FairClass | undefined {
-    const meaning = this.meaningOf(term);
-    if (!this.#includes(meaning, transition)) return undefined;
-    if ('oneOf' in meaning || 'anyStep' in meaning) return WHOLE;
+    const resolved = this.resolve(term);
+    if (!this.#includes(resolved, transition)) return undefined;
+    if ('oneOf' in resolved || 'anyStep' in resolved) return WHOLE;
     if (transition.kind === 'action') {
       const { member } = transition;
       return member === undefined ? WHOLE : { key: stringifyForm(member), who: formatForm(member) };
@@ -58,39 +58,39 @@ export class FairTerms {
     // Transitions that affect all processes at once form one class.
     if (!('process' in transition)) return WHOLE;
     const { process } = transition;
-    if ('role' in meaning || !('message' in transition)) return { key: process, who: process };
+    if ('role' in resolved || !('message' in transition)) return { key: process, who: process };
     const { from, message } = transition;
     return {
       key: stringifyForm([process, from, message]),
-      who: `${messageText(message)} from ${from} to ${process}`,
-      isOfMessage: true,
+      who: `${formatMessage(message)} from ${from} to ${process}`,
+      isSingleMessage: true,
     };
   }
 
   #includes(term: FairTerm, transition: Transition): boolean {
-    const meaning = this.meaningOf(term);
-    if ('oneOf' in meaning) return meaning.oneOf.some((one) => this.#includes(one, transition));
-    if ('anyStep' in meaning) return !isFault(transition);
+    const resolved = this.resolve(term);
+    if ('oneOf' in resolved) return resolved.oneOf.some((one) => this.#includes(one, transition));
+    if ('anyStep' in resolved) return !isFault(transition);
     const { kind } = transition;
-    if ('role' in meaning)
+    if ('role' in resolved)
       return (
         (kind === 'act' || kind === 'timer' || kind === 'deliver') &&
-        this.#roles.get(transition.process) === meaning.role
+        this.#roles.get(transition.process) === resolved.role
       );
-    if ('action' in meaning)
+    if ('action' in resolved)
       return (
         'action' in transition &&
-        transition.action === meaning.action &&
-        (meaning.of === undefined || this.#isOf(transition, meaning.of))
+        transition.action === resolved.action &&
+        (resolved.of === undefined || this.#belongsTo(transition, resolved.of))
       );
-    const name = meaning.environment;
+    const name = resolved.environment;
     if (kind === 'act' || kind === 'action') return false;
     if (kind === 'timer') return name === `timer ${transition.timer}`;
     return kind === name || (kind === 'deliver' && name === `receive ${transition.message.kind}`);
   }
 
   /** Whether `of` is the action's member, its process, or the role of its process. */
-  #isOf(transition: Transition, of: Json): boolean {
+  #belongsTo(transition: Transition, of: Json): boolean {
     if (transition.kind === 'action')
       return (
         transition.member !== undefined && stringifyForm(transition.member) === stringifyForm(of)
@@ -122,7 +122,7 @@ const actionsOf = (model: ModelInstance): readonly NamedAction[] => [
 ];
 
 /** The names of a protocol's transitions other than actions: timers, deliveries, time and faults. */
-const environmentOf = (model: ModelInstance): readonly string[] =>
+const environmentStepNames = (model: ModelInstance): readonly string[] =>
   model.kind === 'system'
     ? []
     : [
@@ -135,60 +135,63 @@ const environmentOf = (model: ModelInstance): readonly string[] =>
       ];
 
 /** @throws ModelError if a property assumes fairness of an unknown action, message, fault or role */
-export function refuseUnknownTerms(
+export function validateFairnessTerms(
   model: ModelInstance,
   properties: readonly { readonly name: string; readonly fairness?: readonly Fairness[] }[],
 ): void {
   const actions = actionsOf(model);
   const names = actions.map(({ name }) => name);
-  const others = environmentOf(model);
+  const environmentNames = environmentStepNames(model);
   const roles = Object.keys(model.roles);
   /** Describes the first unknown name in a term, if there is one. */
-  const faultIn = (term: FairTerm): string | undefined => {
-    const among = (what: string, name: string, known: readonly string[]) =>
-      known.includes(name) ? undefined : unknownName(what, name, [...new Set(known)]);
+  const findProblem = (term: FairTerm): string | undefined => {
+    const checkName = (category: string, name: string, known: readonly string[]) =>
+      known.includes(name) ? undefined : unknownName(category, name, [...new Set(known)]);
     if (typeof term === 'string')
-      return among('action, message, fault or timer', term, [...names, ...others]);
-    if ('oneOf' in term) return term.oneOf.map(faultIn).find((fault) => fault !== undefined);
-    if ('role' in term) return among('role', term.role, roles);
-    if ('environment' in term) return among('message, fault or timer', term.environment, others);
+      return checkName('action, message, fault or timer', term, [...names, ...environmentNames]);
+    if ('oneOf' in term)
+      return term.oneOf.map(findProblem).find((problem) => problem !== undefined);
+    if ('role' in term) return checkName('role', term.role, roles);
+    if ('environment' in term)
+      return checkName('message, fault or timer', term.environment, environmentNames);
     if ('anyStep' in term) return undefined;
     const { action, of } = term;
     const subjects = actions.flatMap((one) => (one.name === action ? one.subjects : []));
     return (
-      among('action', action, names) ??
+      checkName('action', action, names) ??
       (of === undefined
         ? undefined
-        : among(`subject of action ${action}`, formatForm(of), subjects.map(formatForm)))
+        : checkName(`subject of action ${action}`, formatForm(of), subjects.map(formatForm)))
     );
   };
   for (const { name, fairness = [] } of properties) {
-    const fault = fairness
+    const problem = fairness
       .flatMap(({ terms }) => terms)
-      .map(faultIn)
+      .map(findProblem)
       .find((one) => one !== undefined);
-    if (fault !== undefined)
-      throw new ModelError(`${model.name}: in the fairness of property "${name}": ${fault}`);
+    if (problem !== undefined)
+      throw new ModelError(`${model.name}: in the fairness of property "${name}": ${problem}`);
   }
 }
 
 /** Finds a name in the fairness of a property that means an action, although a fault or a delivery has the same name. */
-export function ambiguousFairness(
+export function findAmbiguousFairness(
   configuration: Configuration,
   { name: property, fairness = [] }: Pick<Property<Subject>, 'name' | 'fairness'>,
 ): readonly Finding[] {
   const { model } = configuration;
   if (model.kind === 'system') return [];
   const actions = new Set(actionsOf(model).map(({ name }) => name));
-  const others = actionNames(configuration);
-  const isOther = (name: string) => nameOfAction(name) !== name && others.includes(name);
+  const environmentNames = actionNames(configuration);
+  const isEnvironmentStep = (name: string) =>
+    nameOfAction(name) !== name && environmentNames.includes(name);
   const namesIn = (term: FairTerm): readonly string[] => {
     if (typeof term === 'string') return [term];
     return 'oneOf' in term ? term.oneOf.flatMap(namesIn) : [];
   };
   const found = fairness
     .flatMap(({ terms }) => terms.flatMap(namesIn))
-    .find((name) => actions.has(name) && (name === 'deliver' || isOther(name)));
+    .find((name) => actions.has(name) && (name === 'deliver' || isEnvironmentStep(name)));
   if (found === undefined) return [];
   return [
     {

@@ -11,69 +11,76 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
-import { inboxOf, isFull, isOverConnection } from './inbox.ts';
-import { aboutMessage, distinct } from './process-transitions.ts';
+import { isFull, isOverConnection, sortInbox } from './inbox.ts';
+import { distinctMessages, messageTransition } from './process-transitions.ts';
 import {
   formOfMessage,
   type ProcessState,
   type ProtocolState,
-  type Timers,
+  type RunningTimers,
 } from './protocol-state.ts';
 import type { Successor } from './transition-system.ts';
 import {
   contextOf,
   NO_TIME,
+  type ProcessContext,
   type Successors,
   startsOfProcess,
-  type Turn,
   takeStep,
   takeStepsOrStay,
   withProcess,
 } from './turn.ts';
 
 /** The network loses a message. */
-export const losses = (turn: Turn): Successors =>
-  inNetwork(turn).map((taken) => {
-    const inbox = turn.own.inbox.filter((one) => one !== taken);
-    return { transition: aboutMessage('loss', taken), target: withProcess(turn, { inbox }), taken };
+export const losses = (context: ProcessContext): Successors =>
+  distinctInFlight(context).map((taken) => {
+    const inbox = context.processState.inbox.filter((one) => one !== taken);
+    return {
+      transition: messageTransition('loss', taken),
+      target: withProcess(context, { inbox }),
+      taken,
+    };
   });
 
 /** The network duplicates a message: in a FIFO channel the copy is right behind it. A full channel has no room for one. */
-export const duplications = (turn: Turn): Successors =>
-  inNetwork(turn)
-    .filter((taken) => !isFull(turn.environment, turn.own.inbox, taken))
+export const duplications = (context: ProcessContext): Successors =>
+  distinctInFlight(context)
+    .filter((taken) => !isFull(context.environment, context.processState.inbox, taken))
     .map((taken) => {
-      const { inbox: before } = turn.own;
+      const { inbox: before } = context.processState;
       const inbox = before.toSpliced(before.indexOf(taken) + 1, 0, { ...taken });
-      const target = withProcess(turn, { inbox });
-      return { transition: aboutMessage('duplication', taken), target, taken };
+      const target = withProcess(context, { inbox });
+      return { transition: messageTransition('duplication', taken), target, taken };
     });
 
 /** The messages that the network may lose or duplicate. In a FIFO network equal neighbours of a channel count once. */
-const inNetwork = ({ own: { inbox }, environment }: Turn): readonly Envelope[] =>
+const distinctInFlight = ({
+  processState: { inbox },
+  environment,
+}: ProcessContext): readonly Envelope[] =>
   environment.network === 'fifo'
-    ? inbox.filter((one, place) => {
-        const before = inbox.slice(0, place).findLast(({ from }) => from === one.from);
+    ? inbox.filter((one, position) => {
+        const before = inbox.slice(0, position).findLast(({ from }) => from === one.from);
         return canonicalKey(before?.message) !== canonicalKey(one.message);
       })
-    : distinct(inbox);
+    : distinctMessages(inbox);
 
 /** A process crashes. Its durable fields survive, and the rest of its local state is reset to one of its initial states. */
-export function crash(turn: Turn): Successors {
-  const { own, process, protocol, at } = turn;
-  if (!isRunning(own) || !isAmong(process.roleName, turn.environment.crashing)) return [];
+export function crash(context: ProcessContext): Successors {
+  const { processState: own, process, protocol, at } = context;
+  if (!isRunning(own) || !isAmong(process.roleName, context.environment.crashing)) return [];
   const { durable = [], durableTimers = [] } = process.role;
   const timers = Object.fromEntries(
     Object.entries(own.timers).filter(([timer]) => durableTimers.includes(timer)),
   );
-  const down = withoutConnections(turn, withProcess(turn, { condition: 'down', timers }));
+  const down = withoutConnections(context, withProcess(context, { condition: 'down', timers }));
   const transition = { kind: 'crash', process: String(process.id) } as const;
   return startsOfProcess(protocol, at).map((start) => {
     const next = afterCrash(own.local, start.next, durable);
-    const overruled = forgottenBy(turn, next);
+    const overruled = lostDurableFields(context, next);
     return {
       transition,
-      ...takeStep(turn, 'crash', down, new Step(next, [])),
+      ...takeStep(context, 'crash', down, new Step(next, [])),
       ...(overruled.length > 0 && { overruled }),
     };
   });
@@ -81,7 +88,7 @@ export function crash(turn: Turn): Successors {
 
 /** The state without the messages from and to a process that are sent over connections. */
 const withoutConnections = (
-  { environment, process: { id } }: Turn,
+  { environment, process: { id } }: ProcessContext,
   state: ProtocolState,
 ): ProtocolState => ({
   ...state,
@@ -95,60 +102,64 @@ const withoutConnections = (
 });
 
 /** The fields that a variant loses in a crash although they are durable in the original model, with both values. */
-const forgottenBy = ({ own, process, protocol }: Turn, next: unknown): readonly OverriddenCall[] =>
+const lostDurableFields = (
+  { processState: own, process, protocol }: ProcessContext,
+  next: unknown,
+): readonly OverriddenCall[] =>
   (protocol.forgets?.[process.roleName] ?? []).flatMap((rule) => {
-    const [answer, replacement] = [fieldOf(own.local, rule), fieldOf(next, rule)];
-    return canonicalKey(answer) === canonicalKey(replacement)
+    const [original, replacement] = [fieldOf(own.local, rule), fieldOf(next, rule)];
+    return canonicalKey(original) === canonicalKey(replacement)
       ? []
-      : [{ rule, input: [], answer, replacement }];
+      : [{ rule, input: [], answer: original, replacement }];
   });
 
 /** A crashed process is up again, and recovers. */
-export function restart(turn: Turn): Successors {
-  const { own, process, protocol, at } = turn;
+export function restart(context: ProcessContext): Successors {
+  const { processState: own, process, protocol, at } = context;
   if (own.condition !== 'down') return [];
-  const up = withoutConnections(turn, withProcess(turn, { condition: 'up' }));
-  const run = () => process.role.recover?.(own.local, contextOf(protocol, at, own));
+  const up = withoutConnections(context, withProcess(context, { condition: 'up' }));
+  const invoke = () => process.role.recover?.(own.local, contextOf(protocol, at, own));
   const transition = { kind: 'restart', process: String(process.id) } as const;
-  return takeStepsOrStay(turn, transition, 'restart', up, run);
+  return takeStepsOrStay(context, transition, 'restart', up, invoke);
 }
 
 /** A process is paused: it neither acts nor receives, but its timers keep running. */
-export const pause = (turn: Turn): Successors =>
-  turn.own.condition === 'up' && isAmong(turn.process.roleName, turn.environment.pausing)
+export const pause = (context: ProcessContext): Successors =>
+  context.processState.condition === 'up' &&
+  isAmong(context.process.roleName, context.environment.pausing)
     ? [
         {
-          transition: { kind: 'pause', process: String(turn.process.id) },
-          target: withProcess(turn, { condition: 'paused' }),
+          transition: { kind: 'pause', process: String(context.process.id) },
+          target: withProcess(context, { condition: 'paused' }),
         },
       ]
     : [];
 
 /** A paused process resumes. */
-export const resume = (turn: Turn): Successors =>
-  turn.own.condition === 'paused'
+export const resume = (context: ProcessContext): Successors =>
+  context.processState.condition === 'paused'
     ? [
         {
-          transition: { kind: 'resume', process: String(turn.process.id) },
-          target: withProcess(turn, { condition: 'up' }),
+          transition: { kind: 'resume', process: String(context.process.id) },
+          target: withProcess(context, { condition: 'up' }),
         },
       ]
     : [];
 
 /** A clock jumps ahead, at most until all timers are due. */
-export function jumps(turn: Turn): Successors {
-  const { own, process, environment } = turn;
+export function jumps(context: ProcessContext): Successors {
+  const { processState: own, process, environment } = context;
   if (!isRunning(own) || !isAmong(process.roleName, environment.jumping)) return [];
-  const most = Math.min(environment.jumpBy, Math.max(0, ...Object.values(own.timers)));
-  return Array.from({ length: most }, (_, index) => ({
+  const maxJump = Math.min(environment.jumpBy, Math.max(0, ...Object.values(own.timers)));
+  return Array.from({ length: maxJump }, (_, index) => ({
     transition: { kind: 'jump', process: String(process.id), by: index + 1 },
-    target: withProcess(turn, { timers: afterTicks(own.timers, index + 1) }),
+    target: withProcess(context, { timers: afterTicks(own.timers, index + 1) }),
   }));
 }
 
 /** A clock gains or loses a tick, as long as it deviates by no more than `drift`. */
-export function drifts(turn: Turn): Successors {
-  const { own, process, environment } = turn;
+export function drifts(context: ProcessContext): Successors {
+  const { processState: own, process, environment } = context;
   const isTimed = Object.keys(process.role.timers ?? {}).length > 0;
   if (!isRunning(own) || !isTimed) return [];
   return [1, -1]
@@ -156,12 +167,12 @@ export function drifts(turn: Turn): Successors {
     .filter(({ ahead }) => Math.abs(ahead) <= environment.drift)
     .map(({ by, ahead }) => ({
       transition: { kind: 'drift', process: String(process.id), by },
-      target: withProcess(turn, { ahead, timers: afterTicks(own.timers, by) }),
+      target: withProcess(context, { ahead, timers: afterTicks(own.timers, by) }),
     }));
 }
 
 /** The timers after some ticks; -1 gives one tick back. A timer that is due stays due. */
-export const afterTicks = (timers: Timers, ticks: number): Timers =>
+export const afterTicks = (timers: RunningTimers, ticks: number): RunningTimers =>
   Seq(timers)
     .map((left) => (left === 0 ? 0 : Math.max(0, left - ticks)))
     .toObject();
@@ -169,31 +180,33 @@ export const afterTicks = (timers: Timers, ticks: number): Timers =>
 const NO_CLOCK = { timers: {}, ahead: 0, clock: undefined };
 
 /** A process stops following the protocol, forever. */
-export function byzantine(turn: Turn): Successors {
-  const { own, process, protocol, at, environment } = turn;
+export function byzantine(context: ProcessContext): Successors {
+  const { processState: own, process, protocol, at, environment } = context;
   if (own.condition !== 'up' || process.role.alphabet === undefined) return [];
   if (!isAmong(process.roleName, environment.lying)) return [];
   const local = startsOfProcess(protocol, at)[0]?.next;
-  const target = withProcess(turn, { condition: 'byzantine', local, ...NO_CLOCK });
+  const target = withProcess(context, { condition: 'byzantine', local, ...NO_CLOCK });
   const transition = { kind: 'byzantine', process: String(process.id) } as const;
   return [{ transition, target }];
 }
 
 /** Each Byzantine process may send this process any message of its alphabet that is not already in the inbox. */
-export function lies(turn: Turn): Successors {
-  const { own, protocol, process, state } = turn;
+export function lies(context: ProcessContext): Successors {
+  const { processState: own, protocol, process, state } = context;
   if (own.condition === 'byzantine') return [];
-  return protocol.processes.flatMap(({ id: from }, liar) => {
-    if (state.processes[liar]?.condition !== 'byzantine') return [];
+  return protocol.processes.flatMap(({ id: from }, sender) => {
+    if (state.processes[sender]?.condition !== 'byzantine') return [];
     const known = own.inbox.filter((one) => one.from === from).map(({ message }) => message);
-    return alphabetOf(turn, liar)
+    return alphabetOf(context, sender)
       .filter((message) => !known.some((one) => canonicalKey(one) === canonicalKey(message)))
       .map((message): Successor<ProtocolState> => {
         const lie = { from, to: process.id, message };
         const content = formOfMessage(message);
         return {
           transition: { kind: 'lie', process: String(from), to: String(process.id), content },
-          target: withProcess(turn, { inbox: inboxOf(turn.environment, [...own.inbox, lie]) }),
+          target: withProcess(context, {
+            inbox: sortInbox(context.environment, [...own.inbox, lie]),
+          }),
           sent: [lie],
         };
       });
@@ -201,9 +214,9 @@ export function lies(turn: Turn): Successors {
 }
 
 /** Every message that a Byzantine process may send, once. */
-function alphabetOf({ protocol }: Turn, liar: number): readonly Message[] {
+function alphabetOf({ protocol }: ProcessContext, sender: number): readonly Message[] {
   const alphabet =
-    protocol.processes[liar]?.role.alphabet?.(contextOf(protocol, liar, NO_TIME)) ?? [];
+    protocol.processes[sender]?.role.alphabet?.(contextOf(protocol, sender, NO_TIME)) ?? [];
   return uniqueBy(alphabet, canonicalKey);
 }
 
@@ -215,21 +228,23 @@ export const isRunning = ({ condition }: Pick<ProcessState, 'condition'>): boole
 export function afterCrash(local: unknown, initial: unknown, durable: Durable<unknown>): unknown {
   if (durable === 'everything') return local;
   if (durable.length === 0) return initial;
-  const stray = durable.find((field) => !hasField(initial, field) && !hasField(local, field));
-  if (stray !== undefined && isWithFields(initial))
+  const unknownField = durable.find(
+    (field) => !hasField(initial, field) && !hasField(local, field),
+  );
+  if (unknownField !== undefined && hasFields(initial))
     throw new ModelError(
-      `the durable field "${stray}" is not a field of the local state. If it is set later, initialise it to null.`,
+      `the durable field "${unknownField}" is not a field of the local state. If it is set later, initialise it to null.`,
     );
-  const kept = Object.fromEntries(durable.map((field) => [field, fieldOf(local, field)]));
-  if (Record.isRecord(initial)) return initial.merge(kept);
-  if (!isWithFields(initial))
+  const preserved = Object.fromEntries(durable.map((field) => [field, fieldOf(local, field)]));
+  if (Record.isRecord(initial)) return initial.merge(preserved);
+  if (!hasFields(initial))
     throw new ModelError(
       `the fields ${durable.join(', ')} are declared durable, but the local state has no fields.`,
     );
-  return { ...initial, ...kept };
+  return { ...initial, ...preserved };
 }
 
-const isWithFields = (local: unknown): local is object =>
+const hasFields = (local: unknown): local is object =>
   Record.isRecord(local) || (typeof local === 'object' && local !== null && !isImmutable(local));
 
 const hasField = (local: unknown, field: string): boolean =>

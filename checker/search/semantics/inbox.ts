@@ -9,7 +9,7 @@ import { sortedBy } from '../../language/values/sort-by-key.ts';
  * Sorts an inbox, so that equal states are equal values: in a FIFO network by sender, else by sender and message. Messages with the same
  * sort key stay in the order of sending.
  */
-export const inboxOf = (
+export const sortInbox = (
   { network }: Environment,
   messages: readonly Envelope[],
 ): readonly Envelope[] =>
@@ -27,10 +27,11 @@ export function withSent(
   inbox: readonly Envelope[],
   sent: readonly Envelope[],
 ): readonly Envelope[] {
-  const all = [...inbox];
+  const result = [...inbox];
   for (const one of sent)
-    if (!isInFlight(environment, all, one) && !isFull(environment, all, one)) all.push(one);
-  return all.length === inbox.length ? inbox : inboxOf(environment, all);
+    if (!isInFlight(environment, result, one) && !isFull(environment, result, one))
+      result.push(one);
+  return result.length === inbox.length ? inbox : sortInbox(environment, result);
 }
 
 function isInFlight(

@@ -16,15 +16,15 @@ import type {
 } from '../../language/property/property.ts';
 import { canonicalForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
-import { startReason, stepReason } from './abstract-step.ts';
-import { partsRead } from './state-in-reason.ts';
+import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
+import { formatReads } from './state-in-reason.ts';
 import type { StateView } from './state-view.ts';
-import { waits } from './waits.ts';
+import { describeWaiting } from './waits.ts';
 
 export type { ProcessStep };
 
 /** The input of a predicate: a state and, for predicates over steps, the step to it. */
-export interface Moment {
+export interface PredicateInput {
   readonly state: StateView;
   /** Whether the state is the initial state of the execution. */
   readonly isStart?: boolean;
@@ -37,21 +37,24 @@ export interface Moment {
 }
 
 /** Why a predicate does not hold, naming the processes; undefined if it does. */
-export const judge = (predicate: Predicate, moment: Moment): string | undefined =>
-  firstCase(predicate, moment, false);
+export const findViolation = (predicate: Predicate, input: PredicateInput): string | undefined =>
+  firstCase(predicate, input, false);
 
 /** The first case in which a predicate is true, naming the processes; undefined if there is none. */
-export const witness = (predicate: Predicate, moment: Moment): string | undefined =>
-  firstCase(predicate, moment, true);
+export const findWitness = (predicate: Predicate, input: PredicateInput): string | undefined =>
+  firstCase(predicate, input, true);
 
 /**
  * The process or pair that satisfies a per-process predicate, which the others need not satisfy. Undefined if the pair is the whole role.
  */
-export function reachedBy({ predicate }: Property<Subject>, moment: Moment): string | undefined {
-  if (predicate.over === 'pair' && moment.state.locals(predicate.role).length === 2)
+export function witnessingProcesses(
+  { predicate }: Property<Subject>,
+  input: PredicateInput,
+): string | undefined {
+  if (predicate.over === 'pair' && input.state.locals(predicate.role).length === 2)
     return undefined;
-  for (const { who, verdict } of casesOf(predicate, moment))
-    if (verdict === true) return who || undefined;
+  for (const { who: processes, verdict } of casesOf(predicate, input))
+    if (verdict === true) return processes || undefined;
   return undefined;
 }
 
@@ -65,17 +68,17 @@ export const isWitness = (kind: Property<Subject>['kind']): boolean =>
  */
 export function reasonOf(
   { kind, predicate }: Pick<Property<Subject>, 'kind' | 'predicate'>,
-  moment: Moment,
+  input: PredicateInput,
 ): string | undefined {
-  if (isWitness(kind)) return witness(predicate, moment);
-  const reason = judge(predicate, moment);
+  if (isWitness(kind)) return findWitness(predicate, input);
+  const reason = findViolation(predicate, input);
   return kind === 'deadlock-free' && reason !== undefined
-    ? deadlock(reason, waits(moment.state))
+    ? formatDeadlock(reason, describeWaiting(input.state))
     : reason;
 }
 
 /** @param waiting a description of what each process waits for; empty for a state-machine model, which has no faults either */
-const deadlock = (reason: string, waiting: readonly string[]): string =>
+const formatDeadlock = (reason: string, waiting: readonly string[]): string =>
   [
     `deadlock: ${waiting.length === 0 ? 'no action is' : 'only faults are'} possible, and the state is not final: ${reason}`,
     ...waiting,
@@ -85,51 +88,58 @@ const deadlock = (reason: string, waiting: readonly string[]): string =>
  * The parts of the state that a violated predicate read, if `reasonOf` returns the author's own reason. Otherwise undefined, because the
  * reason already lists them.
  */
-export function stateBehind({ predicate }: Property<Subject>, moment: Moment): string | undefined {
+export function formatViolatingState(
+  { predicate }: Property<Subject>,
+  input: PredicateInput,
+): string | undefined {
   if (predicate.over === 'state' && predicate.checksItself) return undefined;
-  for (const one of casesOf(predicate, moment))
+  for (const one of casesOf(predicate, input))
     if (one.verdict !== true)
       return one.verdict instanceof Because ? one.detail || undefined : undefined;
   return undefined;
 }
 
 /** A predicate applied to one process, one pair or the whole state: the names of the processes, the state that it read, and the verdict. */
-export interface Case {
+export interface PredicateCase {
   readonly who: string;
   readonly detail: string;
   readonly verdict: Verdict;
 }
 
-function firstCase(predicate: Predicate, moment: Moment, wanted: boolean): string | undefined {
-  for (const one of casesOf(predicate, moment)) {
+function firstCase(
+  predicate: Predicate,
+  input: PredicateInput,
+  wanted: boolean,
+): string | undefined {
+  for (const one of casesOf(predicate, input)) {
     const { verdict } = one;
     if ((verdict === true) !== wanted) continue;
-    const { who } = one;
+    const { who: processes } = one;
     if (verdict instanceof Because)
-      return who === '' ? verdict.reason : `${who}: ${verdict.reason}`;
-    if (who !== '') return one.detail;
+      return processes === '' ? verdict.reason : `${processes}: ${verdict.reason}`;
+    if (processes !== '') return one.detail;
     return `the condition is ${wanted} with ${one.detail}`;
   }
   return undefined;
 }
 
 /** The cases of a predicate; none for a temporal formula. Most are evaluated lazily, so the caller can stop at the decisive one. */
-export function casesOf(predicate: Predicate, moment: Moment): Iterable<Case> {
-  const { state, before, step } = moment;
+export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<PredicateCase> {
+  const { state, before, step } = input;
   switch (predicate.over) {
     case 'run':
       return [];
     case 'refinement':
-      return casesOfRefinement(predicate, moment);
+      return casesOfRefinement(predicate, input);
     case 'state':
       return [
         {
           who: '',
           // Lazy, because it evaluates the predicate again.
           get detail() {
-            return partsRead(state, predicate.holds).join(', ');
+            return formatReads(state, predicate.holds).join(', ');
           },
-          verdict: explained(predicate.holds(state.view, state.world), predicate, moment.past),
+          verdict: withExplanation(predicate.holds(state.view, state.world), predicate, input.past),
         },
       ];
     case 'states':
@@ -139,7 +149,7 @@ export function casesOf(predicate: Predicate, moment: Moment): Iterable<Case> {
             {
               who: '',
               get detail() {
-                return stepRead(predicate.holds, before, state);
+                return formatStepReads(predicate.holds, before, state);
               },
               verdict: predicate.holds(before.view, state.view, before.world, state.world),
             },
@@ -155,18 +165,18 @@ export function casesOf(predicate: Predicate, moment: Moment): Iterable<Case> {
 
 function casesOfRefinement(
   refinement: Refinement,
-  { state, before, isStart = false }: Moment,
-): readonly Case[] {
+  { state, before, isStart = false }: PredicateInput,
+): readonly PredicateCase[] {
   const reasons = [
-    isStart ? startReason(refinement, state) : undefined,
-    before === undefined ? undefined : stepReason(refinement, before, state),
+    isStart ? checkInitialRefinement(refinement, state) : undefined,
+    before === undefined ? undefined : checkStepRefinement(refinement, before, state),
   ];
   return reasons
     .filter((reason) => reason !== undefined)
     .map((reason) => ({ who: '', detail: '', verdict: because(reason) }));
 }
 
-const explained = (
+const withExplanation = (
   verdict: Verdict,
   { explain }: Extract<Predicate, { readonly over: 'state' }>,
   past: ProcessTrace | undefined,
@@ -184,8 +194,8 @@ function* casesOfEach({ role, holds }: EachProcess<Subject>, state: StateView) {
         return `${self}`;
       },
       get detail() {
-        return partsRead(state, (_, around, watched) =>
-          holds(watched(self, local), { self, world: around }),
+        return formatReads(state, (_, trackedWorld, track) =>
+          holds(track(self, local), { self, world: trackedWorld }),
         ).join(', ');
       },
       verdict: holds(local, { self, world }),
@@ -203,8 +213,8 @@ function* casesOfPairs({ role, holds }: EachPair<Subject>, state: StateView) {
           return `${first} and ${second}`;
         },
         get detail() {
-          return partsRead(state, (_, around, watched) =>
-            holds(watched(first, one), watched(second, other), { first, second, world: around }),
+          return formatReads(state, (_, trackedWorld, track) =>
+            holds(track(first, one), track(second, other), { first, second, world: trackedWorld }),
           ).join(' and ');
         },
         verdict: holds(one, other, { first, second, world }),
@@ -216,7 +226,7 @@ function* casesOfPairs({ role, holds }: EachPair<Subject>, state: StateView) {
 function caseOfStep(
   { holds }: EachStep<Subject>,
   { self, kind, before, after }: ProcessStep,
-): Case {
+): PredicateCase {
   return {
     who: `${self}`,
     // Lazy, because it is slow.
@@ -229,8 +239,8 @@ function caseOfStep(
 }
 
 /** Formats the parts of the state that a predicate reads before and after a step: `served 3, then served 2`. */
-function stepRead(holds: StepAtom['holds'], before: StateView, after: StateView): string {
-  const from = partsRead(before, (view, world) => holds(view, after.view, world, after.world));
-  const to = partsRead(after, (view, world) => holds(before.view, view, before.world, world));
+function formatStepReads(holds: StepAtom['holds'], before: StateView, after: StateView): string {
+  const from = formatReads(before, (view, world) => holds(view, after.view, world, after.world));
+  const to = formatReads(after, (view, world) => holds(before.view, view, before.world, world));
   return `${from.join(', ')}, then ${to.join(', ')}`;
 }

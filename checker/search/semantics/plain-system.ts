@@ -9,13 +9,13 @@ import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { copyOfFields } from './copy-of-fields.ts';
+import { cloneFields } from './copy-of-fields.ts';
 import type { StateForm, Transition } from './transition.ts';
 import type { Successor, SystemState, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
 /** The transition system of a state-machine model: each alternative of each action is a transition. */
-export const plainSystem = (system: SystemInstance): TransitionSystem<SystemState> => ({
+export const stateMachineSystem = (system: SystemInstance): TransitionSystem<SystemState> => ({
   initial: system.initial.map(toStateValue),
   successors: (state) => successorsOf(system, state),
   key: canonicalKey,
@@ -28,8 +28,8 @@ export const plainSystem = (system: SystemInstance): TransitionSystem<SystemStat
   }),
   form: formOfSystemState,
   // The clone of a plain object is a plain object with the same fields.
-  copy: (state, copier) =>
-    toStateValue(copyOfFields(state, system.initial[0], copier) as SystemState),
+  copy: (state, cloner) =>
+    toStateValue(cloneFields(state, system.initial[0], cloner) as SystemState),
 });
 
 /** The successors of a state. Each alternative returns the fields that change, and the others keep their values. */
@@ -71,17 +71,17 @@ function alternativesOf(
 ): readonly Alternative[] {
   checkDeadline();
   // The parameter type of an action is the state type of its own system.
-  const own = state as never;
+  const typedState = state as never;
   const [choices, overruled] = callNamed(
     () => descriptionOf(transitionOf(action)),
     () =>
       collectOverriddenCalls(
         (): readonly MemberChanges[] =>
-          action.choices?.(own) ?? [{ member: undefined, changes: action.act(own) }],
+          action.choices?.(typedState) ?? [{ member: undefined, changes: action.act(typedState) }],
       ),
   );
   return choices.flatMap(({ member, changes, words, reads }) =>
-    alternativesIn(`${system}: action "${action.name}"`, changes).map((one) => ({
+    validateAlternatives(`${system}: action "${action.name}"`, changes).map((one) => ({
       changes: one,
       choice: member === undefined ? undefined : canonicalForm(member),
       words,
@@ -96,11 +96,11 @@ function alternativesOf(
  * @param location names the action in the error
  * @throws ModelError if the action returned anything else
  */
-export function alternativesIn(place: string, changes: unknown): readonly object[] {
+export function validateAlternatives(location: string, changes: unknown): readonly object[] {
   const all = toAlternatives(changes);
   if (all.every(isChange)) return all;
   throw new ModelError(
-    `${place} returned ${describeValue(all.find((one) => !isChange(one)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
+    `${location} returned ${describeValue(all.find((one) => !isChange(one)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
   );
 }
 
@@ -109,7 +109,10 @@ const isChange = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && isPlain(value);
 
 /** Names an action in error messages: `door: action "open" for {lamp 1}`. In async code, an action named after its member is a task. */
-export function placeOf(system: string, { name, member, checksItself }: SystemAction): string {
+export function describeAction(
+  system: string,
+  { name, member, checksItself }: SystemAction,
+): string {
   if (checksItself && name === member) return `${system}: task "${name}"`;
   return `${system}: action "${name}"${member === undefined ? '' : ` for ${formatModelValue(member)}`}`;
 }

@@ -1,7 +1,7 @@
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, predicatesOf } from '../../language/property/property.ts';
-import { casesOf, isWitness, type Moment } from './judge.ts';
-import { Reading } from './state-in-reason.ts';
+import { casesOf, isWitness, type PredicateInput } from './judge.ts';
+import { ReadTracker } from './state-in-reason.ts';
 
 /**
  * Finds the parts of the state that a property reads at the end of a trace, so that reports and diagrams can focus on them:
@@ -9,32 +9,32 @@ import { Reading } from './state-in-reason.ts';
  */
 export function readsOf(
   property: Property<Subject>,
-  { state, before = state, step }: Moment,
+  { state, before = state, step }: PredicateInput,
 ): readonly string[] {
   // Such a predicate reads a history variable that only it understands.
   if (property.predicate.over === 'state' && property.predicate.checksItself) return [];
-  const reading = new Reading();
-  const { watched } = reading;
-  const own = property.predicate.over === 'step' ? step : undefined;
-  const moment = {
-    state: reading.of(state),
-    before: reading.of(before),
-    step: own && {
-      ...own,
-      before: watched(own.self, own.before),
-      after: watched(own.self, own.after),
+  const tracker = new ReadTracker();
+  const { watched: track } = tracker;
+  const processStep = property.predicate.over === 'step' ? step : undefined;
+  const input = {
+    state: tracker.of(state),
+    before: tracker.of(before),
+    step: processStep && {
+      ...processStep,
+      before: track(processStep.self, processStep.before),
+      after: track(processStep.self, processStep.after),
     },
   };
   try {
     for (const predicate of predicatesOf(property))
-      for (const { verdict } of casesOf(predicate, moment)) {
+      for (const { verdict } of casesOf(predicate, input)) {
         if (isLiveness(property.kind)) continue;
         if ((verdict === true) === isWitness(property.kind)) break;
         // This process or pair plays no part.
-        reading.forget();
+        tracker.reset();
       }
   } catch {
     // A predicate may throw because it is passed proxies. The reads up to that point still count.
   }
-  return reading.paths();
+  return tracker.paths();
 }

@@ -34,7 +34,7 @@ export interface ProcessState {
   readonly local: unknown;
   readonly condition: Listener['condition'];
   /** For each running timer the ticks that are left; 0 if it is due. */
-  readonly timers: Timers;
+  readonly timers: RunningTimers;
   /** By how many ticks its clock is ahead of true time. */
   readonly ahead: number;
   /** The value of its clock, if its role can read the clock. */
@@ -43,7 +43,7 @@ export interface ProcessState {
   readonly inbox: readonly Envelope[];
 }
 
-export type Timers = Readonly<Record<string, number>>;
+export type RunningTimers = Readonly<Record<string, number>>;
 
 /** Whether a link is cut by a partition, if there is one. */
 export function isLinkCut(partition: Cut | null, from: ProcessId, to: ProcessId): boolean {
@@ -58,11 +58,14 @@ export function isLinkCut(partition: Cut | null, from: ProcessId, to: ProcessId)
  * The index of a process that a property passes to a function such as `isUp`; -1 for null and undefined.
  * @throws ModelError for anything else, such as the name of a process
  */
-export function numberOfProcess(processes: ProtocolInstance['processes'], asked: unknown): number {
-  const number = processes.findIndex(({ id }) => id === asked);
-  if (number >= 0 || asked === null || asked === undefined) return number;
+export function indexOfProcess(
+  processes: ProtocolInstance['processes'],
+  candidate: unknown,
+): number {
+  const number = processes.findIndex(({ id }) => id === candidate);
+  if (number >= 0 || candidate === null || candidate === undefined) return number;
   throw new ModelError(
-    `isUp, isCut, remaining or a similar function was called with ${describeValue(asked)}, which is not a process of this protocol. Pass a process id, such as a key of a role's map.`,
+    `isUp, isCut, remaining or a similar function was called with ${describeValue(candidate)}, which is not a process of this protocol. Pass a process id, such as a key of a role's map.`,
   );
 }
 
@@ -75,19 +78,22 @@ export function viewOfProtocolState(
     protocol.processes.flatMap(({ id, roleName }, at) =>
       roleName === role ? [[id, state.processes[at]?.local] as const] : [],
     );
-  const of = (process: ProcessId) => state.processes[numberOfProcess(protocol.processes, process)];
+  const stateOf = (process: ProcessId) =>
+    state.processes[indexOfProcess(protocol.processes, process)];
   const inFlight = state.processes.flatMap(({ inbox }) => inbox);
   const world: World<unknown> = {
     history: state.history,
     inFlight: List<Envelope>(inFlight),
     faults: state.faults,
-    isUp: (process) => (of(process)?.condition ?? 'down') !== 'down',
-    isPaused: (process) => of(process)?.condition === 'paused',
-    isByzantine: (process) => of(process)?.condition === 'byzantine',
+    isUp: (process) => (stateOf(process)?.condition ?? 'down') !== 'down',
+    isPaused: (process) => stateOf(process)?.condition === 'paused',
+    isByzantine: (process) => stateOf(process)?.condition === 'byzantine',
     isCut: (from, to) =>
-      of(from) !== undefined && of(to) !== undefined && isLinkCut(state.partition, from, to),
-    remaining: (process, timer) => ticksOf(protocol, of(process)?.timers ?? {}, timer),
-    now: (process) => of(process)?.clock,
+      stateOf(from) !== undefined &&
+      stateOf(to) !== undefined &&
+      isLinkCut(state.partition, from, to),
+    remaining: (process, timer) => ticksOf(protocol, stateOf(process)?.timers ?? {}, timer),
+    now: (process) => stateOf(process)?.clock,
   };
   const roles = Object.keys(protocol.roles);
   const view = Object.fromEntries(roles.map((role) => [role, Map(locals(role))]));
@@ -130,8 +136,8 @@ export function formOfProtocolState(
 function formOfProcess({ local, condition, timers, ahead, clock }: ProcessState): Json {
   const form = canonicalForm(local);
   const isTimed = ahead !== 0 || clock !== undefined || Object.keys(timers).length > 0;
-  const shown = clock && { clock: canonicalForm(clock) };
-  const timed = isTimed ? { '#timed': form, timers, ahead, ...shown } : form;
+  const clockField = clock && { clock: canonicalForm(clock) };
+  const timed = isTimed ? { '#timed': form, timers, ahead, ...clockField } : form;
   return condition === 'up' ? timed : { [`#${condition}`]: timed };
 }
 

@@ -7,7 +7,7 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import type { Cloner } from '../../language/values/clones.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { copyOfFields } from './copy-of-fields.ts';
+import { cloneFields } from './copy-of-fields.ts';
 import { clockTicks, partitions, ticks } from './environment-transitions.ts';
 import {
   byzantine,
@@ -26,18 +26,18 @@ import { actions, deliveries, dueTimers } from './process-transitions.ts';
 import {
   formOfProtocolState,
   type ProtocolState,
-  type Timers,
+  type RunningTimers,
   viewOfProtocolState,
 } from './protocol-state.ts';
 import type { Transition } from './transition.ts';
 import type { Successor, TransitionSystem } from './transition-system.ts';
 import {
   afterTimerChanges,
-  isLeft,
+  initialStepCombinations,
+  isWithinBudget,
+  type ProcessContext,
   type Successors,
   sentBy,
-  startsOfAll,
-  type Turn,
 } from './turn.ts';
 
 /** A protocol in its environment, as a transition system. */
@@ -45,7 +45,7 @@ export function protocolSystem(
   protocol: ProtocolInstance,
   environment: Environment,
 ): TransitionSystem<ProtocolState> {
-  const initial = startsOfAll(protocol).map((starts) =>
+  const initial = initialStepCombinations(protocol).map((starts) =>
     toStateValue(initialState(protocol, environment, starts)),
   );
   return {
@@ -55,18 +55,18 @@ export function protocolSystem(
       const successors = successorsOf(protocol, environment, state);
       return successors.map((one) => {
         checkDeadline();
-        return { ...one, target: toStateValue(counted(one, environment)) };
+        return { ...one, target: toStateValue(countFault(one, environment)) };
       });
     },
     key: canonicalKey,
     view: (state) => viewOfProtocolState(protocol, state),
     form: (state) => formOfProtocolState(protocol, environment, state),
-    copy: (state, copier) => toStateValue(copyOfState(state, initial[0]?.history, copier)),
+    copy: (state, cloner) => toStateValue(cloneState(state, initial[0]?.history, cloner)),
   };
 }
 
 /** The target of a transition, in which a fault is counted unless its budget is unlimited. */
-function counted(
+function countFault(
   { transition, target }: Successor<ProtocolState>,
   { budget }: Environment,
 ): ProtocolState {
@@ -76,26 +76,26 @@ function counted(
 }
 
 /** Clones a state. Each message in flight remains a distinct object, even if it equals another. */
-const copyOfState = (state: ProtocolState, history: unknown, copier: Cloner): ProtocolState => ({
-  faults: copier.copyOf(state.faults),
-  partition: copier.copyOf(state.partition),
+const cloneState = (state: ProtocolState, history: unknown, cloner: Cloner): ProtocolState => ({
+  faults: cloner.copyOf(state.faults),
+  partition: cloner.copyOf(state.partition),
   processes: state.processes.map((one) => ({
     ...one,
-    local: copier.copyOf(one.local),
-    timers: copier.copyOf(one.timers),
-    inbox: one.inbox.map((sent) => ({ ...sent, message: copier.copyOf(sent.message) })),
+    local: cloner.copyOf(one.local),
+    timers: cloner.copyOf(one.timers),
+    inbox: one.inbox.map((sent) => ({ ...sent, message: cloner.copyOf(sent.message) })),
   })),
-  history: copyOfFields(state.history, history, copier),
+  history: cloneFields(state.history, history, cloner),
 });
 
 /** The transitions of state-machine models, those that affect all processes at once, and discards, which `deliveries` generates. */
-type Others = 'action' | 'tick' | 'late' | 'clock tick' | 'partition' | 'heal' | 'discard';
+type OtherKind = 'action' | 'tick' | 'late' | 'clock tick' | 'partition' | 'heal' | 'discard';
 
 /** The kinds of transitions that affect a single process. */
-export type OfAProcess = Exclude<Transition['kind'], Others>;
+export type ProcessTransitionKind = Exclude<Transition['kind'], OtherKind>;
 
 /** The generator of each kind of transition of a single process, in the order of exploration. */
-const OF_A_PROCESS = {
+const PROCESS_TRANSITIONS = {
   act: actions,
   timer: dueTimers,
   deliver: deliveries,
@@ -109,7 +109,7 @@ const OF_A_PROCESS = {
   drift: drifts,
   byzantine,
   lie: lies,
-} satisfies Record<OfAProcess, (turn: Turn) => Successors>;
+} satisfies Record<ProcessTransitionKind, (context: ProcessContext) => Successors>;
 
 /** The transitions of each process in turn, followed by those that affect all processes. */
 function successorsOf(
@@ -117,23 +117,23 @@ function successorsOf(
   environment: Environment,
   state: ProtocolState,
 ): Successors {
-  const turns = state.processes.map(
-    (own, at): Turn => ({
+  const contexts = state.processes.map(
+    (own, at): ProcessContext => ({
       protocol,
       environment,
       state,
       at,
-      own,
+      processState: own,
       process: protocol.processes[at]!,
     }),
   );
-  const possible = Object.entries(OF_A_PROCESS).flatMap(([kind, transitions]) =>
-    isLeft(state, environment, kind) ? [transitions] : [],
+  const possible = Object.entries(PROCESS_TRANSITIONS).flatMap(([kind, transitions]) =>
+    isWithinBudget(state, environment, kind) ? [transitions] : [],
   );
   return [
-    ...turns.flatMap((turn) => possible.flatMap((transitions) => transitions(turn))),
-    ...ticks(turns, state, environment),
-    ...clockTicks(turns, environment),
+    ...contexts.flatMap((context) => possible.flatMap((transitions) => transitions(context))),
+    ...ticks(contexts, state, environment),
+    ...clockTicks(contexts, environment),
     ...partitions(protocol, state, environment),
   ];
 }
@@ -171,7 +171,7 @@ function initialState(
 /** The timers that run at the start, as a role declares them. */
 export const initialTimers = (
   declared: Readonly<Record<string, number | undefined>> = {},
-): Timers =>
+): RunningTimers =>
   Object.fromEntries(
     Object.entries(declared).flatMap(([timer, ticks]) =>
       ticks === undefined ? [] : [[timer, ticks]],

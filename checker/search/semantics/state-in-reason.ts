@@ -9,10 +9,10 @@ import { isObject } from '../../language/values/shape.ts';
 import type { StateView } from './state-view.ts';
 
 /** The maximum total length of the parts. Longer parts are truncated. */
-const LONGEST = 240;
+const MAX_TOTAL_LENGTH = 240;
 
 /** The minimum length to which a part is truncated. */
-const LEAST = 80;
+const MIN_PART_LENGTH = 80;
 
 /** The local state of a process, a field of a state-machine model, or a part of the world, such as the history. */
 interface Part {
@@ -25,7 +25,7 @@ interface Part {
 const ALL = '*';
 
 /** Records which parts of a state a predicate reads. */
-export class Reading {
+export class ReadTracker {
   readonly parts = new Map<string, Part>();
 
   /** Wraps a value in a proxy that records which fields are read. */
@@ -35,17 +35,17 @@ export class Reading {
       read: isRecord(value) ? new Set() : undefined,
     };
     this.parts.set(`${name}`, part);
-    return part.read !== undefined && isRecord(value) ? noting(value, part.read) : value;
+    return part.read !== undefined && isRecord(value) ? recordReads(value, part.read) : value;
   };
 
   /** Wraps a state in proxies that record which parts are read. */
   of(state: StateView): StateView {
     const locals = (role: string) =>
       state.locals(role).map(([self, local]) => [self, this.watched(self, local)] as const);
-    const view = replacing(state.view, (name, value) =>
+    const view = mapFieldsLazily(state.view, (name, value) =>
       state.locals(name).length > 0 ? ImmutableMap(locals(name)) : this.watched(name, value),
     );
-    const world = replacing(state.world, (name, value) =>
+    const world = mapFieldsLazily(state.world, (name, value) =>
       typeof value === 'function' || value === undefined
         ? value
         : this.watched(name === 'inFlight' ? 'in flight' : name, value),
@@ -53,7 +53,7 @@ export class Reading {
     return { ...state, view, world, locals };
   }
 
-  forget(): void {
+  reset(): void {
     for (const { read } of this.parts.values()) read?.clear();
   }
 
@@ -72,35 +72,35 @@ export class Reading {
  * predicate reads nothing, the whole state is shown.
  * @param evaluate evaluates the predicate again on arguments that record reads; `track` wraps further values
  */
-export function partsRead(
+export function formatReads(
   state: StateView,
-  evaluate: (view: unknown, world: unknown, watched: Reading['watched']) => unknown,
+  evaluate: (view: unknown, world: unknown, track: ReadTracker['watched']) => unknown,
 ): readonly string[] {
-  const reading = new Reading();
-  const { view, world } = reading.of(state);
+  const tracker = new ReadTracker();
+  const { view, world } = tracker.of(state);
   try {
-    evaluate(view, world, reading.watched);
+    evaluate(view, world, tracker.watched);
   } catch {
     // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   }
-  const used = [...reading.parts].filter(([, { read }]) => read?.size !== 0);
-  if (reading.parts.size === 0)
+  const used = [...tracker.parts].filter(([, { read }]) => read?.size !== 0);
+  if (tracker.parts.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  const forms = (used.length === 0 ? [...reading.parts] : used).map(([name, { value, read }]) => ({
+  const forms = (used.length === 0 ? [...tracker.parts] : used).map(([name, { value, read }]) => ({
     name,
-    form: onlyRead(canonicalForm(value), read),
+    form: pickReadFields(canonicalForm(value), read),
   }));
   const whole = forms.map(({ name, form }) => `${name} ${formatForm(form)}`);
-  if (whole.join(', ').length <= LONGEST) return whole;
-  const room = Math.max(LEAST, LONGEST / forms.length);
+  if (whole.join(', ').length <= MAX_TOTAL_LENGTH) return whole;
+  const maxLength = Math.max(MIN_PART_LENGTH, MAX_TOTAL_LENGTH / forms.length);
   return Array.from(
-    List(forms).groupBy(({ form }) => formatAbbreviated(form, room)),
-    ([text, all]) => `${all.map(({ name }) => name).join(', ')} ${text}`,
+    List(forms).groupBy(({ form }) => formatAbbreviated(form, maxLength)),
+    ([text, group]) => `${group.map(({ name }) => name).join(', ')} ${text}`,
   );
 }
 
 /** A record without its unread fields; the whole record if no field was read by name. */
-function onlyRead(form: Json, read: ReadonlySet<string> | undefined): Json {
+function pickReadFields(form: Json, read: ReadonlySet<string> | undefined): Json {
   if (read === undefined || read.has(ALL) || !isObject(form)) return form;
   const fields = Object.entries(form).filter(([name]) => read.has(name));
   return fields.length === 0 ? form : Object.fromEntries(fields);
@@ -112,23 +112,26 @@ const isRecord = (value: unknown): value is object =>
   (Object.getPrototypeOf(value) === Object.prototype || Record.isRecord(value));
 
 /** A proxy that adds the name of each field that is read to `read`. */
-const noting = (value: object, read: Set<string>): unknown =>
+const recordReads = (value: object, read: Set<string>): unknown =>
   new Proxy(value, {
     get(target, name) {
       const member: unknown = Reflect.get(target, name);
       if (name === 'get' && Record.isRecord(target))
-        return (field: string) => Reflect.get(Object(noting(target, read)), field);
+        return (field: string) => Reflect.get(Object(recordReads(target, read)), field);
       if (typeof name === 'string') read.add(typeof member === 'function' ? ALL : name);
       return member;
     },
   });
 
 /** A copy of an object that replaces the values of its own fields when they are read. */
-const replacing = (given: unknown, replace: (name: string, value: unknown) => unknown): unknown =>
-  typeof given !== 'object' || given === null
-    ? given
+const mapFieldsLazily = (
+  object: unknown,
+  replace: (name: string, value: unknown) => unknown,
+): unknown =>
+  typeof object !== 'object' || object === null
+    ? object
     : new Proxy(
-        { ...given },
+        { ...object },
         {
           get(target, name) {
             const value = Reflect.get(target, name);

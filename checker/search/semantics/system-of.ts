@@ -5,7 +5,7 @@ import type { Configuration, Limit } from '../../language/spec/configuration.ts'
 import { FAULTS } from '../../language/spec/faults.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { risingSpans } from '../../language/values/rising-spans.ts';
-import { plainSystem } from './plain-system.ts';
+import { stateMachineSystem } from './plain-system.ts';
 import { protocolSystem } from './protocol-system.ts';
 import type { StateView } from './state-view.ts';
 import type { Transition } from './transition.ts';
@@ -15,7 +15,7 @@ import type { ModelState, Successor, TransitionSystem } from './transition-syste
 export function transitionSystemOf({ spec, model, environment }: Configuration): TransitionSystem {
   if (model.kind === 'protocol') return protocolSystem(model, environment);
   if (model.executor !== undefined) throw needsStates(spec, 'This command');
-  return plainSystem(model);
+  return stateMachineSystem(model);
 }
 
 /** The error for a feature that does not work with a model whose code is re-executed. */
@@ -25,10 +25,10 @@ export const needsStates = (spec: string, feature: string): UsageError =>
   );
 
 /** @throws ModelError if an initial state exceeds a bound, because a search would silently skip it and all its successors */
-export function refuseInitialBeyond(configuration: Configuration): void {
+export function validateInitialStates(configuration: Configuration): void {
   const system = transitionSystemOf(configuration);
   for (const state of system.initial) {
-    const bound = brokenBound(configuration, state, system.view(state));
+    const bound = exceededBound(configuration, state, system.view(state));
     if (bound === undefined) continue;
     const { name, limit } = bound;
     throw new ModelError(
@@ -38,7 +38,7 @@ export function refuseInitialBeyond(configuration: Configuration): void {
 }
 
 /** The first bound that a state exceeds. Bounds are checked in this order: per process, on messages, on the state, on rising numbers. */
-export const brokenBound = (
+export const exceededBound = (
   { spec, bounds }: Configuration,
   state: ModelState,
   view: StateView,
@@ -48,11 +48,11 @@ export const brokenBound = (
     .find((bound) =>
       callNamed(
         () => `${spec}: bound "${bound.name}"`,
-        () => isBeyond(bound, state, view),
+        () => exceeds(bound, state, view),
       ),
     );
 
-function isBeyond({ limit, measure }: Limit, state: ModelState, view: StateView): boolean {
+function exceeds({ limit, measure }: Limit, state: ModelState, view: StateView): boolean {
   switch (measure.over) {
     case 'each':
       return view.locals(measure.role).some(([, local]) => measure.of(local) > limit);

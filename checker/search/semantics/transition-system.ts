@@ -21,7 +21,7 @@ export interface TransitionSystem<State = ModelState> {
   /** The JSON form of the state, as traces store it. */
   form(state: State): StateForm;
   /** A structurally equal clone of the state. */
-  copy(state: State, copier: Cloner): State;
+  copy(state: State, cloner: Cloner): State;
 }
 
 /** A transition and the state that it leads to. */

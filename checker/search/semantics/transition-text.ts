@@ -6,7 +6,7 @@ import { formatForm, formatRecordFields } from '../../language/values/format.ts'
 import type { Cut, MessageForm, Transition } from './transition.ts';
 
 /** A key that is equal for equal transitions, whatever the order of their fields. */
-export function textOfTransition(transition: Transition): string {
+export function transitionKey(transition: Transition): string {
   if (transition.kind !== 'action') return stringifyForm({ ...transition });
   const { choice: _, words: __, ...rest } = transition;
   return stringifyForm(rest);
@@ -15,23 +15,23 @@ export function textOfTransition(transition: Transition): string {
 /** Describes a transition in one line: `server-1: receives vote {term 1} from server-2`. */
 export function descriptionOf(transition: Transition): string {
   // An action's own description does not name its member, such as the process that runs the code.
-  const isTold = transition.kind === 'action' && transition.words !== undefined;
-  const where = isTold ? formatForm(transition.member ?? '') : laneOf(transition);
+  const hasDescription = transition.kind === 'action' && transition.words !== undefined;
+  const where = hasDescription ? formatForm(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';
-  return `${where === undefined ? '' : `${where}: `}${eventText(transition)}${from}`;
+  return `${where === undefined ? '' : `${where}: `}${describeEvent(transition)}${from}`;
 }
 
 /**
  * A transition without its process: `timeout`, `receives vote {term 1}`.
  * @param isByzantine whether the process was Byzantine before
  */
-export function eventText(
+export function describeEvent(
   transition: Transition,
   isByzantine = false,
-  textOfMessage: (message: MessageForm) => string = messageText,
+  format: (message: MessageForm) => string = formatMessage,
 ): string {
   const event = briefDescriptionOf(transition, isByzantine);
-  return 'message' in transition ? `${event} ${textOfMessage(transition.message)}` : event;
+  return 'message' in transition ? `${event} ${format(transition.message)}` : event;
 }
 
 /** The name that a transition is counted under: an action, `timer NAME`, `receive KIND`, or a fault. */
@@ -44,10 +44,12 @@ export function actionOf(transition: Transition): string {
 
 /** The name under which a process's action is counted. It gets a prefix, as in `action restart`, if it would clash with a built-in name. */
 export const nameOfAction = (action: string): string =>
-  OF_ENVIRONMENT.has(action) || /^(timer|receive) /.test(action) ? `action ${action}` : action;
+  ENVIRONMENT_TRANSITIONS.has(action) || /^(timer|receive) /.test(action)
+    ? `action ${action}`
+    : action;
 
 /** The names of the environment's transitions, which run no function of a role. */
-export const OF_ENVIRONMENT: ReadonlySet<string> = new Set([
+export const ENVIRONMENT_TRANSITIONS: ReadonlySet<string> = new Set([
   ...FAULTS,
   ...['discard', 'resume', 'heal', 'lie', 'drift', 'tick', 'clock tick'],
 ]);
@@ -88,13 +90,13 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
     case 'byzantine':
       return 'becomes Byzantine';
     case 'lie':
-      return `lies: ${messageText(transition.content)} to ${transition.to}`;
+      return `lies: ${formatMessage(transition.content)} to ${transition.to}`;
     case 'tick':
       return 'a tick passes';
     case 'late':
       return 'a tick passes, and messages are late';
     case 'partition':
-      return partitionText(transition);
+      return describePartition(transition);
     case 'heal':
       return 'the partition heals';
     case 'action': {
@@ -105,24 +107,26 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
   }
 }
 
-function partitionText({ away, links }: Cut): string {
-  const who = away.join(' and ');
+function describePartition({ away, links }: Cut): string {
+  const names = away.join(' and ');
   const is = away.length === 1 ? 'is' : 'are';
   switch (links) {
     case 'both':
-      return `${who} ${is} cut off`;
+      return `${names} ${is} cut off`;
     case 'out':
-      return `messages from ${who} are blocked`;
+      return `messages from ${names} are blocked`;
     case 'in':
-      return `messages to ${who} are blocked`;
+      return `messages to ${names} are blocked`;
   }
 }
 
 /** A message in a line: its kind, and its fields if it has any. */
-export const messageText = (message: MessageForm, fields = fieldsText(message)): string =>
-  fields === '' ? message.kind : `${message.kind} {${fields}}`;
+export const formatMessage = (
+  message: MessageForm,
+  fields = formatMessageFields(message),
+): string => (fields === '' ? message.kind : `${message.kind} {${fields}}`);
 
 /** The fields of a message besides its kind: `term 1, granted true`. */
-export function fieldsText({ kind: _, ...fields }: MessageForm): string {
+export function formatMessageFields({ kind: _, ...fields }: MessageForm): string {
   return formatRecordFields(fields);
 }

@@ -19,13 +19,13 @@ import { combinationsOf } from '../../language/values/combinations.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { withSent } from './inbox.ts';
-import type { ProcessState, ProtocolState, Timers } from './protocol-state.ts';
+import type { ProcessState, ProtocolState, RunningTimers } from './protocol-state.ts';
 import type { Transition } from './transition.ts';
 import type { Successor } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
 /** One process in one state of its protocol: the context from which the process's transitions are generated. */
-export interface Turn {
+export interface ProcessContext {
   readonly protocol: ProtocolInstance;
   readonly environment: Environment;
   readonly state: ProtocolState;
@@ -33,13 +33,13 @@ export interface Turn {
   readonly at: number;
   readonly process: ProtocolProcess;
   /** The state of the process. */
-  readonly own: ProcessState;
+  readonly processState: ProcessState;
 }
 
 export type Successors = readonly Successor<ProtocolState>[];
 
 /** A successor without its transition. */
-export type Effect = Omit<Successor<ProtocolState>, 'transition'>;
+export type StepEffect = Omit<Successor<ProtocolState>, 'transition'>;
 
 /** For functions that can read neither timers nor a clock. */
 export const NO_TIME = { timers: {} } as const;
@@ -73,18 +73,26 @@ export function startsOfProcess(protocol: ProtocolInstance, at: number): readonl
 }
 
 /** The initial states of a protocol: every combination of the processes' initial steps. */
-export const startsOfAll = (protocol: ProtocolInstance): readonly (readonly Step<unknown>[])[] =>
+export const initialStepCombinations = (
+  protocol: ProtocolInstance,
+): readonly (readonly Step<unknown>[])[] =>
   combinationsOf(protocol.processes.map((_, at) => startsOfProcess(protocol, at)));
 
 /** The state with some fields of the process replaced. */
-export const withProcess = ({ state, at }: Turn, own: Partial<ProcessState>): ProtocolState => ({
+export const withProcess = (
+  { state, at }: ProcessContext,
+  own: Partial<ProcessState>,
+): ProtocolState => ({
   ...state,
   processes: state.processes.with(at, { ...state.processes[at]!, ...own }),
 });
 
 /** Whether the budget allows one more transition of this kind. Only faults have one. */
-export const isLeft = ({ faults }: ProtocolState, { budget }: Environment, kind: string): boolean =>
-  FAULTS.every((fault) => fault !== kind || faults[fault] < budget[fault]);
+export const isWithinBudget = (
+  { faults }: ProtocolState,
+  { budget }: Environment,
+  kind: string,
+): boolean => FAULTS.every((fault) => fault !== kind || faults[fault] < budget[fault]);
 
 /**
  * The successors of a transition in which a function of the process is run: one for each step that it returns.
@@ -92,19 +100,19 @@ export const isLeft = ({ faults }: ProtocolState, { budget }: Environment, kind:
  * @throws ModelError if the function returned anything but steps or nothing, or threw an exception
  */
 export const takeSteps = (
-  turn: Turn,
+  context: ProcessContext,
   transition: Transition,
   kind: StepKind,
   from: ProtocolState,
-  run: () => unknown,
+  invoke: () => unknown,
 ): readonly Successor<ProtocolState>[] =>
   callNamed(
     () => descriptionOf(transition),
     () => {
-      const [returned, overruled] = collectOverriddenCalls(run);
-      return stepsOf(turn, returned).map((step) => ({
+      const [returned, overruled] = collectOverriddenCalls(invoke);
+      return stepsOf(context, returned).map((step) => ({
         transition,
-        ...takeStep(turn, kind, from, step),
+        ...takeStep(context, kind, from, step),
         ...(overruled.length > 0 && { overruled }),
       }));
     },
@@ -112,23 +120,23 @@ export const takeSteps = (
 
 /** Like `takeSteps`, but if the function returns no step, the transition still happens and leaves the process unchanged. */
 export function takeStepsOrStay(
-  turn: Turn,
+  context: ProcessContext,
   transition: Transition,
   kind: StepKind,
   from: ProtocolState,
-  run: () => unknown,
+  invoke: () => unknown,
 ): readonly Successor<ProtocolState>[] {
-  const successors = takeSteps(turn, transition, kind, from, run);
+  const successors = takeSteps(context, transition, kind, from, invoke);
   return successors.length === 0 ? [{ transition, target: from }] : successors;
 }
 
 /** Applies a step: sets the next local state, changes timers, sends messages and records the step in the history. */
 export function takeStep(
-  { protocol, environment, process, at, own }: Turn,
+  { protocol, environment, process, at, processState: own }: ProcessContext,
   kind: StepKind,
   from: ProtocolState,
   step: Step<unknown>,
-): Effect {
+): StepEffect {
   checkDeadline();
   const sent = sentBy(protocol, process, step);
   const isChanged = canonicalKey(own.local) !== canonicalKey(step.next);
@@ -164,8 +172,11 @@ export function historyAfter(
 }
 
 /** The timers after some were started and stopped. */
-export const afterTimerChanges = (timers: Timers, changes: Step<unknown>['timers']): Timers =>
-  changes.reduce<Timers>((all, { timer, ticks }) => {
+export const afterTimerChanges = (
+  timers: RunningTimers,
+  changes: Step<unknown>['timers'],
+): RunningTimers =>
+  changes.reduce<RunningTimers>((all, { timer, ticks }) => {
     const { [timer]: _, ...others } = all;
     return ticks === null ? others : { ...others, [timer]: ticks };
   }, timers);
@@ -176,10 +187,10 @@ export function sentBy(
   { id: from }: ProtocolProcess,
   { sends }: Step<unknown>,
 ): readonly Envelope[] {
-  const stray = sends.find(({ to }) => !processes.some(({ id }) => id === to));
-  if (stray !== undefined)
+  const misaddressed = sends.find(({ to }) => !processes.some(({ id }) => id === to));
+  if (misaddressed !== undefined)
     throw new ModelError(
-      `${from} sends ${stray.message.kind} to ${stray.to}, which is not a process.`,
+      `${from} sends ${misaddressed.message.kind} to ${misaddressed.to}, which is not a process.`,
     );
   return sends.map(({ to, message }) => ({ from, to, message }));
 }
@@ -198,7 +209,7 @@ const withStateValues = ({ next, sends, timers, choice }: Step<unknown>): Step<u
  * @throws ModelError if it returned anything but steps or nothing
  */
 export function stepsOf(
-  { protocol, process }: Pick<Turn, 'protocol' | 'process'>,
+  { protocol, process }: Pick<ProcessContext, 'protocol' | 'process'>,
   returned: unknown,
 ): readonly Step<unknown>[] {
   return toAlternatives(returned).map((step) => {

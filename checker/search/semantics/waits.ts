@@ -3,13 +3,13 @@ import { joinNames } from '../../language/values/format.ts';
 import type { Listener, StateView } from './state-view.ts';
 
 /** Describes what each process waits for, to explain a deadlock: `client-1, client-2: waiting for granted`, `server: down`. */
-export const waits = ({ listeners }: StateView): readonly string[] =>
+export const describeWaiting = ({ listeners }: StateView): readonly string[] =>
   Array.from(
-    List(listeners()).groupBy(waitOf),
-    ([wait, who]) => `${who.map(({ process }) => `${process}`).join(', ')}: ${wait}`,
+    List(listeners()).groupBy(describeListener),
+    ([wait, group]) => `${group.map(({ process }) => `${process}`).join(', ')}: ${wait}`,
   );
 
-function waitOf({ condition, kinds }: Listener): string {
+function describeListener({ condition, kinds }: Listener): string {
   if (condition !== 'up') return condition;
   return kinds.length === 0
     ? 'nothing left to do'

@@ -1,7 +1,7 @@
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { varyingFields } from '../../language/values/differences.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
-import { messageText } from '../semantics/transition-text.ts';
+import { formatMessage } from '../semantics/transition-text.ts';
 import { journeysOf } from './journeys.ts';
 import { processOf, timerTexts } from './process-form.ts';
 import type { Trace } from './trace.ts';
@@ -57,5 +57,5 @@ function inFlight(trace: Trace): string {
   const sent = journeysOf({ ...trace, steps: [] });
   return sent.length === 0
     ? 'no message in flight'
-    : sent.map(({ from, to, message }) => `${from} → ${to}: ${messageText(message)}`).join(', ');
+    : sent.map(({ from, to, message }) => `${from} → ${to}: ${formatMessage(message)}`).join(', ');
 }

@@ -1,7 +1,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
-import { brokenBound } from '../semantics/system-of.ts';
+import { exceededBound } from '../semantics/system-of.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { after, endOf, type Run, startsOf } from './run.ts';
@@ -48,7 +48,7 @@ function isMatch(run: Run, saved: StateForm, configuration: Configuration): bool
   const state = endOf(run);
   return (
     resembles(saved, system.form(state)) &&
-    brokenBound(configuration, state, system.view(state)) === undefined
+    exceededBound(configuration, state, system.view(state)) === undefined
   );
 }
 

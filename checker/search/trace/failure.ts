@@ -3,8 +3,8 @@ import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { type Predicate, type Property, predicatesOf } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { casesOf, type Moment } from '../semantics/judge.ts';
-import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
+import { casesOf, type PredicateInput } from '../semantics/judge.ts';
+import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
 import { endOf, type Run } from './run.ts';
 
 /** The name of the property that every model is checked for. */
@@ -40,10 +40,10 @@ function evaluateAll(configuration: Configuration, run: Run): void {
   const last = endOf(run);
   const state = system.view(last);
   const successors = system.successors(last);
-  const steps = successors.flatMap(({ target, step }): readonly Moment[] => {
+  const steps = successors.flatMap(({ target, step }): readonly PredicateInput[] => {
     const after = system.view(target);
     const isChecked =
-      brokenBound(configuration, target, after) === undefined &&
+      exceededBound(configuration, target, after) === undefined &&
       system.key(target) !== system.key(last);
     return isChecked ? [{ state: after, before: state, step }] : [];
   });
@@ -60,7 +60,7 @@ function evaluateAll(configuration: Configuration, run: Run): void {
 const OF_STATES: readonly Predicate['over'][] = ['state', 'each', 'pair'];
 
 /** Evaluates all cases of a property, ignoring the verdicts. */
-function evaluateCases(property: Property<Subject>, moments: readonly Moment[]): void {
+function evaluateCases(property: Property<Subject>, moments: readonly PredicateInput[]): void {
   for (const one of predicatesOf(property))
     for (const moment of moments) for (const _ of casesOf(one, moment));
 }

@@ -65,7 +65,7 @@ export function checkFairness(
           const hasRisen = [...risingSpans(taken?.message).keys()].some((family) =>
             risen.has(family),
           );
-          return found?.isOfMessage && hasRisen ? [found.key] : [];
+          return found?.isSingleMessage && hasRisen ? [found.key] : [];
         }),
       );
       const names = new Map(enabledKeys.flatMap((classes) => [...classes]));
@@ -75,7 +75,7 @@ export function checkFairness(
         isTemporary: temporary.has(key),
         enabled: enabledKeys.filter((keys) => keys.has(key)).length,
       }));
-      return checkTerm(strength, meaning.meaningOf(term), classes, states.length);
+      return checkTerm(strength, meaning.resolve(term), classes, states.length);
     }),
   );
 }

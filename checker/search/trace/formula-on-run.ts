@@ -5,7 +5,7 @@ import {
   negate,
   predicatesIn,
 } from '../../language/property/formula.ts';
-import { type Case, casesOf } from '../semantics/judge.ts';
+import { casesOf, type PredicateCase } from '../semantics/judge.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import { since, whenAt } from './liveness-on-run.ts';
 
@@ -32,7 +32,7 @@ type Named = ReturnType<typeof predicatesIn>[number];
 class Reading {
   readonly #run: EndlessRun;
   readonly #predicates: readonly Named[];
-  readonly #cases = new Map<string, Case | undefined>();
+  readonly #cases = new Map<string, PredicateCase | undefined>();
   /** For each part whether it is true from a state on, as far as known. */
   readonly #truth = new Map<Formula, boolean[]>();
   /** For each temporal operator, a range [from, to) of states that do not decide it. Skipping it keeps nested operators linear. */

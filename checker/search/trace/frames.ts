@@ -7,7 +7,7 @@ import {
   type StoryboardPart,
   toStoryboardParts,
 } from '../../language/spec/storyboard.ts';
-import { casesOf, type Moment } from '../semantics/judge.ts';
+import { casesOf, type PredicateInput } from '../semantics/judge.ts';
 import { isLong, keySteps } from './key-steps.ts';
 import { type Run, statesOf } from './run.ts';
 import type { Frame } from './trace.ts';
@@ -55,7 +55,7 @@ const sentenceOf = (all: readonly Reached[]): string =>
 function reachedIn(run: Run, name: string, predicate: Predicate): readonly (Reached | undefined)[] {
   const isOfSteps = predicate.over === 'step';
   const views = statesOf(run).map((state) => run.system.view(state));
-  const trueOf = (moment: Moment) =>
+  const trueOf = (moment: PredicateInput) =>
     Array.from(casesOf(predicate, moment)).flatMap(({ who, verdict }) =>
       verdict === true ? [who] : [],
     );

@@ -2,7 +2,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { risingSpans, shiftRising } from '../../language/values/rising-spans.ts';
-import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
+import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { checkFairness } from './fair-run.ts';
 import { failureOf } from './formula-on-run.ts';
@@ -106,7 +106,7 @@ function boundAt(
   state: ModelState,
 ): string | undefined {
   for (const { target } of system.successors(state)) {
-    const broken = brokenBound(configuration, target, system.view(target));
+    const broken = exceededBound(configuration, target, system.view(target));
     if (broken !== undefined) return `${broken.name}=${broken.limit}`;
   }
   return undefined;

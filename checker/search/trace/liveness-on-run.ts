@@ -1,7 +1,7 @@
 import type { Subject } from '../../language/model/subject.ts';
 import { Because } from '../../language/property/because.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
-import { type Case, casesOf } from '../semantics/judge.ts';
+import { casesOf, type PredicateCase } from '../semantics/judge.ts';
 import type { StateView } from '../semantics/state-view.ts';
 
 /**
@@ -21,7 +21,7 @@ export function violationOf(
   );
   const subjects = Math.max(goals[0]?.length ?? 0, triggers[0]?.length ?? 0);
   for (let subject = 0; subject < subjects; subject++) {
-    const of = (cases: readonly Case[]) => cases[subject] ?? cases[0];
+    const of = (cases: readonly PredicateCase[]) => cases[subject] ?? cases[0];
     const met = goals.map((cases) => of(cases)?.verdict === true);
     const raised = triggers.map((cases) => of(cases)?.verdict === true);
     const how = brokenHow(property.kind, met, raised, loop);
@@ -35,7 +35,7 @@ export function violationOf(
   return undefined;
 }
 
-const casesIn = (predicate: Predicate, state: StateView): readonly Case[] => [
+const casesIn = (predicate: Predicate, state: StateView): readonly PredicateCase[] => [
   ...casesOf(predicate, { state }),
 ];
 
@@ -84,7 +84,7 @@ export const whenAt = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 
 /** The process, and the author's reason or else its state. */
-function subjectText({ who, detail, verdict }: Case, when: string): string {
+function subjectText({ who, detail, verdict }: PredicateCase, when: string): string {
   const whom = who === '' ? '' : ` for ${who}`;
   return verdict instanceof Because ? `${whom}: ${verdict.reason}` : `${whom} (${when}${detail})`;
 }

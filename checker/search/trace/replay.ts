@@ -4,8 +4,8 @@ import { isLiveness, type Property, type Refinement } from '../../language/prope
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { prunedFinding } from '../liveness/pruned-execution.ts';
-import { type Moment, reasonOf } from '../semantics/judge.ts';
-import { brokenBound, isDeadlock } from '../semantics/system-of.ts';
+import { type PredicateInput, reasonOf } from '../semantics/judge.ts';
+import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { isEarlierAsyncTrace, matchesOf } from './earlier-async-trace.ts';
@@ -173,7 +173,7 @@ function replayPruned(
   property: Property<Subject>,
 ): ReplayResult {
   for (const next of run.system.successors(endOf(run))) {
-    const bound = brokenBound(configuration, next.target, run.system.view(next.target));
+    const bound = exceededBound(configuration, next.target, run.system.view(next.target));
     if (bound)
       return compare(trace, traceOfRun(configuration, run, prunedFinding(property, next, bound)));
   }
@@ -222,7 +222,7 @@ const verdictOf = ({ property, processes, abstract, rises }: Trace): Json =>
   jsonOf({ property: { kind: property.kind, shows: property.shows }, processes, abstract, rises });
 
 /** The last state and step of a run, for the evaluation of a property. */
-export function lastMoment(run: Run): Moment {
+export function lastMoment(run: Run): PredicateInput {
   const { system, steps } = run;
   const last = steps.at(-1);
   const state = system.view(endOf(run));

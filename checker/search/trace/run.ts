@@ -3,10 +3,10 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { StateView } from '../semantics/state-view.ts';
-import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
+import { exceededBound, transitionSystemOf } from '../semantics/system-of.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
-import { descriptionOf, textOfTransition } from '../semantics/transition-text.ts';
+import { descriptionOf, transitionKey } from '../semantics/transition-text.ts';
 import type { Path } from './trace.ts';
 
 /** A run of a model: an initial state, and the successor taken at each step. */
@@ -138,18 +138,18 @@ export const after = (run: Run, successor: Successor): Run => ({
 
 /** One extension for each successor that the transition leads to. */
 function extensionsBy(run: GrowingRun, transition: Transition): readonly Extension[] {
-  const expected = textOfTransition(transition);
+  const expected = transitionKey(transition);
   return run.system
     .successors(endOf(run))
     .filter(({ transition: { kind } }) => kind === transition.kind)
-    .filter((successor) => textOfTransition(successor.transition) === expected)
+    .filter((successor) => transitionKey(successor.transition) === expected)
     .map((step) => ({ run, step }));
 }
 
 const boundAfter = (configuration: Configuration, { run, step: { target } }: Extension) =>
   configuration.bounds.length === 0
     ? undefined
-    : brokenBound(configuration, target, run.system.view(target));
+    : exceededBound(configuration, target, run.system.view(target));
 
 /**
  * Why a transition cannot be taken at the end of a run: a bound, or the transitions that are possible instead.

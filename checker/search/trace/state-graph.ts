@@ -1,6 +1,6 @@
 import { UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { brokenBound, transitionSystemOf } from '../semantics/system-of.ts';
+import { exceededBound, transitionSystemOf } from '../semantics/system-of.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 
@@ -43,7 +43,7 @@ export function stateGraphOf(configuration: Configuration): StateGraph {
   const steps: StateGraph['steps'][number][] = [];
   for (let from = 0; from < states.length; from++)
     for (const { transition, target } of system.successors(states[from]!)) {
-      if (brokenBound(configuration, target, system.view(target)) !== undefined) continue;
+      if (exceededBound(configuration, target, system.view(target)) !== undefined) continue;
       const to = numberOf(target);
       if (to !== from) steps.push({ from, to, transition });
     }

@@ -13,7 +13,7 @@ import { formatForm } from '../../language/values/format.ts';
 import { shapeOf } from '../../language/values/shape.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { abstractForm, abstractStep, changedSlots } from '../semantics/abstract-step.ts';
+import { abstractForm, changedSlots, findAbstractStep } from '../semantics/abstract-step.ts';
 import { isWitness } from '../semantics/judge.ts';
 import { readsOf } from '../semantics/property-reads.ts';
 import { formOfMessage } from '../semantics/protocol-state.ts';
@@ -222,7 +222,7 @@ export function traceStep(run: Run, index: number, refinement: Refinement | unde
     }),
     ...(overruled && { overruled: overruledForms(overruled) }),
     ...(refinement && {
-      abstract: abstractStep(refinement, system.view(before), system.view(target)),
+      abstract: findAbstractStep(refinement, system.view(before), system.view(target)),
     }),
   };
 }

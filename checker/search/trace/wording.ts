@@ -2,7 +2,7 @@ import { differences } from '../../language/values/differences.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageForm, Transition } from '../semantics/transition.ts';
-import { messageText } from '../semantics/transition-text.ts';
+import { formatMessage } from '../semantics/transition-text.ts';
 import { processOf } from './process-form.ts';
 import type { OverruledForm, Trace, TraceStep } from './trace.ts';
 
@@ -89,4 +89,4 @@ const LONGEST_FIELD = 50;
 
 /** A message in a line, without the contents of long fields. */
 export const briefMessage = (message: MessageForm): string =>
-  messageText(message, briefFields(message));
+  formatMessage(message, briefFields(message));

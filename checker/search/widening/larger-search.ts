@@ -6,7 +6,7 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { noted } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
-import { refuseInitialBeyond } from '../semantics/system-of.ts';
+import { validateInitialStates } from '../semantics/system-of.ts';
 import type { Searched } from './results.ts';
 
 /** Checks a configured model. */
@@ -67,7 +67,7 @@ export function configured(
     const configuration = noted(`${spec.name}: the definition of the model`, () =>
       configure(spec, { variant, removal, scope, set }),
     );
-    refuseInitialBeyond(configuration);
+    validateInitialStates(configuration);
     return configuration;
   } catch (error) {
     if (error instanceof ModelError || error instanceof UsageError) return undefined;

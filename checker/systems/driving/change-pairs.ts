@@ -3,7 +3,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Taken } from '../../search/engine/covers.ts';
 import { reasonOf } from '../../search/semantics/judge.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
-import { brokenBound } from '../../search/semantics/system-of.ts';
+import { exceededBound } from '../../search/semantics/system-of.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { actionOf } from '../../search/semantics/transition-text.ts';
@@ -78,7 +78,9 @@ export function nextSteps(configuration: Configuration, run: Run): readonly Succ
   const { system } = run;
   const possible = system
     .successors(endOf(run))
-    .filter(({ target }) => brokenBound(configuration, target, system.view(target)) === undefined);
+    .filter(
+      ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
+    );
   const due = possible.filter(({ transition }) => transition.kind === 'timer');
   return due.length > 0 ? due : possible;
 }

@@ -3,7 +3,7 @@ import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { NO_FAULTS } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { type Moment, reasonOf } from '../../search/semantics/judge.ts';
+import { type PredicateInput, reasonOf } from '../../search/semantics/judge.ts';
 import { type ProtocolState, viewOfProtocolState } from '../../search/semantics/protocol-state.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
 import { historyAfter, startsOfProcess } from '../../search/semantics/turn.ts';
@@ -82,7 +82,7 @@ export class Judged {
     this.#judge(line, { state: this.#view, before: old, step });
   }
 
-  #judge(line: number, moment: Moment): void {
+  #judge(line: number, moment: PredicateInput): void {
     for (const property of this.#open) {
       const finding = findingOf(property, line, moment);
       if (finding === undefined) continue;
@@ -110,7 +110,11 @@ const lengthOf = ({ processes, history }: ProtocolState): number =>
     SHORT,
   );
 
-function findingOf(property: AnyProperty, line: number, moment: Moment): Finding | undefined {
+function findingOf(
+  property: AnyProperty,
+  line: number,
+  moment: PredicateInput,
+): Finding | undefined {
   try {
     const reason = reasonOf(property, moment);
     return reason === undefined ? undefined : { line, reason };

@@ -1,6 +1,6 @@
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalForm } from '../../language/values/canonical.ts';
-import { aboutMessage } from '../../search/semantics/process-transitions.ts';
+import { messageTransition } from '../../search/semantics/process-transitions.ts';
 import { formOfMessage } from '../../search/semantics/protocol-state.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -79,7 +79,7 @@ export function leftOutOf({ past }: Difference): number {
 }
 
 function transitionOf({ kind, action = '', received }: LogStep, process: string): Transition {
-  if (received !== undefined) return aboutMessage('deliver', received);
+  if (received !== undefined) return messageTransition('deliver', received);
   if (kind === 'timer') return { kind, process, timer: action };
   return kind === 'crash' || kind === 'restart'
     ? { kind, process }

@@ -10,7 +10,7 @@ import { isPlain } from '../../language/values/canonical-key.ts';
 import { mapParts } from '../../language/values/map-parts.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { afterCrash } from '../../search/semantics/fault-transitions.ts';
-import type { Timers } from '../../search/semantics/protocol-state.ts';
+import type { RunningTimers } from '../../search/semantics/protocol-state.ts';
 import { initialTimers } from '../../search/semantics/protocol-system.ts';
 import { nameOfAction } from '../../search/semantics/transition-text.ts';
 import {
@@ -57,7 +57,7 @@ export interface Reached {
   /** The number of the process. */
   readonly at: number;
   readonly local: unknown;
-  readonly timers: Timers;
+  readonly timers: RunningTimers;
   readonly steps: readonly LogStep[];
   /** The number of all steps to it. */
   readonly taken: number;

@@ -4,10 +4,14 @@ import type { Envelope } from '../../../checker/language/model/subject.ts';
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
-import { casesOf, isWitness, type Moment } from '../../../checker/search/semantics/judge.ts';
+import {
+  casesOf,
+  isWitness,
+  type PredicateInput,
+} from '../../../checker/search/semantics/judge.ts';
 import type { ProtocolState } from '../../../checker/search/semantics/protocol-state.ts';
 import { protocolSystem } from '../../../checker/search/semantics/protocol-system.ts';
-import { brokenBound } from '../../../checker/search/semantics/system-of.ts';
+import { exceededBound } from '../../../checker/search/semantics/system-of.ts';
 import type { Successor } from '../../../checker/search/semantics/transition-system.ts';
 
 /** Identifies a combination of local states and history. */
@@ -72,7 +76,7 @@ export function unreducedSearch(
       if (!numbers.has(key)) numbers.set(key, messages.push(envelope) - 1);
       return mask | (1n << BigInt(numbers.get(key)!));
     }, 0n);
-  const evaluate = (moment: Moment) => {
+  const evaluate = (moment: PredicateInput) => {
     for (const { name, kind, predicate } of properties)
       for (const { verdict } of casesOf(predicate, moment))
         if ((verdict === true) === isWitness(kind)) decided.add(name);
@@ -94,7 +98,7 @@ export function unreducedSearch(
   };
   const take = ({ target, step, sent = [] }: Successor<ProtocolState>, before: ProtocolState) => {
     const view = system.view(target);
-    if (brokenBound(configuration, target, view) !== undefined) return [];
+    if (exceededBound(configuration, target, view) !== undefined) return [];
     if (step !== undefined) evaluate({ state: view, before: system.view(before), step });
     return [{ core: coreOf(target), sent: maskOf(sent) }];
   };

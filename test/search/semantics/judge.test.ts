@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type ProcessId, processes } from '../../../checker/index.ts';
 import { because } from '../../../checker/language/property/because.ts';
 import type { Predicate } from '../../../checker/language/property/property.ts';
-import { judge, reasonOf, witness } from '../../../checker/search/semantics/judge.ts';
+import { findViolation, findWitness, reasonOf } from '../../../checker/search/semantics/judge.ts';
 import type { StateView } from '../../../checker/search/semantics/state-view.ts';
 
 const [one, two, three] = processes('server', 3);
@@ -29,12 +29,12 @@ test('names the first pair for which a predicate fails, with the reason', () => 
   const predicate = pair(
     (a, b) => termOf(a) !== termOf(b) || because(`both lead term ${termOf(a)}`),
   );
-  expect(judge(predicate, { state })).toBe('server-1 and server-2: both lead term 2');
+  expect(findViolation(predicate, { state })).toBe('server-1 and server-2: both lead term 2');
 });
 
 test('gives the states of the pair if the predicate has no reason', () => {
   expect(
-    judge(
+    findViolation(
       pair((a, b) => termOf(a) >= termOf(b)),
       { state },
     ),
@@ -43,7 +43,7 @@ test('gives the states of the pair if the predicate has no reason', () => {
 
 test('gives no reason for a predicate that holds', () => {
   expect(
-    judge(
+    findViolation(
       pair((_, __, { first, second }) => first !== second),
       { state },
     ),
@@ -56,8 +56,8 @@ test('names the process for which a witness is true', () => {
     role: 'server',
     holds: (local, { self }) => termOf(local) === 2 && self !== one,
   };
-  expect(witness(predicate, { state })).toBe('server-2 {term 2}');
-  expect(judge(predicate, { state })).toBe('server-1 {term 2}');
+  expect(findWitness(predicate, { state })).toBe('server-2 {term 2}');
+  expect(findViolation(predicate, { state })).toBe('server-1 {term 2}');
 });
 
 test('calls a predicate over the state with its view and world', () => {
@@ -65,12 +65,12 @@ test('calls a predicate over the state with its view and world', () => {
     over: 'state',
     holds: (view, world) => view === state.view && world === state.world && because('never again'),
   };
-  expect(judge(predicate, { state })).toBe('never again');
+  expect(findViolation(predicate, { state })).toBe('never again');
   const servers = 'server-1 {term 2}, server-2 {term 2}, server-3 {term 1}';
-  expect(judge({ over: 'state', holds: () => false }, { state })).toBe(
+  expect(findViolation({ over: 'state', holds: () => false }, { state })).toBe(
     `the condition is false with ${servers}`,
   );
-  expect(witness({ over: 'state', holds: () => true }, { state })).toBe(
+  expect(findWitness({ over: 'state', holds: () => true }, { state })).toBe(
     `the condition is true with ${servers}`,
   );
 });
@@ -80,16 +80,18 @@ test('shows the parts of the state that a predicate has read', () => {
     over: 'state',
     holds: (view) => names.every((name) => Reflect.get(Object(view), name) === name),
   });
-  expect(judge(reads('server'), { state })).toBe(
+  expect(findViolation(reads('server'), { state })).toBe(
     'the condition is false with server-1 {term 2}, server-2 {term 2}, server-3 {term 1}',
   );
   const row = { served: 3, row: { tokens: 0 }, log: 'long '.repeat(50) };
   const plain = { ...state, view: row, locals: () => [] };
-  expect(judge(reads('served'), { state: plain })).toBe('the condition is false with served 3');
-  expect(judge(reads('log'), { state: plain })).toBe(
+  expect(findViolation(reads('served'), { state: plain })).toBe(
+    'the condition is false with served 3',
+  );
+  expect(findViolation(reads('log'), { state: plain })).toBe(
     `the condition is false with log "${'long '.repeat(47)}lon…`,
   );
-  expect(judge({ over: 'state', holds: () => false }, { state: plain })).toMatch(
+  expect(findViolation({ over: 'state', holds: () => false }, { state: plain })).toMatch(
     /^the condition is false with served 3, row \{tokens 0\}, log "long .*…$/,
   );
 });
@@ -118,7 +120,7 @@ describe('of a long state', () => {
       role: 'server',
       holds: (local) => (local as Server).log.size < 9,
     };
-    expect(judge(each, { state: long })).toBe(
+    expect(findViolation(each, { state: long })).toBe(
       'server-1 {log [9 entries, the last {term 1, command transfer, client c8}]}',
     );
   });
@@ -131,7 +133,7 @@ describe('of a long state', () => {
           [commit === 0, log.size < 12].every(Boolean),
         ),
     };
-    expect(judge(all, { state: long })).toBe(
+    expect(findViolation(all, { state: long })).toBe(
       'the condition is false with server-1 {log [9 entries, the last {term 1, command transfer, client c8}], commit 0}, server-2 {log [], commit 0}, server-3 {log [12 entries, the last {term 1, command transfer, client c11}], commit 0}',
     );
   });
@@ -143,7 +145,7 @@ describe('of a long state', () => {
       holds: (local, { world }) =>
         (local as Server).commit === (world as { history: { reads: number } }).history.reads,
     };
-    expect(judge(reads, { state: long })).toBe('server-1 {commit 0}, history {reads 2}');
+    expect(findViolation(reads, { state: long })).toBe('server-1 {commit 0}, history {reads 2}');
   });
 });
 
@@ -154,12 +156,12 @@ test('calls a predicate over steps only for steps of its role', () => {
     holds: (before, after) => termOf(before) <= termOf(after),
   };
   const step = { self: two!, kind: 'crash', before: { term: 2 }, after: { term: 0 } } as const;
-  expect(judge(predicate, { state, step: { ...step, role: 'server' } })).toBe(
+  expect(findViolation(predicate, { state, step: { ...step, role: 'server' } })).toBe(
     'server-2: term 2 → 0',
   );
-  expect(judge(predicate, { state, step: { ...step, role: 'client' } })).toBeUndefined();
-  expect(judge(predicate, { state })).toBeUndefined();
-  expect(judge({ over: 'states', holds: () => false }, { state })).toBeUndefined();
+  expect(findViolation(predicate, { state, step: { ...step, role: 'client' } })).toBeUndefined();
+  expect(findViolation(predicate, { state })).toBeUndefined();
+  expect(findViolation({ over: 'states', holds: () => false }, { state })).toBeUndefined();
   const counter = { ...state, locals: () => [] };
   const after = { ...counter, view: { served: 2, refills: 1 } };
   const before = { ...counter, view: { served: 3, refills: 1 } };
@@ -167,7 +169,7 @@ test('calls a predicate over steps only for steps of its role', () => {
     over: 'states',
     holds: (old, now) => (old as { served: number }).served <= (now as { served: number }).served,
   };
-  expect(judge(rises, { state: after, before })).toBe(
+  expect(findViolation(rises, { state: after, before })).toBe(
     'the condition is false with served 3, then served 2',
   );
 });

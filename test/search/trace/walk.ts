@@ -1,7 +1,7 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
-import { brokenBound } from '../../../checker/search/semantics/system-of.ts';
+import { exceededBound } from '../../../checker/search/semantics/system-of.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
-import { textOfTransition } from '../../../checker/search/semantics/transition-text.ts';
+import { transitionKey } from '../../../checker/search/semantics/transition-text.ts';
 import { after, endOf, type Run, startsOf } from '../../../checker/search/trace/run.ts';
 
 /** A random run with at most one step for each number in `draws`, which chooses the transition. */
@@ -12,7 +12,7 @@ export function walk(configuration: Configuration, draws: readonly number[]): Ru
   for (const draw of draws) {
     const successors = system
       .successors(endOf(run))
-      .filter(({ target }) => !brokenBound(configuration, target, system.view(target)));
+      .filter(({ target }) => !exceededBound(configuration, target, system.view(target)));
     const successor = successors[draw % successors.length];
     if (successor === undefined) return run;
     run = after(run, successor);
@@ -28,10 +28,10 @@ export function along(
 ): Run {
   let run = walk(configuration, []);
   for (const [index, transition] of transitions.entries()) {
-    const wanted = textOfTransition(transition);
+    const wanted = transitionKey(transition);
     const successor = run.system
       .successors(endOf(run))
-      .filter((one) => textOfTransition(one.transition) === wanted)[choices[index] ?? 0];
+      .filter((one) => transitionKey(one.transition) === wanted)[choices[index] ?? 0];
     if (successor === undefined) throw new RangeError(`not possible: ${wanted}`);
     run = after(run, successor);
   }

@@ -3,7 +3,7 @@ import { isFault } from '../../../search/semantics/system-of.ts';
 import type { Transition } from '../../../search/semantics/transition.ts';
 import {
   briefDescriptionOf,
-  fieldsText,
+  formatMessageFields,
   laneOf,
 } from '../../../search/semantics/transition-text.ts';
 import type { Choice } from '../position.ts';
@@ -64,7 +64,7 @@ function Description({ transition }: { readonly transition: Transition }): JSX.E
   return (
     <>
       {briefDescriptionOf(transition)} <b>{message.kind}</b> from {from}
-      <small>{fieldsText(message)}</small>
+      <small>{formatMessageFields(message)}</small>
     </>
   );
 }

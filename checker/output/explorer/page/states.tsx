@@ -3,7 +3,7 @@ import { type Json, stringifyForm } from '../../../language/values/canonical.ts'
 import { formatForm } from '../../../language/values/format.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
-import { messageText } from '../../../search/semantics/transition-text.ts';
+import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/journeys.ts';
 import { processOf } from '../../../search/trace/process-form.ts';
 import type { Position } from '../position.ts';
@@ -125,7 +125,7 @@ function Network({ now, before }: Record<'now' | 'before', StateForm>): JSX.Elem
 function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { from, to, message } of messagesIn(network)) {
-    const text = `${from} → ${to}\n${messageText(message)}`;
+    const text = `${from} → ${to}\n${formatMessage(message)}`;
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return counts;

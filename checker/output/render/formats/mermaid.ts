@@ -1,5 +1,5 @@
 import { escapeInvisible } from '../../../language/values/escape.ts';
-import { briefDescriptionOf, messageText } from '../../../search/semantics/transition-text.ts';
+import { briefDescriptionOf, formatMessage } from '../../../search/semantics/transition-text.ts';
 import { beginningsOf } from '../../../search/trace/beginning.ts';
 import { effectsOf, lanesOf, type Scene, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
@@ -62,7 +62,7 @@ function linesOf(
   if (!('message' in transition))
     return [note(here, [`${number}. ${briefDescriptionOf(transition)}`, ...effects])];
   const { arrow, word } = ARROWS[transition.kind];
-  const text = `${number}. ${word}${messageText(transition.message)}`;
+  const text = `${number}. ${word}${formatMessage(transition.message)}`;
   return [
     `  ${placeOf(transition.from)}${arrow}${here}: ${escaped(text)}`,
     ...(effects.length === 0 ? [] : [note(here, effects)]),

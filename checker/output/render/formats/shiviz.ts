@@ -1,6 +1,6 @@
 import { mergeWith } from 'immutable';
 import { escapeInvisible } from '../../../language/values/escape.ts';
-import { eventText } from '../../../search/semantics/transition-text.ts';
+import { describeEvent } from '../../../search/semantics/transition-text.ts';
 import { effectsOf, type Scene, storyOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 
@@ -50,6 +50,6 @@ function textOf(scene: Scene): string {
   const { number, transition } = scene;
   const effects = effectsOf(scene).join(', ');
   return escapeInvisible(
-    `${number}. ${eventText(transition)}${effects === '' ? '' : `: ${effects}`}`,
+    `${number}. ${describeEvent(transition)}${effects === '' ? '' : `: ${effects}`}`,
   );
 }

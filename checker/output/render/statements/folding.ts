@@ -1,6 +1,6 @@
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
-import { eventText } from '../../../search/semantics/transition-text.ts';
+import { describeEvent } from '../../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
 import { atMost, rowChanges, tableOf, withKeyedRows } from './rows.ts';
@@ -35,7 +35,7 @@ export function entriesOf(trace: Trace, isWhole = false): readonly Entry[] {
     const changes = rowChanges(state, changed, tasks);
     state = { ...state, ...changed };
     const note = mark && source ? `${mark} (${formatLocation(source)})` : mark;
-    const [task, text] = [taskOf(step), eventText(transition)];
+    const [task, text] = [taskOf(step), describeEvent(transition)];
     const last = runs.at(-1)?.[0];
     if (!isFolded || note || last?.note || last?.task !== task) runs.push([]);
     runs.at(-1)?.push({ number: at + 1, task, text, changes, note, step });

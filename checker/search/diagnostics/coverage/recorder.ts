@@ -6,7 +6,7 @@ import type { Property } from '../../../language/property/property.ts';
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { markAsWrapper } from '../../../language/values/wrappers.ts';
-import { type Moment, reasonOf } from '../../semantics/judge.ts';
+import { type PredicateInput, reasonOf } from '../../semantics/judge.ts';
 import type { Run } from '../../trace/run.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
 
@@ -120,7 +120,7 @@ function onFirstHit(this: ProbeSink, id: number): void {
   this.hits[id] = 1;
 }
 
-function evaluate(property: Property<Subject>, moment: Moment): void {
+function evaluate(property: Property<Subject>, moment: PredicateInput): void {
   try {
     reasonOf(property, moment);
   } catch {

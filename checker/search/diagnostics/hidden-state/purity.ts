@@ -6,8 +6,8 @@ import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type CloneCache, type Cloner, findImpurity } from '../../../language/values/clones.ts';
 import { withCallsForbidden } from '../../../language/values/forbidden-calls.ts';
 import { formatForm } from '../../../language/values/format.ts';
-import { casesOf, type Moment } from '../../semantics/judge.ts';
-import { brokenBound } from '../../semantics/system-of.ts';
+import { casesOf, type PredicateInput } from '../../semantics/judge.ts';
+import { exceededBound } from '../../semantics/system-of.ts';
 import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
 
@@ -59,7 +59,7 @@ function answersIn(
   const answers = new Map<string, readonly string[]>();
   const note = (name: string, run: () => string) =>
     answers.set(name, [...(answers.get(name) ?? []), answerOf(name, run)].sort());
-  const judge = (moment: Moment) => {
+  const judge = (moment: PredicateInput) => {
     for (const property of properties)
       note(`property "${property.name}"`, () => String(isEachTrue(property.predicate, moment)));
   };
@@ -76,7 +76,7 @@ function answersIn(
     // The parts that did not change are other objects now.
     const after = system.view(copier ? system.copy(target, copier) : target);
     const step = taken && copier ? { ...taken, after: copier.copyOf(taken.after) } : taken;
-    note('a bound', () => String(brokenBound(configuration, target, after)?.name));
+    note('a bound', () => String(exceededBound(configuration, target, after)?.name));
     judge({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;
     const { role, self, kind } = step;
@@ -88,7 +88,7 @@ function answersIn(
 }
 
 /** Does not stop at the first case that is false: the reason is not needed, and takes longer than the other cases. */
-const isEachTrue = (predicate: Predicate, moment: Moment): boolean =>
+const isEachTrue = (predicate: Predicate, moment: PredicateInput): boolean =>
   Array.from(casesOf(predicate, moment), ({ verdict }) => verdict === true).every(Boolean);
 
 function answerOf(name: string, run: () => string): string {

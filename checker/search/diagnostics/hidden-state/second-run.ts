@@ -6,7 +6,7 @@ import type { Json } from '../../../language/values/canonical.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
 import { noted, nowIn } from '../../engine/limits/running-call.ts';
 import { dataOf, stateFrom } from '../../engine/state-data.ts';
-import { type Answer, type Answers, answersOf } from '../../semantics/answers.ts';
+import { type SampledResult, type StateResults, sampleResults } from '../../semantics/answers.ts';
 import type { ProtocolState } from '../../semantics/protocol-state.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { endOf, statesOf } from '../../trace/run.ts';
@@ -26,7 +26,7 @@ interface Question {
   readonly names: readonly string[];
 }
 
-interface FirstAnswers extends Answers {
+interface FirstAnswers extends StateResults {
   /** The result of `cachedRead`. It is not thrown, because the second run has its own error classes. */
   readonly remembered: string | undefined;
 }
@@ -54,7 +54,7 @@ export function* firstAnswersOf(
     },
   };
   let remembered: string | undefined;
-  const all = answersOf(configuration, data === undefined ? data : stateFrom(data), (state) => {
+  const all = sampleResults(configuration, data === undefined ? data : stateFrom(data), (state) => {
     remembered ??= cachedRead(reversed, reversedIn(model, state));
   });
   for (const answers of all) yield { ...answers, remembered };
@@ -114,7 +114,7 @@ function compareAnswers(
   const place = `${spec}: a function of the model or a property`;
   const names = configuration.properties.map(({ name }) => name);
   const others = second(selectionOf(configuration), { data, names })[Symbol.iterator]();
-  const own = answersOf(configuration, data === undefined ? data : stateFrom(data));
+  const own = sampleResults(configuration, data === undefined ? data : stateFrom(data));
   for (;;) {
     const [{ value: here, done }, { value: there }] = noted(place, () => [
       own.next(),
@@ -138,8 +138,8 @@ const differentAnswers = (
   spec: string,
   question: string,
   state: string,
-  afterwards: Answer | undefined,
-  first: Answer | undefined,
+  afterwards: SampledResult | undefined,
+  first: SampledResult | undefined,
 ): ModelError =>
   new ModelError(
     `${spec}: ${question} depends on earlier calls of the model.\n` +

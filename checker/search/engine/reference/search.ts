@@ -3,8 +3,8 @@ import type { Envelope } from '../../../language/model/subject.ts';
 import type { SafetyKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
-import { type Moment, reasonOf } from '../../semantics/judge.ts';
-import { brokenBound, isDeadlock, transitionSystemOf } from '../../semantics/system-of.ts';
+import { type PredicateInput, reasonOf } from '../../semantics/judge.ts';
+import { exceededBound, isDeadlock, transitionSystemOf } from '../../semantics/system-of.ts';
 import type { ModelState, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
 import { type Arrival, type Run, runTo } from '../../trace/run.ts';
@@ -124,7 +124,7 @@ export class ReferenceSearch {
     if (isDeadlock(successors)) this.#check('deadlock', node, { state: node.view });
     return successors.flatMap((successor) => {
       const target = this.#nodeOf(successor.target, { from: node, successor });
-      const bound = brokenBound(this.#configuration, target.state, target.view);
+      const bound = exceededBound(this.#configuration, target.state, target.view);
       if (bound !== undefined) {
         this.cuts[this.#configuration.bounds.indexOf(bound)]!++;
         return [];
@@ -152,7 +152,7 @@ export class ReferenceSearch {
   }
 
   /** Evaluates the undecided properties of one category, and stores the execution for each that is violated or witnessed here. */
-  #check(by: DecidedBy, node: Node, moment: Moment): void {
+  #check(by: DecidedBy, node: Node, moment: PredicateInput): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
       if (this.found.has(number) || DECIDED_BY[kind] !== by) continue;

@@ -4,7 +4,7 @@ import { clip, hanging, section } from '../../../output/report/layout.ts';
 import { count, counted } from '../../../output/report/numbers.ts';
 import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/judge.ts';
-import { OF_ENVIRONMENT } from '../../../search/semantics/transition-text.ts';
+import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { Compared } from '../../log/compare.ts';
 import type { Difference, Explanation } from '../../log/explain.ts';
@@ -143,4 +143,4 @@ export function missing({ configuration, judged, explanation }: Compared): reado
 
 /** Whether a log can show a transition: of those of the environment only some faults. */
 const isLogged = (name: string): boolean =>
-  !OF_ENVIRONMENT.has(name) || ['loss', 'crash', 'restart'].includes(name);
+  !ENVIRONMENT_TRANSITIONS.has(name) || ['loss', 'crash', 'restart'].includes(name);

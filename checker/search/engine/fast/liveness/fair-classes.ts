@@ -32,7 +32,7 @@ export function fairClasses(
         const isStrong = strength === 'strong';
         const name = `${assumption} ${number} ${found.key}`;
         // The id is needed because different messages can print alike: a rising number that is `none` may appear as 0.
-        return found.isOfMessage && message !== undefined
+        return found.isSingleMessage && message !== undefined
           ? [idOf(`${name} ${message.id}`, isStrong, message.families)]
           : [idOf(name, isStrong, 0)];
       }),

@@ -1,6 +1,6 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { stringifyForm } from '../../../../language/values/canonical.ts';
-import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
+import { describeAction, validateAlternatives } from '../../../semantics/plain-system.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 
@@ -61,13 +61,13 @@ export class AbstractStates {
   }
 
   #after(id: number, action: SystemAction): readonly number[] {
-    const place = placeOf(this.#abstract.name, action);
+    const place = describeAction(this.#abstract.name, action);
     return this.#calls.call(
       { place, keyOf: this.#keyOf },
       () => {
         const state = this.#states.inputOf(id);
         // All interned states come from the refinement map or from the abstract system itself.
-        const changes = alternativesIn(place, action.act(state as never));
+        const changes = validateAlternatives(place, action.act(state as never));
         return changes.map((change) => this.idOf({ ...Object(state), ...change }));
       },
       () => this.textOf(id),

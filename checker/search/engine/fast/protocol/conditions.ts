@@ -1,11 +1,11 @@
 import type { Rising } from '../../../../language/values/rising.ts';
-import type { Timers } from '../../../semantics/protocol-state.ts';
+import type { RunningTimers } from '../../../semantics/protocol-state.ts';
 
 /** The part of a process's state that the environment manages. */
 export interface Condition {
   readonly is: 'up' | 'paused' | 'down' | 'byzantine';
   /** The running timers, with their remaining ticks. */
-  readonly timers: Timers;
+  readonly timers: RunningTimers;
   /** The deviation of the clock from true time, in ticks. */
   readonly ahead: number;
   /** The reading of the clock, if the process has one. */

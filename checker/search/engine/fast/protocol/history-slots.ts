@@ -1,7 +1,7 @@
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
-import { startsOfAll } from '../../../semantics/turn.ts';
+import { initialStepCombinations } from '../../../semantics/turn.ts';
 import { type Components, type Reader, Renumbered } from '../memo/components.ts';
 import { componentsReadBy } from '../memo/decision-tree.ts';
 import type { Interner } from '../memo/interner.ts';
@@ -64,7 +64,9 @@ export class HistorySlots {
     const initial =
       history === undefined
         ? []
-        : startsOfAll(protocol).map((starts) => history.initial(starts.map(({ next }) => next)));
+        : initialStepCombinations(protocol).map((starts) =>
+            history.initial(starts.map(({ next }) => next)),
+          );
     const names = fieldNames(initial[0]);
     const isDivided =
       !layout?.whole.includes(WHOLE) && initial.every((one) => fieldNames(one) === names);
@@ -106,7 +108,7 @@ export class HistorySlots {
     return this.#names !== undefined;
   }
 
-  /** The history's slots in the initial state with index `at` in `startsOfAll`. */
+  /** The history's slots in the initial state with index `at` in `initialStepCombinations`. */
   initial(at: number): readonly number[] {
     return this.#slots?.vectorOf(this.#initial[at]!) ?? [];
   }

@@ -84,7 +84,7 @@ export class LocalTransitions {
     );
   }
 
-  /** For each initial state, in the order of `startsOfAll`, the local state and inbox of each process. */
+  /** For each initial state, in the order of `initialStepCombinations`, the local state and inbox of each process. */
   initial(): readonly (readonly { readonly local: number; readonly inbox: number }[])[] {
     const { inboxes, batches, processes } = this.#values;
     const all = processes.map((_, process) => this.#handlers.initial(process));

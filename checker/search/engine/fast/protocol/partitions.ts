@@ -1,7 +1,7 @@
 import { ModelError } from '../../../../language/errors.ts';
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import { type Environment, isAmong } from '../../../../language/spec/faults.ts';
-import { cutsOf } from '../../../semantics/environment-transitions.ts';
+import { possiblePartitions } from '../../../semantics/environment-transitions.ts';
 import { isLinkCut } from '../../../semantics/protocol-state.ts';
 import type { Cut } from '../../../semantics/transition.ts';
 
@@ -34,7 +34,7 @@ export function partitionsOf(
       `${name}: ${chosen} of ${processes.length} processes may be cut off, but partitions support at most ${MAX_PARTITIONED} of ${MAX_PROCESSES}. Name fewer roles in "partitioning".`,
     );
   }
-  return cutsOf(protocol, environment).map((cut) => ({
+  return possiblePartitions(protocol, environment).map((cut) => ({
     ...cut,
     from: processes.map(({ id: to }) =>
       processes.reduce((bits, { id }, at) => bits | (isLinkCut(cut, id, to) ? 1 << at : 0), 0),

@@ -3,7 +3,7 @@ import { ticksOf } from '../../../../language/model/lookup.ts';
 import type { Envelope, World } from '../../../../language/model/subject.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { numberOfProcess } from '../../../semantics/protocol-state.ts';
+import { indexOfProcess } from '../../../semantics/protocol-state.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import { type Components, type Reader, Renumbered } from '../memo/components.ts';
 import { MAX_FIELDS } from '../memo/decision-tree.ts';
@@ -142,7 +142,7 @@ export class ProtocolComponents implements Components {
   }
 
   #numberOf(id: ProcessId): number {
-    return numberOfProcess(this.#values.processes, id);
+    return indexOfProcess(this.#values.processes, id);
   }
 
   #areInboxesEmpty(reader: Reader): boolean {

@@ -2,7 +2,7 @@ import { HIDDEN_STATE_REMEDY, ModelError } from '../../../../language/errors.ts'
 import { areEqualForms } from '../../../../language/values/canonical.ts';
 import { uniqueBy } from '../../../../language/values/sort-by-key.ts';
 import type { StateForm } from '../../../semantics/transition.ts';
-import { descriptionOf, textOfTransition } from '../../../semantics/transition-text.ts';
+import { descriptionOf, transitionKey } from '../../../semantics/transition-text.ts';
 import type { Path } from '../../../trace/trace.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { CompiledModel } from '../compiled-model.ts';
@@ -21,11 +21,11 @@ export function afterPrefix(compiled: CompiledModel, { initial, steps }: Path): 
     });
   let ends = withForm(initial, compiled.initial);
   for (const [at, { transition, state: form }] of steps.entries()) {
-    const text = textOfTransition(transition);
+    const text = transitionKey(transition);
     const successors = ends.flatMap((state) => expander.stepsFrom(state));
     const named = successors.filter(({ label }) => {
       const own = compiled.labels.transitionOf(label);
-      return own?.kind === transition.kind && textOfTransition(own) === text;
+      return own?.kind === transition.kind && transitionKey(own) === text;
     });
     const targets = withForm(
       form,

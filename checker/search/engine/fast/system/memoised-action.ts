@@ -1,7 +1,7 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { canonicalForm } from '../../../../language/values/canonical.ts';
 import { formatModelValue } from '../../../../language/values/format.ts';
-import { alternativesIn, placeOf } from '../../../semantics/plain-system.ts';
+import { describeAction, validateAlternatives } from '../../../semantics/plain-system.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
@@ -80,7 +80,7 @@ function memoisedParts(
 ): readonly MemoisedAction[] {
   checkDeadline();
   const { name, member, each, checksItself } = action;
-  const place = placeOf(model, action);
+  const place = describeAction(model, action);
   const label = labels.add(name, () =>
     member === undefined
       ? { kind: 'action', action: name }
@@ -100,7 +100,7 @@ function memoisedParts(
   };
   const run = (act: SystemAction['act'], reader: Reader) =>
     // The cast is safe because the tracked state stands for a state of the action's own model.
-    alternativesIn(place, act(trackedState(slots, reader) as never)).map((changes) =>
+    validateAlternatives(place, act(trackedState(slots, reader) as never)).map((changes) =>
       writesOf(slots, place, changes, reader),
     );
   return partsOf(action, slots).map(

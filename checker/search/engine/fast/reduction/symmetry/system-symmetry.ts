@@ -2,7 +2,7 @@ import { ModelError } from '../../../../../language/errors.ts';
 import type { SystemAction, SystemInstance } from '../../../../../language/model/instance.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../../../../language/values/format.ts';
-import { placeOf } from '../../../../semantics/plain-system.ts';
+import { describeAction } from '../../../../semantics/plain-system.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
 import { checkedAction } from '../checked-action.ts';
@@ -84,7 +84,7 @@ export function permutationChecks(
         states.sourceOf(permutation, slot),
         states.layout.values[slot]!.image(id, permutations.inverseOf(permutation)),
       ],
-      placeOf(name, action),
+      describeAction(name, action),
     );
   });
 }
