@@ -5,7 +5,7 @@ import { combinedResult, violates } from './engine/combined-result.ts';
 import { betweenEvents } from './engine/limits/between-events.ts';
 import { Deadline } from './engine/limits/deadline.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from './engine/result.ts';
-import { isWitness } from './semantics/judge.ts';
+import { isWitness } from './semantics/evaluate-predicate.ts';
 import type { Trace } from './trace/trace.ts';
 import { traceOf } from './trace/trace-of.ts';
 import { outlineOf } from './trace-outline.ts';

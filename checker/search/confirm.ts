@@ -14,7 +14,7 @@ import {
   type PredicateInput,
   reasonOf,
   witnessingProcesses,
-} from './semantics/judge.ts';
+} from './semantics/evaluate-predicate.ts';
 import { exceptionAt, NO_EXCEPTION } from './trace/failure.ts';
 import { examineLasso } from './trace/lasso.ts';
 import { lastMoment } from './trace/replay.ts';

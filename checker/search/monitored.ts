@@ -8,7 +8,7 @@ import type { Engine, Exploration } from './engine/engine.ts';
 import { betweenEvents } from './engine/limits/between-events.ts';
 import { secondsFromNow } from './engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions } from './engine/result.ts';
-import { isWitness } from './semantics/judge.ts';
+import { isWitness } from './semantics/evaluate-predicate.ts';
 import { endOf } from './trace/run.ts';
 import { runsOf } from './trace/trace-of.ts';
 

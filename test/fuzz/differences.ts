@@ -1,7 +1,7 @@
 import type { Subject } from '../../checker/language/model/subject.ts';
 import { isLiveness, type Property } from '../../checker/language/property/property.ts';
 import type { Decision, Exploration } from '../../checker/search/engine/engine.ts';
-import { isWitness } from '../../checker/search/semantics/judge.ts';
+import { isWitness } from '../../checker/search/semantics/evaluate-predicate.ts';
 import type { Oracle } from './oracle.ts';
 import type { Trial } from './trial.ts';
 

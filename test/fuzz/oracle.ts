@@ -2,12 +2,12 @@ import type { Subject } from '../../checker/language/model/subject.ts';
 import { isLiveness, type Property } from '../../checker/language/property/property.ts';
 import type { Configuration } from '../../checker/language/spec/configuration.ts';
 import { ReferenceSearch } from '../../checker/search/engine/reference/search.ts';
-import { reasonOf } from '../../checker/search/semantics/judge.ts';
 import {
   exceededBound,
   isDeadlock,
   transitionSystemOf,
-} from '../../checker/search/semantics/system-of.ts';
+} from '../../checker/search/semantics/configured-system.ts';
+import { reasonOf } from '../../checker/search/semantics/evaluate-predicate.ts';
 import type {
   ModelState,
   TransitionSystem,

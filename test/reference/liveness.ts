@@ -10,9 +10,12 @@ import type { Configuration } from '../../checker/language/spec/configuration.ts
 import { FAULTS } from '../../checker/language/spec/faults.ts';
 import { type Json, stringifyForm } from '../../checker/language/values/canonical.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
-import { casesOf } from '../../checker/search/semantics/judge.ts';
+import {
+  exceededBound,
+  transitionSystemOf,
+} from '../../checker/search/semantics/configured-system.ts';
+import { casesOf } from '../../checker/search/semantics/evaluate-predicate.ts';
 import type { StateView } from '../../checker/search/semantics/state-view.ts';
-import { exceededBound, transitionSystemOf } from '../../checker/search/semantics/system-of.ts';
 import type { Transition } from '../../checker/search/semantics/transition.ts';
 import type {
   ModelState,

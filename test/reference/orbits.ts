@@ -3,9 +3,9 @@ import type { ProtocolInstance } from '../../checker/language/model/instance.ts'
 import type { Configuration } from '../../checker/language/spec/configuration.ts';
 import { ProcessId } from '../../checker/language/values/process-id.ts';
 import { Rising } from '../../checker/language/values/rising.ts';
+import { transitionSystemOf } from '../../checker/search/semantics/configured-system.ts';
 import { sortInbox } from '../../checker/search/semantics/inbox.ts';
 import { isLinkCut, type ProtocolState } from '../../checker/search/semantics/protocol-state.ts';
-import { transitionSystemOf } from '../../checker/search/semantics/system-of.ts';
 import type { ModelState } from '../../checker/search/semantics/transition-system.ts';
 
 type Names = ReadonlyMap<unknown, ProcessId>;

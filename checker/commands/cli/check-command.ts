@@ -17,7 +17,7 @@ import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/ch
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
 import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { needsStates } from '../../search/semantics/system-of.ts';
+import { needsStates } from '../../search/semantics/configured-system.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { nextSeed } from '../../search/widening/guided-plan.ts';
 import { KeptSearches, keptIn } from '../../search/widening/kept-searches.ts';

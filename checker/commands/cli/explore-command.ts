@@ -12,7 +12,7 @@ import { sourcesOf } from '../../output/explorer/sources.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
-import { needsStates } from '../../search/semantics/system-of.ts';
+import { needsStates } from '../../search/semantics/configured-system.ts';
 import { isEarlierAsyncTrace } from '../../search/trace/earlier-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../outside/io.ts';

@@ -15,7 +15,7 @@ import { noted } from '../../search/engine/limits/running-call.ts';
 import { NEEDLESS, type SearchLimits, type SearchOptions } from '../../search/engine/result.ts';
 import { executorOf } from '../../search/executor.ts';
 import { searchInRounds } from '../../search/guided/rounds.ts';
-import { needsStates } from '../../search/semantics/system-of.ts';
+import { needsStates } from '../../search/semantics/configured-system.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Path, Trace } from '../../search/trace/trace.ts';
 import type { Lanes } from '../../search/widening/schedule.ts';

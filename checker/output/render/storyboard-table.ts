@@ -1,6 +1,6 @@
 import { differences } from '../../language/values/differences.ts';
 import { formatForm } from '../../language/values/format.ts';
-import { isFault } from '../../search/semantics/system-of.ts';
+import { isFault } from '../../search/semantics/configured-system.ts';
 import {
   type Column,
   changesIn,

@@ -6,7 +6,7 @@ import { UNLIMITED } from '../../language/model/parameters.ts';
 import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
 import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { isWitness } from '../../search/semantics/judge.ts';
+import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { hanging, table } from './layout.ts';
 import { count, counted, duration } from './numbers.ts';
 import { sizeText } from './outcome.ts';

@@ -6,8 +6,8 @@ import { areEqualForms, stringifyForm } from '../../language/values/canonical.ts
 import type { SearchedState } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { DECIDED_BY, type DecidedBy } from '../engine/reference/search.ts';
-import { isWitness, type PredicateInput, reasonOf } from '../semantics/judge.ts';
-import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
+import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
+import { isWitness, type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { type Arrival, type Run, runTo } from '../trace/run.ts';

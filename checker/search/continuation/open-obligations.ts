@@ -2,7 +2,7 @@ import { callNamed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
 import { markAsWrapper } from '../../language/values/wrappers.ts';
-import { casesOf } from '../semantics/judge.ts';
+import { casesOf } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { betweenEvents } from '../engine/limits/between-events.ts';
 import { noted } from '../engine/limits/running-call.ts';
-import { needsStates } from '../semantics/system-of.ts';
+import { needsStates } from '../semantics/configured-system.ts';
 import { isEarlierAsyncTrace, matchesOf } from '../trace/earlier-async-trace.ts';
 import { type Difference, replayTrace, runsOfTrace, visibleDifference } from '../trace/replay.ts';
 import { pathOf, type Run } from '../trace/run.ts';

@@ -4,9 +4,9 @@ import { type Predicate, predicatesOf } from '../../language/property/property.t
 import { wrapPredicate } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { casesOf, type PredicateInput } from '../semantics/judge.ts';
+import { transitionSystemOf } from '../semantics/configured-system.ts';
+import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
-import { transitionSystemOf } from '../semantics/system-of.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 
 /**

@@ -8,7 +8,7 @@ import {
   type MappingInput,
 } from '../semantics/abstract-step.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
-import { transitionOf } from '../semantics/plain-system.ts';
+import { transitionOf } from '../semantics/state-machine.ts';
 import type { Transition } from '../semantics/transition.ts';
 
 /** Abstract transitions that are fair as one, with a name for reports. */

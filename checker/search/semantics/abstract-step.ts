@@ -3,7 +3,7 @@
 import type { Refinement } from '../../language/property/property.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
-import { formOfSystemState, transitionOf, validateAlternatives } from './plain-system.ts';
+import { formOfSystemState, transitionOf, validateAlternatives } from './state-machine.ts';
 import type { StateForm, Transition } from './transition.ts';
 import { briefDescriptionOf } from './transition-text.ts';
 

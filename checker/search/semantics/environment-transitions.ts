@@ -4,10 +4,15 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Environment, isAmong } from '../../language/spec/faults.ts';
 import { Rising } from '../../language/values/rising.ts';
 import { afterTicks, isRunning } from './fault-transitions.ts';
+import {
+  isWithinBudget,
+  type ProcessContext,
+  type Successors,
+  withProcess,
+} from './process-step.ts';
 import { deliverable } from './process-transitions.ts';
 import { isLinkCut, type ProcessState, type ProtocolState } from './protocol-state.ts';
 import type { Cut } from './transition.ts';
-import { isWithinBudget, type ProcessContext, type Successors, withProcess } from './turn.ts';
 
 /**
  * A tick passes for all processes, if a timer is running. In a synchronous network a tick is possible only when no timer is due and no

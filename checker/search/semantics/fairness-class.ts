@@ -15,7 +15,7 @@ import { unknownName } from '../../language/suggestions.ts';
 import { canonicalForm, type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { actionNames } from './action-names.ts';
-import { isFault } from './system-of.ts';
+import { isFault } from './configured-system.ts';
 import type { Transition } from './transition.ts';
 import { formatMessage, nameOfAction } from './transition-text.ts';
 

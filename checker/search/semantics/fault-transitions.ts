@@ -12,14 +12,6 @@ import { isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { isFull, isOverConnection, sortInbox } from './inbox.ts';
-import { distinctMessages, messageTransition } from './process-transitions.ts';
-import {
-  formOfMessage,
-  type ProcessState,
-  type ProtocolState,
-  type RunningTimers,
-} from './protocol-state.ts';
-import type { Successor } from './transition-system.ts';
 import {
   contextOf,
   NO_TIME,
@@ -29,7 +21,15 @@ import {
   takeStep,
   takeStepsOrStay,
   withProcess,
-} from './turn.ts';
+} from './process-step.ts';
+import { distinctMessages, messageTransition } from './process-transitions.ts';
+import {
+  formOfMessage,
+  type ProcessState,
+  type ProtocolState,
+  type RunningTimers,
+} from './protocol-state.ts';
+import type { Successor } from './transition-system.ts';
 
 /** The network loses a message. */
 export const losses = (context: ProcessContext): Successors =>

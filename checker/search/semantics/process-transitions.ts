@@ -3,9 +3,6 @@
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
-import { formOfMessage, isLinkCut, type ProtocolState } from './protocol-state.ts';
-import type { Transition } from './transition.ts';
-import type { Successor } from './transition-system.ts';
 import {
   contextOf,
   type ProcessContext,
@@ -13,7 +10,10 @@ import {
   takeSteps,
   takeStepsOrStay,
   withProcess,
-} from './turn.ts';
+} from './process-step.ts';
+import { formOfMessage, isLinkCut, type ProtocolState } from './protocol-state.ts';
+import type { Transition } from './transition.ts';
+import type { Successor } from './transition-system.ts';
 
 /** Each action of a process that is up, for each step that it returns. */
 export const actions = (context: ProcessContext): Successors =>

@@ -1,7 +1,7 @@
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, predicatesOf } from '../../language/property/property.ts';
-import { casesOf, isWitness, type PredicateInput } from './judge.ts';
-import { ReadTracker } from './state-in-reason.ts';
+import { casesOf, isWitness, type PredicateInput } from './evaluate-predicate.ts';
+import { ReadTracker } from './read-tracker.ts';
 
 /**
  * Finds the parts of the state that a property reads at the end of a trace, so that reports and diagrams can focus on them:

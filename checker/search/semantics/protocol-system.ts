@@ -7,7 +7,7 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import type { Cloner } from '../../language/values/clones.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { cloneFields } from './copy-of-fields.ts';
+import { cloneFields } from './clone-fields.ts';
 import { clockTicks, partitions, ticks } from './environment-transitions.ts';
 import {
   byzantine,
@@ -22,6 +22,14 @@ import {
   resume,
 } from './fault-transitions.ts';
 import { withSent } from './inbox.ts';
+import {
+  afterTimerChanges,
+  initialStepCombinations,
+  isWithinBudget,
+  type ProcessContext,
+  type Successors,
+  sentBy,
+} from './process-step.ts';
 import { actions, deliveries, dueTimers } from './process-transitions.ts';
 import {
   formOfProtocolState,
@@ -31,14 +39,6 @@ import {
 } from './protocol-state.ts';
 import type { Transition } from './transition.ts';
 import type { Successor, TransitionSystem } from './transition-system.ts';
-import {
-  afterTimerChanges,
-  initialStepCombinations,
-  isWithinBudget,
-  type ProcessContext,
-  type Successors,
-  sentBy,
-} from './turn.ts';
 
 /** A protocol in its environment, as a transition system. */
 export function protocolSystem(

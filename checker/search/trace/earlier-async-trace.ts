@@ -1,7 +1,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
-import { exceededBound } from '../semantics/system-of.ts';
+import { exceededBound } from '../semantics/configured-system.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { after, endOf, type Run, startsOf } from './run.ts';

@@ -3,8 +3,8 @@ import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { type Predicate, type Property, predicatesOf } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { casesOf, type PredicateInput } from '../semantics/judge.ts';
-import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
+import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
+import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
 import { endOf, type Run } from './run.ts';
 
 /** The name of the property that every model is checked for. */

@@ -5,7 +5,7 @@ import {
   negate,
   predicatesIn,
 } from '../../language/property/formula.ts';
-import { casesOf, type PredicateCase } from '../semantics/judge.ts';
+import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import { since, whenAt } from './liveness-on-run.ts';
 

@@ -2,7 +2,7 @@
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
-import { isFault } from '../semantics/system-of.ts';
+import { isFault } from '../semantics/configured-system.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import { membersOf, ownFields, sharedFields } from './members.ts';
 import { processOf } from './process-form.ts';

@@ -7,7 +7,7 @@ import {
   type StoryboardPart,
   toStoryboardParts,
 } from '../../language/spec/storyboard.ts';
-import { casesOf, type PredicateInput } from '../semantics/judge.ts';
+import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
 import { isLong, keySteps } from './key-steps.ts';
 import { type Run, statesOf } from './run.ts';
 import type { Frame } from './trace.ts';

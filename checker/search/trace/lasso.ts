@@ -2,7 +2,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { risingSpans, shiftRising } from '../../language/values/rising-spans.ts';
-import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
+import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { checkFairness } from './fair-run.ts';
 import { failureOf } from './formula-on-run.ts';

@@ -1,7 +1,7 @@
 import type { Subject } from '../../language/model/subject.ts';
 import { Because } from '../../language/property/because.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
-import { casesOf, type PredicateCase } from '../semantics/judge.ts';
+import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 
 /**

@@ -4,8 +4,8 @@ import { isLiveness, type Property, type Refinement } from '../../language/prope
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { prunedFinding } from '../liveness/pruned-execution.ts';
-import { type PredicateInput, reasonOf } from '../semantics/judge.ts';
-import { exceededBound, isDeadlock } from '../semantics/system-of.ts';
+import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
+import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { isEarlierAsyncTrace, matchesOf } from './earlier-async-trace.ts';

@@ -1,5 +1,5 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { transitionSystemOf } from '../semantics/system-of.ts';
+import { transitionSystemOf } from '../semantics/configured-system.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, TransitionSystem } from '../semantics/transition-system.ts';
 import { type Run, statesOf } from './run.ts';

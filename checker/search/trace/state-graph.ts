@@ -1,6 +1,6 @@
 import { UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { exceededBound, transitionSystemOf } from '../semantics/system-of.ts';
+import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 

@@ -14,7 +14,7 @@ import { shapeOf } from '../../language/values/shape.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { abstractForm, changedSlots, findAbstractStep } from '../semantics/abstract-step.ts';
-import { isWitness } from '../semantics/judge.ts';
+import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { readsOf } from '../semantics/property-reads.ts';
 import { formOfMessage } from '../semantics/protocol-state.ts';
 import type { StateView } from '../semantics/state-view.ts';

@@ -6,7 +6,7 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { noted } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
-import { validateInitialStates } from '../semantics/system-of.ts';
+import { validateInitialStates } from '../semantics/configured-system.ts';
 import type { Searched } from './results.ts';
 
 /** Checks a configured model. */

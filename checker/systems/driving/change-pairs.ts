@@ -1,9 +1,9 @@
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Taken } from '../../search/engine/covers.ts';
-import { reasonOf } from '../../search/semantics/judge.ts';
+import { exceededBound } from '../../search/semantics/configured-system.ts';
+import { reasonOf } from '../../search/semantics/evaluate-predicate.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
-import { exceededBound } from '../../search/semantics/system-of.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { actionOf } from '../../search/semantics/transition-text.ts';

@@ -4,7 +4,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
-import { isWitness } from '../../search/semantics/judge.ts';
+import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { after, type Run, statesOf } from '../../search/trace/run.ts';
 import type { Trace } from '../../search/trace/trace.ts';

@@ -3,10 +3,10 @@ import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { NO_FAULTS } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { type PredicateInput, reasonOf } from '../../search/semantics/judge.ts';
+import { type PredicateInput, reasonOf } from '../../search/semantics/evaluate-predicate.ts';
+import { historyAfter, startsOfProcess } from '../../search/semantics/process-step.ts';
 import { type ProtocolState, viewOfProtocolState } from '../../search/semantics/protocol-state.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
-import { historyAfter, startsOfProcess } from '../../search/semantics/turn.ts';
 import { type LogStep, nameOfStep } from './process-steps.ts';
 
 type AnyProperty = Configuration['properties'][number];

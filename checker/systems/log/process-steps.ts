@@ -10,16 +10,16 @@ import { isPlain } from '../../language/values/canonical-key.ts';
 import { mapParts } from '../../language/values/map-parts.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { afterCrash } from '../../search/semantics/fault-transitions.ts';
-import type { RunningTimers } from '../../search/semantics/protocol-state.ts';
-import { initialTimers } from '../../search/semantics/protocol-system.ts';
-import { nameOfAction } from '../../search/semantics/transition-text.ts';
 import {
   afterTimerChanges,
   contextOf,
   sentBy,
   startsOfProcess,
   stepsOf,
-} from '../../search/semantics/turn.ts';
+} from '../../search/semantics/process-step.ts';
+import type { RunningTimers } from '../../search/semantics/protocol-state.ts';
+import { initialTimers } from '../../search/semantics/protocol-system.ts';
+import { nameOfAction } from '../../search/semantics/transition-text.ts';
 
 /** A step of one process in the run that explains a log. */
 export interface LogStep {

@@ -3,7 +3,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { contextOf, NO_TIME } from '../../search/semantics/turn.ts';
+import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
 import { ProcessSteps, type Reached } from '../log/process-steps.ts';
 import { typesIn } from './types-seen.ts';
 

@@ -4,14 +4,14 @@ import type { Envelope } from '../../../checker/language/model/subject.ts';
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
+import { exceededBound } from '../../../checker/search/semantics/configured-system.ts';
 import {
   casesOf,
   isWitness,
   type PredicateInput,
-} from '../../../checker/search/semantics/judge.ts';
+} from '../../../checker/search/semantics/evaluate-predicate.ts';
 import type { ProtocolState } from '../../../checker/search/semantics/protocol-state.ts';
 import { protocolSystem } from '../../../checker/search/semantics/protocol-system.ts';
-import { exceededBound } from '../../../checker/search/semantics/system-of.ts';
 import type { Successor } from '../../../checker/search/semantics/transition-system.ts';
 
 /** Identifies a combination of local states and history. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { cachedRead } from '../../../checker/search/diagnostics/hidden-state/cached-reads.ts';
-import { transitionSystemOf } from '../../../checker/search/semantics/system-of.ts';
+import { transitionSystemOf } from '../../../checker/search/semantics/configured-system.ts';
 
 class Account extends Record({ owner: 'Ann', sum: 3 }) {}
 

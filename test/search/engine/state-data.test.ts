@@ -4,7 +4,7 @@ import { configureScopes } from '../../../checker/language/spec/configuration.ts
 import { stringifyForm } from '../../../checker/language/values/canonical.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
 import { dataOf, stateFrom } from '../../../checker/search/engine/state-data.ts';
-import { transitionSystemOf } from '../../../checker/search/semantics/system-of.ts';
+import { transitionSystemOf } from '../../../checker/search/semantics/configured-system.ts';
 import { raftSpec } from '../../../specs/raft.ts';
 
 test('a state that was read from data has the same successors', () => {

@@ -3,7 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { type ProcessId, processes } from '../../../checker/index.ts';
 import { because } from '../../../checker/language/property/because.ts';
 import type { Predicate } from '../../../checker/language/property/property.ts';
-import { findViolation, findWitness, reasonOf } from '../../../checker/search/semantics/judge.ts';
+import {
+  findViolation,
+  findWitness,
+  reasonOf,
+} from '../../../checker/search/semantics/evaluate-predicate.ts';
 import type { StateView } from '../../../checker/search/semantics/state-view.ts';
 
 const [one, two, three] = processes('server', 3);

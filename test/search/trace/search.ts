@@ -1,6 +1,6 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { ReferenceSearch } from '../../../checker/search/engine/reference/search.ts';
-import { reasonOf } from '../../../checker/search/semantics/judge.ts';
+import { reasonOf } from '../../../checker/search/semantics/evaluate-predicate.ts';
 import { lastMoment } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { traceOfRun } from '../../../checker/search/trace/trace-of.ts';

@@ -1,5 +1,5 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
-import { exceededBound } from '../../../checker/search/semantics/system-of.ts';
+import { exceededBound } from '../../../checker/search/semantics/configured-system.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
 import { transitionKey } from '../../../checker/search/semantics/transition-text.ts';
 import { after, endOf, type Run, startsOf } from '../../../checker/search/trace/run.ts';

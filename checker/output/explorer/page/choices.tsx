@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { isFault } from '../../../search/semantics/system-of.ts';
+import { isFault } from '../../../search/semantics/configured-system.ts';
 import type { Transition } from '../../../search/semantics/transition.ts';
 import {
   briefDescriptionOf,

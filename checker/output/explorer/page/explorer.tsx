@@ -2,7 +2,7 @@ import type { ComponentType, JSX } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
 import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
-import { isWitness } from '../../../search/semantics/judge.ts';
+import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { storyOf } from '../../../search/trace/story.ts';
 import { endText, fairnessText, inShort } from '../../../search/trace/wording.ts';
 import { variantTexts, verdictLine } from '../../render/heading.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
-import { isWitness } from '../../../search/semantics/judge.ts';
+import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { inShort } from '../../../search/trace/wording.ts';
 import type { Judgement } from '../position.ts';
 import type { View } from './view.ts';

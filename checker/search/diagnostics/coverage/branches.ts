@@ -1,7 +1,7 @@
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import type { Guard, Probe } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
-import { isWitness } from '../../semantics/judge.ts';
+import { isWitness } from '../../semantics/evaluate-predicate.ts';
 import { instrumentation } from './instrumentation.ts';
 
 /** A branch that never ran, although the code before it did. */

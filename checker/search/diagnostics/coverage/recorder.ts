@@ -6,7 +6,7 @@ import type { Property } from '../../../language/property/property.ts';
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { markAsWrapper } from '../../../language/values/wrappers.ts';
-import { type PredicateInput, reasonOf } from '../../semantics/judge.ts';
+import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { Run } from '../../trace/run.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
 

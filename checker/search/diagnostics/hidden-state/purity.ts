@@ -6,8 +6,8 @@ import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type CloneCache, type Cloner, findImpurity } from '../../../language/values/clones.ts';
 import { withCallsForbidden } from '../../../language/values/forbidden-calls.ts';
 import { formatForm } from '../../../language/values/format.ts';
-import { casesOf, type PredicateInput } from '../../semantics/judge.ts';
-import { exceededBound } from '../../semantics/system-of.ts';
+import { exceededBound } from '../../semantics/configured-system.ts';
+import { casesOf, type PredicateInput } from '../../semantics/evaluate-predicate.ts';
 import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
 

@@ -6,8 +6,12 @@ import type { Json } from '../../../language/values/canonical.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
 import { noted, nowIn } from '../../engine/limits/running-call.ts';
 import { dataOf, stateFrom } from '../../engine/state-data.ts';
-import { type SampledResult, type StateResults, sampleResults } from '../../semantics/answers.ts';
 import type { ProtocolState } from '../../semantics/protocol-state.ts';
+import {
+  type SampledResult,
+  type StateResults,
+  sampleResults,
+} from '../../semantics/result-sampling.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { endOf, statesOf } from '../../trace/run.ts';
 import type { Path } from '../../trace/trace.ts';

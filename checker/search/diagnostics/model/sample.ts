@@ -2,7 +2,7 @@ import { isImmutable } from 'immutable';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isObject } from '../../../language/validators.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
-import { transitionSystemOf } from '../../semantics/system-of.ts';
+import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 
 /** The input of the diagnostics that compare the syntax of a model with what it does. */

@@ -3,7 +3,7 @@ import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
 import { wrapPredicate } from '../../../language/property/wrap-predicates.ts';
 import { markAsWrapper } from '../../../language/values/wrappers.ts';
-import { casesOf, isWitness } from '../../semantics/judge.ts';
+import { casesOf, isWitness } from '../../semantics/evaluate-predicate.ts';
 
 /** A situation that must occur for a property to be tested. */
 export interface Premise {

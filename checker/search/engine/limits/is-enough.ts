@@ -1,5 +1,5 @@
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { isWitness } from '../../semantics/judge.ts';
+import { isWitness } from '../../semantics/evaluate-predicate.ts';
 import type { SearchOptions } from '../result.ts';
 
 /**

@@ -5,7 +5,7 @@ import { CloneCache } from '../../../language/values/clones.ts';
 import { constantsOf } from '../../diagnostics/hidden-state/constants-in-scope.ts';
 import { refuseImpurity } from '../../diagnostics/hidden-state/purity.ts';
 import { actionNames } from '../../semantics/action-names.ts';
-import { transitionSystemOf } from '../../semantics/system-of.ts';
+import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { endOf, pathOf } from '../../trace/run.ts';
 import { runsOf } from '../../trace/trace-of.ts';

@@ -3,8 +3,12 @@ import type { Envelope } from '../../../language/model/subject.ts';
 import type { SafetyKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
-import { type PredicateInput, reasonOf } from '../../semantics/judge.ts';
-import { exceededBound, isDeadlock, transitionSystemOf } from '../../semantics/system-of.ts';
+import {
+  exceededBound,
+  isDeadlock,
+  transitionSystemOf,
+} from '../../semantics/configured-system.ts';
+import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelState, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
 import { type Arrival, type Run, runTo } from '../../trace/run.ts';

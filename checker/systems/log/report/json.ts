@@ -1,4 +1,4 @@
-import { isWitness } from '../../../search/semantics/judge.ts';
+import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { closestTo } from '../../log/closest.ts';
 import type { Compared } from '../../log/compare.ts';
 import type { Difference } from '../../log/explain.ts';

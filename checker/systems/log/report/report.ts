@@ -3,7 +3,7 @@ import type { Colours } from '../../../output/report/colours.ts';
 import { clip, hanging, section } from '../../../output/report/layout.ts';
 import { count, counted } from '../../../output/report/numbers.ts';
 import { actionNames } from '../../../search/semantics/action-names.ts';
-import { isWitness } from '../../../search/semantics/judge.ts';
+import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { Compared } from '../../log/compare.ts';

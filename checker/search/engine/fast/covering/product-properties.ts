@@ -1,6 +1,6 @@
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { isWitness } from '../../../semantics/judge.ts';
+import { isWitness } from '../../../semantics/evaluate-predicate.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
 import {

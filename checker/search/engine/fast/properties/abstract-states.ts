@@ -1,6 +1,6 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { stringifyForm } from '../../../../language/values/canonical.ts';
-import { describeAction, validateAlternatives } from '../../../semantics/plain-system.ts';
+import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 

@@ -13,7 +13,7 @@ import {
 } from '../../../../language/model/role.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { afterCrash } from '../../../semantics/fault-transitions.ts';
-import { afterTimerChanges } from '../../../semantics/turn.ts';
+import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';

@@ -1,7 +1,7 @@
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
-import { initialStepCombinations } from '../../../semantics/turn.ts';
+import { initialStepCombinations } from '../../../semantics/process-step.ts';
 import { type Components, type Reader, Renumbered } from '../memo/components.ts';
 import { componentsReadBy } from '../memo/decision-tree.ts';
 import type { Interner } from '../memo/interner.ts';

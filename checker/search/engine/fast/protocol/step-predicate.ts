@@ -2,7 +2,7 @@ import type { Subject } from '../../../../language/model/subject.ts';
 import type { EachStep, StepKind } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
-import { isWitness } from '../../../semantics/judge.ts';
+import { isWitness } from '../../../semantics/evaluate-predicate.ts';
 import type { Components, Reader } from '../memo/components.ts';
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';

@@ -1,6 +1,6 @@
 import { ModelError } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { isWitness } from '../../../semantics/judge.ts';
+import { isWitness } from '../../../semantics/evaluate-predicate.ts';
 import type { Path } from '../../../trace/trace.ts';
 import { Deadline } from '../../limits/deadline.ts';
 import { isOutOfMemory } from '../../limits/run-within.ts';

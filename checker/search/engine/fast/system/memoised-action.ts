@@ -1,7 +1,7 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { canonicalForm } from '../../../../language/values/canonical.ts';
 import { formatModelValue } from '../../../../language/values/format.ts';
-import { describeAction, validateAlternatives } from '../../../semantics/plain-system.ts';
+import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';

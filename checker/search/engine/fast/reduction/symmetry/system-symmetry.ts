@@ -2,7 +2,7 @@ import { ModelError } from '../../../../../language/errors.ts';
 import type { SystemAction, SystemInstance } from '../../../../../language/model/instance.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../../../../language/values/format.ts';
-import { describeAction } from '../../../../semantics/plain-system.ts';
+import { describeAction } from '../../../../semantics/state-machine.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
 import { checkedAction } from '../checked-action.ts';

@@ -7,8 +7,8 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { type PredicateInput, reasonOf } from './judge.ts';
-import { exceededBound, transitionSystemOf } from './system-of.ts';
+import { exceededBound, transitionSystemOf } from './configured-system.ts';
+import { type PredicateInput, reasonOf } from './evaluate-predicate.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 

@@ -9,7 +9,7 @@ import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { cloneFields } from './copy-of-fields.ts';
+import { cloneFields } from './clone-fields.ts';
 import type { StateForm, Transition } from './transition.ts';
 import type { Successor, SystemState, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';

@@ -17,9 +17,9 @@ import type {
 import { canonicalForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
-import { formatReads } from './state-in-reason.ts';
+import { describeWaiting } from './deadlock-reason.ts';
+import { formatReads } from './read-tracker.ts';
 import type { StateView } from './state-view.ts';
-import { describeWaiting } from './waits.ts';
 
 export type { ProcessStep };
 

@@ -5,8 +5,8 @@ import type { Configuration, Limit } from '../../language/spec/configuration.ts'
 import { FAULTS } from '../../language/spec/faults.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { risingSpans } from '../../language/values/rising-spans.ts';
-import { stateMachineSystem } from './plain-system.ts';
 import { protocolSystem } from './protocol-system.ts';
+import { stateMachineSystem } from './state-machine.ts';
 import type { StateView } from './state-view.ts';
 import type { Transition } from './transition.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';
