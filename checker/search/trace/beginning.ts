@@ -1,3 +1,5 @@
+/** Describes which initial state a trace starts in, for the reports and diagrams of models that have several. */
+
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { varyingFields } from '../../language/values/differences.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
@@ -6,10 +8,10 @@ import { journeysOf } from './journeys.ts';
 import { processOf, timerTexts } from './process-form.ts';
 import type { Trace } from './trace.ts';
 
-/** The most characters of a value. */
+/** The maximum length of a displayed value. */
 const ROOM = 90;
 
-/** The slots in which initial states differ, by system: the explorer makes many traces of one system. */
+/** Caches `varyingInitialSlots`, because the explorer builds many traces of one system. */
 const VARIED = new WeakMap<TransitionSystem, readonly string[]>();
 
 /** The slots in which the initial states of a system differ. The history follows from the others, so it is left out. */
@@ -23,13 +25,13 @@ export function variedStarts(system: TransitionSystem): readonly string[] {
   return varied;
 }
 
-/** What one of several initial states has of its own: of a process, or of the whole system. */
+/** The values that distinguish one initial state from the others, for one process or for the whole system. */
 export interface Beginning {
   readonly process: string | undefined;
   readonly text: string;
 }
 
-/** Where a run begins, if there are several initial states: `{barrier false, written false}` of the process `disk`. */
+/** Describes a trace's initial state, if the model has several: `{barrier false, written false}` for the process `disk`. */
 export function beginningsOf(trace: Trace): readonly Beginning[] {
   const { starts = [], initial, processes } = trace;
   const common = starts.filter((slot) => !processes.includes(slot));
@@ -52,7 +54,7 @@ export function beginningsOf(trace: Trace): readonly Beginning[] {
   ];
 }
 
-/** The messages that are in flight at the beginning. */
+/** Describes the messages that are in flight initially. */
 function inFlight(trace: Trace): string {
   const sent = journeysOf({ ...trace, steps: [] });
   return sent.length === 0

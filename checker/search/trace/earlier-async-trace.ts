@@ -1,3 +1,5 @@
+/** Matches traces of async code in the legacy format against the current model, so that counterexamples of old releases still replay. */
+
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
@@ -19,7 +21,7 @@ export interface Match {
   readonly run: Run;
   /** How many steps of the trace it matches. */
   readonly matched: number;
-  /** The number of its steps before the loop of the trace begins, once it has come that far. */
+  /** The number of its steps before the trace's loop, once the match has reached the loop. */
   readonly loop: number | undefined;
 }
 

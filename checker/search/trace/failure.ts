@@ -1,3 +1,5 @@
+/** Reproduces an exception of the user's code, or a failed task, at the end of an execution, so that it can be reported as a violation. */
+
 import { callNamed, FunctionFailed, stackOf } from '../../language/errors.ts';
 import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { Subject } from '../../language/model/subject.ts';

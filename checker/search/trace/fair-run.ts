@@ -1,3 +1,5 @@
+/** Checks that a liveness counterexample satisfies the fairness assumptions, and explains why it does. */
+
 import {
   type Fairness,
   type FairTerm,
@@ -14,7 +16,7 @@ import { endOf, type Run, statesOf } from './run.ts';
 
 /** Whether an infinite run satisfies one term of a fairness assumption. */
 interface FairnessCheck {
-  /** The transitions of the term that happen again and again, in words; empty if there are none. If unsatisfied: those that never happen. */
+  /** Describes the term's transitions that are taken infinitely often, if any. If the term is unsatisfied, describes those never taken. */
   readonly text: string;
   readonly isSatisfied: boolean;
 }
@@ -23,7 +25,7 @@ interface FairnessCheck {
 interface ClassInCycle {
   readonly who: string;
   readonly isTaken: boolean;
-  /** Whether it is of a message that is in flight only for a limited time. */
+  /** Whether the class belongs to a message that is in flight only for a limited time. */
   readonly isTemporary: boolean;
   /** The number of repeated states in which it is enabled. */
   readonly enabled: number;
@@ -80,11 +82,11 @@ export function checkFairness(
   );
 }
 
-/** The successors that differ from a state, including those beyond a bound. */
+/** The successors that differ from a state, including those that exceed a bound. */
 const changesOf = ({ system }: Run, state: ModelState): readonly Successor[] =>
   system.successors(state).filter(({ target }) => system.key(target) !== system.key(state));
 
-/** The fairness classes of some transitions: their names by their keys. */
+/** Maps the keys of the transitions' fairness classes to their labels. */
 const classesIn = (
   term: FairTerm,
   transitions: readonly Transition[],
@@ -124,7 +126,7 @@ function checkTerm(
   };
 }
 
-/** The repeated transitions in words: `every message is delivered`, `proposer-1 and proposer-2 repeat prepare`. */
+/** Describes the repeated transitions: `every message is delivered`, `proposer-1 and proposer-2 repeat prepare`. */
 function goingOn(
   term: Term,
   taken: readonly ClassInCycle[],

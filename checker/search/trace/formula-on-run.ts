@@ -1,3 +1,8 @@
+/**
+ * Evaluates a temporal formula directly on a lasso. This confirms a counterexample independently of the automaton that found it, and
+ * explains which part of the formula fails.
+ */
+
 import { Because } from '../../language/property/because.ts';
 import {
   type Formula,
@@ -9,16 +14,16 @@ import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts'
 import type { StateView } from '../semantics/state-view.ts';
 import { since, whenAt } from './liveness-on-run.ts';
 
-/** An infinite run as formulas see it. */
+/** An infinite execution: a prefix followed by a cycle. */
 interface EndlessRun {
-  /** Its states, each as often as a cycle visits it; the last one is followed by that at `loop`. */
+  /** The states of the prefix and of one iteration of the cycle. The last is followed by the state at index `loop`. */
   readonly states: readonly StateView[];
   readonly loop: number;
   /** For each state whether the step from it changes the state. */
   readonly changes: readonly boolean[];
 }
 
-/** Why a formula is false of a run: the part that fails, and where. Undefined if it is true.  */
+/** Explains which part of a formula is false on a lasso, and where. Returns undefined if the formula is true. */
 export function failureOf(formula: Formula, run: EndlessRun): string | undefined {
   const reading = new Reading(formula, run);
   return reading.isTrue(formula, 0) ? undefined : reading.failure(formula, 0);
@@ -28,12 +33,12 @@ type Temporal = Formula & { readonly is: 'every step' | 'some step' | 'always' |
 
 type Named = ReturnType<typeof predicatesIn>[number];
 
-/** Evaluates the parts of a formula in the states of a run, by the definition of each word. */
+/** Evaluates subformulas in the states of a lasso, by the definition of each operator. */
 class Reading {
   readonly #run: EndlessRun;
   readonly #predicates: readonly Named[];
   readonly #cases = new Map<string, PredicateCase | undefined>();
-  /** For each part whether it is true from a state on, as far as known. */
+  /** Memoises the truth value of each subformula at each position. */
   readonly #truth = new Map<Formula, boolean[]>();
   /** For each temporal operator, a range [from, to) of states that do not decide it. Skipping it keeps nested operators linear. */
   readonly #scanned = new Map<Formula, { readonly from: number; readonly to: number }>();
@@ -91,7 +96,7 @@ class Reading {
       case 'or': {
         const last = part.of.at(-1);
         if (last === undefined) return 'an empty disjunction is always false';
-        // Of an implication the premise is true, and the conclusion fails.
+        // The premise of the implication is true, and its conclusion fails.
         const others = part.of.slice(0, -1).map((one) => this.#textOf(negate(one)));
         const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
         return `${though}${this.failure(last, at)}`;
@@ -99,7 +104,7 @@ class Reading {
     }
   }
 
-  /** When a predicate is not as wanted, with the author's reason or else what it reads. */
+  /** Says when a predicate has the wrong value, with the author's reason or else the state that it reads. */
   #detail(part: Extract<Formula, { readonly is: 'now' }>, at: number): string {
     const found = this.#caseAt(part, at);
     const reason = found?.verdict instanceof Because ? found.verdict.reason : found?.detail;
@@ -134,7 +139,7 @@ class Reading {
     return (this.#caseAt(part, at)?.verdict === true) === part.wanted;
   }
 
-  /** What a predicate says of a state, or of the step from it. */
+  /** Evaluates a predicate on a state, or on the step from it. */
   #caseAt({ predicate }: Extract<Formula, { readonly predicate: unknown }>, at: number) {
     const { states, loop } = this.#run;
     const key = `${this.#predicates.indexOf(predicate)} ${at}`;
@@ -152,7 +157,7 @@ class Reading {
     return formatFormula(part, (one) => this.#nameOf(one));
   }
 
-  /** The name of a predicate; `P1`, `P2` and so on, by its place in the formula, if it has none of its own. */
+  /** The name of a predicate. One without a unique name is called `P1`, `P2` and so on, by its position in the formula. */
   #nameOf(predicate: Named): string {
     const isOwn = this.#predicates.filter(({ name }) => name === predicate.name).length === 1;
     return isOwn && predicate.name !== ''

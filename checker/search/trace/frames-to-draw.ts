@@ -1,4 +1,7 @@
-/** The content of the default storyboard: a table with a column for each field that matters, and a row for each key step. */
+/**
+ * Selects the content of the default storyboard, which summarises a long trace as a table: a column for each relevant field, and a row for
+ * each important step.
+ */
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
@@ -113,7 +116,7 @@ function fieldsOf(form: Json): JsonObject {
   return shape.is === 'record' ? shape.fields : { '': form };
 }
 
-/** What the environment keeps of a process: whether it is up, its timers and its clock. */
+/** The fields that the environment maintains for a process: its status, timers and clock. */
 function runtimeFields(form: Json | undefined): JsonObject {
   const { condition = 'up', timers, ahead, clock } = processOf(form);
   const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);

@@ -1,3 +1,5 @@
+/** Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the key steps. */
+
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { World } from '../../language/model/subject.ts';
 import type { Predicate } from '../../language/property/property.ts';
@@ -39,7 +41,7 @@ export function framesOf(
   }));
 }
 
-/** A milestone, and the process that reaches it; empty if it is one of the whole state. */
+/** A milestone, and the process that reaches it. The process is empty for a milestone of the whole state. */
 interface Reached {
   readonly who: string;
   readonly name: string;
@@ -75,7 +77,7 @@ function shownAfter(
   step: number,
 ): Frame['shows'] {
   const view = run.system.view(statesOf(run)[step]!);
-  // Of a protocol; a plain system has no processes.
+  // Only a protocol has processes, and its world has this type.
   const world = view.world as World<unknown>;
   return Object.fromEntries(
     processes.flatMap(({ id, roleName }): [string, readonly StoryboardPart[]][] => {

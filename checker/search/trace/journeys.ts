@@ -1,30 +1,32 @@
+/** Follows each message of a trace from its sending to its delivery or loss, so that reports and sequence diagrams can connect the two. */
+
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
 import type { MessageForm } from '../semantics/transition.ts';
 import type { Lost, Trace, TraceStep } from './trace.ts';
 
-/** One message from its sending to its removal from the network. */
+/** The lifetime of one message, from its sending to its removal from the network. */
 export interface Journey {
   readonly from: string;
   readonly to: string;
   readonly message: MessageForm;
   /** The number of the step that sent the message or duplicated it; 0 if it was in flight initially. */
   readonly start: number;
-  /** Whether a duplication by the network made it. */
+  /** Whether it is a duplicate that the network created. */
   readonly isCopy: boolean;
   /** The numbers of the steps in which the network duplicated it. */
   readonly doubledAt: readonly number[];
   /** The step in which it arrived or was lost on its own; undefined if it is in flight at the end of the trace, or its connection ended. */
   readonly end: { readonly step: number; readonly how: 'deliver' | 'discard' | 'loss' } | undefined;
-  /** The step that took it from the network since its connection ended. */
+  /** The step that removed it from the network because its connection ended. */
   readonly lostAt: number | undefined;
-  /** Whether a cycle sends it and receives it in its next round. */
+  /** Whether it is sent in one iteration of a cycle and received in the next. */
   readonly isForNextRound: boolean;
 }
 
 type Growing = { -readonly [Member in keyof Journey]: Journey[Member] };
 
-/** The journeys of all messages of a trace, in the order of their start. */
+/** The lifetimes of all messages of a trace, in the order of sending. */
 export function journeysOf(trace: Trace): readonly Journey[] {
   const byStart: (readonly Growing[])[] = [initialJourneys(trace)];
   for (const [index, step] of trace.steps.entries()) {
@@ -46,7 +48,9 @@ export function journeysOf(trace: Trace): readonly Journey[] {
     : journeys.map((one) => ({ ...one, isForNextRound: isForNextRound(one, journeys, loop) }));
 }
 
-/** Whether a message that a round of the cycle leaves in flight arrives in the next one: this round received an equal, older message. */
+/**
+ * Whether a message that one iteration of the cycle leaves in flight arrives in the next, as an older message of its kind did in this one.
+ */
 const isForNextRound = (
   { from, to, message, start, end }: Journey,
   journeys: readonly Journey[],
@@ -64,7 +68,10 @@ const isForNextRound = (
       one.message.kind === message.kind,
   );
 
-/** Ends the journey of the message that a step takes; or returns that of a copy. @param journeys those that began when the message was sent */
+/**
+ * Ends the lifetime of the message that a step consumes, or returns that of its duplicate.
+ * @param lifetimes the messages that were sent in the same step as it
+ */
 function removeOrDuplicate(
   journeys: readonly Growing[],
   { transition }: TraceStep,
@@ -82,7 +89,7 @@ function removeOrDuplicate(
   return [begin(from, process, message, number, true)];
 }
 
-/** The first journey of such a message that has not ended. */
+/** The first equal message that is still in flight. */
 const inFlight = (
   journeys: readonly Growing[],
   { from, to, message }: Omit<Lost, 'sentAt'>,
@@ -114,7 +121,7 @@ const begin = (
   isForNextRound: false,
 });
 
-/** The journeys of the messages that are in flight initially. */
+/** The lifetimes of the messages that are in flight initially. */
 const initialJourneys = ({ initial, processes }: Trace): readonly Growing[] =>
   // A plain system has no network, but its state may have a field of that name.
   (processes.length === 0 ? [] : messagesIn(initial['network'])).map(({ from, to, message }) =>

@@ -1,4 +1,6 @@
-/** Shorter traces need no frames. */
+/** Chooses the steps of a long trace that get a frame in its storyboard, the summary that precedes the full trace. */
+
+/** Traces of up to this many steps need no storyboard. */
 const SHORT = 8;
 
 const MOST_FRAMES = 8;
@@ -10,7 +12,10 @@ interface Candidate {
   readonly isOverruled: boolean;
 }
 
-/** The steps of a long trace that get a frame: the last one and the first wrong result of a variant's rule, then other wrong results, then milestones. */
+/**
+ * Selects steps by priority: the last step and the first at which a variant's rule returns a wrong result, then other wrong results, then
+ * milestones.
+ */
 export function keySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
   const firstWrong = steps.find(({ isOverruled }) => isOverruled)?.step;
   const weightOf = ({ step, isOverruled, isMilestone }: Step) =>

@@ -1,3 +1,5 @@
+/** Confirms a liveness counterexample, which is a lasso (a prefix and a cycle), independently of the search that found it. */
+
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -81,7 +83,7 @@ const isStuck = ({ system }: Run, state: ModelState): boolean =>
     system.successors(state).filter(({ target }) => system.key(target) !== system.key(state)),
   );
 
-/** The families whose least rising number is higher in `after` than in `before`, and by how much. */
+/** The families whose smallest rising number is higher in `after` than in `before`, and by how much. */
 function risesBetween(
   { rising, bounds }: Configuration,
   before: ModelState,
@@ -99,7 +101,7 @@ function risesBetween(
   );
 }
 
-/** The first bound that cuts a transition from a state; undefined if none does. */
+/** The first bound that prunes a transition from a state; undefined if none does. */
 function boundAt(
   configuration: Configuration,
   { system }: Run,

@@ -1,3 +1,5 @@
+/** Evaluates a liveness property such as `leadsTo` directly on a lasso, to confirm a counterexample and explain it. */
+
 import type { Subject } from '../../language/model/subject.ts';
 import { Because } from '../../language/property/because.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
@@ -79,7 +81,7 @@ const lastTrue = (values: readonly boolean[]): number => values.lastIndexOf(true
 export const since = (state: number): string =>
   state === 0 ? 'from the start' : `from step ${state} onwards`;
 
-/** When a run is in the state with this index. */
+/** Names the state with this index: `after step 3`. */
 export const whenAt = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 

@@ -3,8 +3,8 @@ import { differences } from '../../language/values/differences.ts';
 import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
 
 /**
- * The changes of a local state, one line each. If a process enters another phase, which is a text that changes, fields that are only
- * cleared are left out, such as the votes of a new leader.
+ * Describes the changes of a local state for a trace, one per line. If a string field changes, the process is taken to enter another phase,
+ * and fields that are merely cleared are left out, such as the votes of a new leader.
  */
 export function localChanges(before: Json, after: Json): readonly string[] {
   if (!isObject(before) || !isObject(after)) return differences(before, after);

@@ -1,18 +1,20 @@
+/** Infers the actors of a state-machine model, such as its threads, so that its traces can be drawn with lanes like those of a protocol. */
+
 import type { Json } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
 
-/** With more members than this no lanes are drawn: the cells of a board are members, too. */
+/** With more members than this, no lanes are drawn, because they are probably data, such as the cells of a board. */
 const MOST = 8;
 
 /**
- * The members of `forEach` that act in a run of a plain system, such as its threads. They have lanes, as processes do. A member acts if
- * it is an id, or if the state has a part for it: in a Map, an object or a list, or a field of its name.
+ * The members of `forEach` that act in a trace. A member counts as an actor if it is an id, or if the state has a part for it: an entry of
+ * a Map, an object or a list, or a field of its name.
  */
 export interface Members {
-  /** Also those that do nothing in this run, but have a part of the state as the others do. */
+  /** Includes members that take no step in this trace, but have a part of the state like the others. */
   readonly names: readonly string[];
   /** The fields that have a part for each member; the others are shared. */
   readonly fields: ReadonlySet<string>;
@@ -43,7 +45,9 @@ export function membersOf({ processes, initial, steps }: Trace): Members {
       };
 }
 
-/** The names of the parts that the values of a field have in a run; null where it does not change. The parts of a list have names only if its length stays the same. */
+/**
+ * The keys of a field's values throughout a trace, where null means unchanged. The indices of a list count only if its length is constant.
+ */
 function keysOf(forms: readonly Json[]): ReadonlySet<string> {
   const lengths = forms.map(shapeOf).flatMap((one) => (one.is === 'list' ? one.items.length : []));
   return new Set(
@@ -57,7 +61,7 @@ export const memberIn = (transition: Transition, { names }: Members): string | u
     .map(nameOf)
     .find((name) => names.includes(name));
 
-/** What a member has for itself. If this is a single object, the fields of the object. */
+/** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
 export function ownFields(state: StateForm, member: string, { fields }: Members): JsonObject {
   const own = [...fields].flatMap((field) => {
     const part = partsOf(state[field] ?? null).get(member);

@@ -1,15 +1,17 @@
+/** Compares the JSON of a saved trace with the model's, so that a failed replay can say exactly where they differ. */
+
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
 
-/** A place where a trace and the model differ, with the value of each. */
+/** A path at which a trace and the model differ, with the value of each. */
 export interface Mismatch {
   readonly place: string;
   readonly trace: string;
   readonly model: string;
 }
 
-/** The innermost places where two JSON values differ. */
+/** Finds the innermost paths at which two JSON values differ. */
 export function mismatches(trace: Json, model: Json, place: string): readonly Mismatch[] {
   if (stringifyForm(trace) === stringifyForm(model)) return [];
   if (isObject(trace) && isObject(model)) return inObjects(trace, model, place);
@@ -20,7 +22,7 @@ export function mismatches(trace: Json, model: Json, place: string): readonly Mi
   return [{ place, trace: formatForm(trace), model: formatForm(model) }];
 }
 
-/** The shortest of some lists, which belongs to the most similar value; undefined if there are none. */
+/** The shortest list of mismatches, which belongs to the most similar value; undefined if there are no lists. */
 export const fewest = (all: readonly (readonly Mismatch[])[]): readonly Mismatch[] | undefined =>
   all.toSorted((one, other) => one.length - other.length)[0];
 

@@ -1,3 +1,5 @@
+/** Decodes the JSON form of a process in a trace (see `StateForm`), and describes its timers and clock for display. */
+
 import type { Json } from '../../language/values/canonical.ts';
 import { isObject, type JsonObject } from '../../language/values/shape.ts';
 import type { Transition } from '../semantics/transition.ts';
@@ -14,7 +16,7 @@ interface ProcessForm {
   readonly timers: JsonObject;
   /** The deviation of its clock, in ticks. */
   readonly ahead: Json;
-  /** What its clock shows; null if it cannot read it. */
+  /** The value of its clock; null if its role cannot read the clock. */
   readonly clock: Json;
 }
 
@@ -28,7 +30,10 @@ export function processOf(form: Json = null): ProcessForm {
   return { condition, local, timers: isObject(timers) ? timers : {}, ahead, clock };
 }
 
-/** The changes of a process's timers: `timer lease: 3 ticks`, `timer lease is due`, `timer lease stops`. A tick only tells which are due. */
+/**
+ * Describes the changes of a process's timers: `timer lease: 3 ticks`, `timer lease stops`. For a tick, only timers that become due are
+ * listed.
+ */
 export function timerChanges(
   before: ProcessForm,
   after: ProcessForm,

@@ -1,3 +1,5 @@
+/** Replays a saved trace against the current model, for the `replay` command and for checking committed counterexamples. */
+
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
@@ -16,7 +18,7 @@ import { type DeadEnd, endOf, follow, pastOf, type Run, startsOf } from './run.t
 import type { Trace, TraceStep } from './trace.ts';
 import { NO_PROPERTY, refinementOf, traceOfRun, traceStep } from './trace-of.ts';
 
-/** The result of a replay. The trace of a confirmed one is that of the model: its explanations are worded as today. */
+/** The result of a replay. A confirmed result carries the trace as rebuilt from the model, with up-to-date explanations. */
 export type ReplayResult = Confirmation | Difference;
 
 interface Confirmation {
@@ -35,8 +37,8 @@ export interface Difference {
 }
 
 /**
- * Replays a trace with the plain semantics, and evaluates its property at the end. The trace is confirmed only if the model gives the
- * same states, steps and verdict. Its explanations may differ: another version of Holds may have worded them.
+ * Replays a trace with the reference semantics, and evaluates its property at the end. The trace is confirmed only if the model produces
+ * the same states, steps and verdict. Explanations may differ, because they vary between versions of Holds.
  */
 export function replayTrace(trace: Trace, configuration: Configuration): ReplayResult {
   if (isEarlierAsyncTrace(trace, configuration)) return replayVisibleSteps(trace, configuration);
@@ -74,7 +76,7 @@ function replayVisibleSteps(trace: Trace, configuration: Configuration): ReplayR
   return difference ?? visibleDifference(trace, longest);
 }
 
-/** Why an earlier trace of async code does not fit. @param longest the number of its steps that do, or -1 if not even its start does */
+/** Why a legacy trace of async code does not match. @param longest the number of matching steps, or -1 if even the initial state differs */
 export function visibleDifference(trace: Trace, longest: number): Difference {
   const step = trace.steps[longest];
   return step === undefined
@@ -86,7 +88,7 @@ export function visibleDifference(trace: Trace, longest: number): Difference {
 }
 
 /**
- * The runs of the model that have the states and steps of a trace: one, or several that look the same; or why there is none.
+ * The executions that have the states and steps of a trace, or the reason why there is none. There are several only if they look the same.
  * @param ignored the slots that are not compared
  */
 export function runsOfTrace(
@@ -217,7 +219,7 @@ function withoutWords(transition: Transition): Transition {
   return rest;
 }
 
-/** The part of a trace besides its steps that must be as the model gives it. */
+/** The part of a trace, besides its steps, that must match the model. */
 const verdictOf = ({ property, processes, abstract, rises }: Trace): Json =>
   jsonOf({ property: { kind: property.kind, shows: property.shows }, processes, abstract, rises });
 

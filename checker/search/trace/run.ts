@@ -1,3 +1,5 @@
+/** Executions of a model in the reference semantics, and how to find one that follows a list of transitions. Traces are built from them. */
+
 import type { ProcessTrace } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
@@ -20,7 +22,7 @@ export interface Run {
 export interface DeadEnd {
   /** The number of the step, from 1. */
   readonly number: number;
-  /** The runs that end with the expected transition, but in a successor that does not fit. */
+  /** The executions that end with the expected transition, but in an unexpected state. */
   readonly choices: readonly Run[];
   /** If there are no such runs: why the transition is not possible. */
   readonly obstacle: string;
@@ -83,9 +85,9 @@ interface Extension {
 }
 
 /**
- * The runs that take the given transitions within the bounds. There are several only if their last states look the same in a trace, as
- * Records of two classes with one name do.
- * @param fits whether the last step of a run, whose index is given, is the expected one. It must not keep the run
+ * Finds the executions that take these transitions within the bounds. There are several only if their last states look the same in a trace,
+ * as Records of two classes with one name do.
+ * @param fits whether the execution's last step, at `index`, is the expected one. It must not retain the execution, which is mutated
  */
 export function follow(
   configuration: Configuration,
@@ -122,7 +124,7 @@ export function follow(
   return runs;
 }
 
-/** Applies extensions, of which those of one run are adjacent. The last of these takes over the run, and the others copy it. */
+/** Applies extensions, which are grouped by execution. The last of a group mutates the execution, and the others copy it. */
 const extended = (all: readonly Extension[]): readonly GrowingRun[] =>
   all.map(({ run, step }, at) => {
     const own = all[at + 1]?.run === run ? { ...run, steps: [...run.steps] } : run;
@@ -153,7 +155,7 @@ const boundAfter = (configuration: Configuration, { run, step: { target } }: Ext
 
 /**
  * Why a transition cannot be taken at the end of a run: a bound, or the transitions that are possible instead.
- * @param cut an extension by the transition, if there is one that exceeds a bound
+ * @param pruned an extension by the transition, if there is one that exceeds a bound
  */
 function obstacleTo(
   configuration: Configuration,

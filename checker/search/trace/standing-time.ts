@@ -5,8 +5,8 @@ import type { ModelState, TransitionSystem } from '../semantics/transition-syste
 import { type Run, statesOf } from './run.ts';
 
 /**
- * Why no time passes in the cycle of an infinite run, although timers are running: in a synchronous network a tick waits for all messages, and
- * these processes send new ones without end. Empty if this is not so.
+ * Explains a liveness counterexample in whose cycle no time passes although timers are running: in a synchronous network a tick waits for
+ * all messages, and the processes keep sending new ones. Returns an empty string for other executions.
  * @param loop the number of steps before the cycle
  */
 export function standingTime(configuration: Configuration, run: Run, loop: number): string {

@@ -4,7 +4,7 @@ import { exceededBound, transitionSystemOf } from '../semantics/configured-syste
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 
-/** All states of a model within its bounds, by number in the order of a breadth-first search. */
+/** The complete state graph of a small model, for drawing with Graphviz. States within the bounds are numbered in breadth-first order. */
 export interface StateGraph {
   readonly states: readonly StateForm[];
   /** The number of initial states, which come first. */

@@ -1,13 +1,15 @@
+/** Reorders the independent steps of a counterexample so that it is easier to read. */
+
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { TraceStep } from './trace.ts';
 
-/** With more beginnings than this, the steps keep their order. */
+/** If the optimisation needs more prefixes than this, the steps keep their order. */
 const MOST_BEGINNINGS = 20_000;
 
 /** Longer traces keep their order, because the time to reorder them grows faster than their length. */
 const MAX_STEPS = 256;
 
-/** Some steps of a segment that can come first, in their best order. */
+/** A set of steps that can start a segment, in their best order. */
 interface Beginning {
   /** The number of steps of each process. */
   readonly taken: readonly number[];
@@ -20,9 +22,9 @@ interface Beginning {
 /**
  * The most readable order of the steps of a trace: messages wait for as few steps as possible, and consecutive steps are of the same
  * process if possible. Steps of one process keep their order, and a message is sent before it is received. Steps of all processes, such
- * as ticks, stay in their place; so does the last step, which decides the property.
+ * as ticks, keep their position; so does the last step, which decides the property.
  *
- * @param kept the number of leading steps that stay in their places
+ * @param fixedSteps the number of leading steps that keep their positions
  * @returns the indices of the steps, in their new order
  */
 export function readableOrder(steps: readonly TraceStep[], kept = 0): readonly number[] {
@@ -59,7 +61,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
     const sent = steps.filter(({ sentAt }) => sentAt === at + 1).length;
     return position * ((steps[at]!.sentAt === undefined ? 0 : 1) - sent);
   };
-  /** A beginning with one more step, of each process that can take one. */
+  /** Extends a prefix by the next step of each process that can take one. */
   const longer = ({ taken, last, order, cost }: Beginning): readonly Beginning[] =>
     chains.flatMap((chain, process) => {
       const at = chain[taken[process]!];
@@ -80,7 +82,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
   return all.reduce((least, one) => (one.cost < least.cost ? one : least)).order;
 }
 
-/** The cheapest of all beginnings with the same steps and the same last process. */
+/** Keeps the cheapest of all prefixes with the same steps and the same last process. */
 function cheapestOfEach(all: readonly Beginning[]): readonly Beginning[] {
   const cheapest = new Map<string, Beginning>();
   for (const one of all) {

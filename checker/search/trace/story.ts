@@ -1,3 +1,7 @@
+/**
+ * Prepares the steps of a trace for display, with each step's lane, changes and messages. The text report and all diagrams share this form.
+ */
+
 import { List } from 'immutable';
 import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
@@ -15,17 +19,17 @@ import { overruledText } from './wording.ts';
 
 /** One step of a trace, prepared for display. */
 export interface Scene {
-  /** From 1. */
+  /** The number of the step, from 1. */
   readonly number: number;
-  /** In a plain system without the member that the lane names. */
+  /** In a state-machine model, this omits the member that the lane already names. */
   readonly transition: Transition;
-  /** The process that the transition happens to, or the member of a plain system that acts; undefined if it happens to the whole. */
+  /** The affected process, or the acting member of a state-machine model; undefined if the transition affects the whole system. */
   readonly lane: string | undefined;
   /** Whether the process of the transition was Byzantine before. */
   readonly isByzantine: boolean;
   /** The changes of local states, or of the fields of a plain system, one line each. */
   readonly changes: readonly string[];
-  /** Where a member of a plain system acts: the changes of shared fields. */
+  /** The changes that a member of a state-machine model makes to shared fields. */
   readonly shared: readonly string[];
   /** As in `TraceStep`. */
   readonly reads: string | undefined;
@@ -33,7 +37,7 @@ export interface Scene {
   readonly noted: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
   readonly isIdle: boolean;
-  /** The decisions in which the variant differs from the model, with both answers. */
+  /** The rules for which the variant differs from the original model, with both results. */
   readonly overruled: readonly string[];
   /** The messages that the step sent or duplicated. */
   readonly sends: readonly Journey[];
@@ -45,8 +49,8 @@ export interface Scene {
 
 /** One step of the abstract system, prepared for display. */
 export interface AbstractScene {
-  /** 'astray': the mapped state changes as no action of the abstract system allows. */
-  readonly kind: 'stutters' | 'acts' | 'astray';
+  /** 'unmatched' means that no action of the abstract system allows the change of the mapped state. */
+  readonly kind: 'stutters' | 'acts' | 'unmatched';
   readonly title: string;
   readonly changes: readonly string[];
 }
@@ -111,13 +115,13 @@ export function storyOf(trace: Trace): readonly Scene[] {
   return scenes.map((scene) => ({ ...scene, isIdle: idle.has(scene.number) }));
 }
 
-/** An action of a process with what it chose in its name: `add b`. */
+/** Appends the choice of a process's action to its name: `add b`. */
 const withChoice = ({ transition, choice }: TraceStep): Transition =>
   transition.kind === 'act' && choice !== undefined
     ? { ...transition, action: `${transition.action} ${formatForm(choice)}` }
     : transition;
 
-/** What a step chose, unless its name says it. */
+/** Describes the choice of a step, unless its name already includes it. */
 const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
   transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatForm(choice)}`];
 
@@ -145,7 +149,7 @@ export const isIgnored = ({ transition, changes, noted, overruled, sends }: Scen
   transition.kind === 'deliver' &&
   [changes, noted, overruled, sends].every(({ length }) => length === 0);
 
-/** The kinds of messages that a step sends and none of which arrives: `ack → coordinator: still in flight`. */
+/** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
 export function neverArriving({ sends }: Scene): readonly string[] {
   const kinds = new Set(sends.map(({ message }) => message.kind));
   return [...kinds].flatMap((kind) => {
@@ -174,7 +178,7 @@ function abstractScenes({ abstract, steps }: Trace): readonly (AbstractScene | u
     const { transition } = step;
     return {
       ...(transition === undefined
-        ? { kind: 'astray', title: 'no action allows this' }
+        ? { kind: 'unmatched', title: 'no action allows this' }
         : { kind: 'acts', title: briefDescriptionOf(transition) }),
       changes: Object.entries(step.changed).flatMap(([slot, after]) =>
         differences(before[slot] ?? null, after, slot),

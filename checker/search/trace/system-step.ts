@@ -15,7 +15,10 @@ interface SystemStep {
   readonly shared: readonly string[];
 }
 
-/** Who takes a step of a plain system, and what it changes: its own part of the state, those of other members with their names, and shared fields. */
+/**
+ * Prepares a step of a state-machine model for display: the member that takes it, and its changes to the member's own state, to the state
+ * of other members, and to shared fields.
+ */
 export function systemStep(
   { transition, changed, rewritten = [] }: TraceStep,
   before: StateForm,
@@ -41,7 +44,7 @@ export function systemStep(
   };
 }
 
-/** A transition without its member, if the lane says all of it. */
+/** A transition without its member, if the lane already names the member in full. */
 function withoutMember(transition: Transition, lane: string): Transition {
   if (transition.kind !== 'action') return transition;
   const { member, choice = member, ...rest } = transition;

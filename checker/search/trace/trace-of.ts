@@ -1,3 +1,8 @@
+/**
+ * Builds the trace that users see from the path that an engine found. Replaying the path with the reference semantics confirms it, and
+ * recovers the messages and changes of each step.
+ */
+
 import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
 import type { Envelope, Subject } from '../../language/model/subject.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
@@ -36,13 +41,13 @@ export interface Finding {
   readonly stack?: Trace['property']['stack'];
   /** Whether the path decides nothing, because a bound prunes its next step. */
   readonly isPruned?: true;
-  /** Of a liveness property: as in `Trace`. */
+  /** For a liveness property, these are as in `Trace`. */
   readonly loop?: number | undefined;
   readonly rises?: Trace['rises'] | undefined;
   readonly fairness?: readonly string[] | undefined;
 }
 
-/** Stands in for the property in a trace that decides none, such as one that the explorer has saved. */
+/** The placeholder for a trace that is about no property, such as one that the explorer saved. */
 export const NO_PROPERTY: Finding = { name: '', kind: 'invariant', reason: '' };
 
 /**
@@ -59,8 +64,8 @@ export function traceOf(configuration: Configuration, path: Path, finding: Findi
 }
 
 /**
- * A run with its steps in another order, the last one still last.
- * @returns undefined if the model does not come to the same state before the last step
+ * Replays an execution with its steps in another order, in which the last step is still last.
+ * @returns undefined if the model does not reach the same state before the last step
  */
 function inOrder(
   configuration: Configuration,
@@ -75,7 +80,7 @@ function inOrder(
   return 'obstacle' in runs ? undefined : runs[0];
 }
 
-/** The runs without steps from the initial states of some paths. All initial states are compared once, since there may be many. */
+/** The empty executions that start in the initial states of some paths. There may be many initial states, so each is compared only once. */
 export function startsOfPaths(
   configuration: Configuration,
   paths: readonly Path[],
@@ -87,8 +92,8 @@ export function startsOfPaths(
 }
 
 /**
- * Replays a path with the plain semantics. Returns one run, or several whose traces are equal.
- * @param possible runs without steps, among them those from the initial state of the path
+ * Replays a path with the reference semantics. Returns one execution, or several whose traces are equal.
+ * @param possible empty executions, including those that start in the initial state of the path
  * @throws ModelError with the step that the model cannot take
  */
 export function runsOf(
@@ -227,7 +232,7 @@ export function traceStep(run: Run, index: number, refinement: Refinement | unde
   };
 }
 
-/** As `rewritten` in `TraceStep`. An action that returns the whole state with one change does not say that it writes the rest. */
+/** Computes `rewritten` of `TraceStep`. An action that returns the whole state with one change is not considered to write the rest. */
 function writtenAgain(written: object, before: StateForm): readonly string[] {
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {

@@ -1,3 +1,5 @@
+/** The trace format: the JSON in which counterexamples and witnesses are saved, and from which reports and diagrams are drawn. */
+
 import type { SourceLocation, StackFrame } from '../../language/findings/source-location.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
@@ -20,31 +22,31 @@ export interface Lost extends Sent {
 }
 
 /**
- * A decision in which a variant differs from the model: a rule, such as `mayBeCounted(1, 3)`, with its answer and the answer of the
- * variant. In a crash: a field that should have survived, with its value before and after.
+ * A point at which a variant differs from the original model: a call of a rule, such as `mayBeCounted(1, 3)`, with the original result in
+ * `answer`. For a crash, it is a field that should have survived, with its values before and after.
  */
 export interface OverruledForm {
   readonly rule: string;
   readonly answer: Json;
-  /** The answer of the variant. */
+  /** The variant's result. */
   readonly instead: Json;
 }
 
 /** One step of a trace. */
 export interface TraceStep {
   readonly transition: Transition;
-  /** What the model says that it chose, if several steps were possible. Only for the reader: the changes identify the step. */
+  /** The model's label for the alternative that it chose. It is for display only, since the changes identify the step. */
   readonly choice?: Json;
   /** The slots that changed, with their new values; without `network`, which follows from the messages. */
   readonly changed: StateForm;
   /** The slots that had changed before it, in steps that the trace leaves out, with their values then. */
   readonly meanwhile?: StateForm;
-  /** The numbers, words and ids of a plain system that the action writes once more, such as a counter in a lost update. */
+  /** The scalar fields of a state-machine model that the action overwrites with the same value, such as a counter in a lost update. */
   readonly rewritten?: readonly string[];
   /** The field of a plain system that the action reads without changing it, if it says so: the fake that async code queries. */
   readonly reads?: string;
   readonly sent: readonly Sent[];
-  /** Of a step that takes a message from the network: the number of the step that sent it; 0 if none did. */
+  /** If the step takes a message from the network, the number of the step that sent it; 0 if it was in flight initially. */
   readonly sentAt?: number;
   /** The messages that a crash or restart takes from the network, since their connections end. */
   readonly lost?: readonly Lost[];
@@ -76,7 +78,7 @@ export interface Trace {
   readonly module?: string;
   readonly variant: string | null;
   readonly parameters: ParameterValues;
-  /** The spec's own values of the parameters that the variant changes, if there are any. (In `OverruledForm` the same word stands for the new value.) */
+  /** The spec's original values of the parameters that the variant changes, if any. (In `OverruledForm`, `instead` is the new value.) */
   readonly instead?: ParameterValues;
   /** The source comments of the rules that the variant overrules: `mayBeCounted(entry, own): Only entries of …`. */
   readonly rules?: readonly string[];
@@ -95,32 +97,29 @@ export interface Trace {
   };
   /** Set if the time ran out before the trace was built from the model. Its steps then lack their messages; see `outlineOf`. */
   readonly outline?: true;
-  /** Of a property about the calls of a shared object: the calls. */
+  /** The calls, if the property is about the calls of a shared object. */
   readonly calls?: CallsForm;
   /** The processes, in the order in which they are drawn; empty for a plain system. */
   readonly processes: readonly string[];
   readonly initial: StateForm;
   /** If there are several initial states: the slots in which they differ. */
   readonly starts?: readonly string[];
-  /** Of a refinement: the name of the abstract system, and its initial state. */
+  /** For a refinement, the name of the abstract system and its initial state. */
   readonly abstract?: { readonly system: string; readonly initial: StateForm };
-  /** Of async code that is re-executed: the moves that repeat this execution, such as `ann` and `bob:crash`. */
+  /** For re-executed async code, the scheduling choices that repeat this execution, such as `ann` and `bob:crash`. */
   readonly schedule?: readonly string[];
-  /** Is present if there are real servers: the columns that identify the rows of each table, such as `db.accounts`. */
+  /** With real servers, the columns that identify the rows of each table, such as `db.accounts`. */
   readonly primaryKeys?: Readonly<Record<string, readonly string[]>>;
   /** The tables and keys whose changes are shown even for folded steps. */
   readonly focus?: readonly string[];
   readonly steps: readonly TraceStep[];
   /** Present if its spec has a storyboard, and empty if the trace is short. */
   readonly frames?: readonly Frame[];
-  /**
-   * Of an infinite run: the number of steps before its cycle, which has all other steps. If there are no others, the run stops there for
-   * ever.
-   */
+  /** For an infinite execution, the number of steps before its cycle. If no steps follow, the execution stays in its last state forever. */
   readonly loop?: number;
-  /** Of an infinite run: the families whose rising numbers are all higher after each cycle, and by how much. */
+  /** For an infinite execution, the families whose rising numbers are all higher after each cycle, and by how much. */
   readonly rises?: Readonly<Record<string, number>>;
-  /** Of an infinite run: why it is fair, by the transitions that happen again and again. Empty if no assumption requires a transition. */
+  /** For an infinite execution, the repeated transitions that make it fair. Empty if no assumption requires a transition. */
   readonly fairness?: readonly string[];
 }
 

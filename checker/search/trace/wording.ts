@@ -1,3 +1,5 @@
+/** The phrases about a trace that the text report and the diagrams share: its length, its cycle, its fairness and its messages. */
+
 import { differences } from '../../language/values/differences.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
@@ -9,7 +11,7 @@ import type { OverruledForm, Trace, TraceStep } from './trace.ts';
 /** A reason without the chart that may follow it after an empty line. */
 export const inShort = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
 
-/** The words of the reason: they may name processes, fields and values. */
+/** The tokens of a trace's reason, which may name processes, fields and values. */
 export const wordsOfReason = ({ property }: Trace): ReadonlySet<string> =>
   new Set(inShort(property.reason).split(/[^\w-]+/));
 
@@ -59,7 +61,10 @@ export function fairnessText(trace: Trace): string | undefined {
 export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly string[] =>
   transition.kind === 'crash' ? [] : overruled.map(({ rule }) => rule.replace(/\(.*/s, ''));
 
-/** Both answers to a decision: `mayCommit returns true instead of false`, or what a crash took: `votedFor server-1 is lost, but should be durable`. */
+/**
+ * Describes how a variant differs: `mayCommit returns true instead of false`, or for a crash `votedFor server-1 is lost, but should be
+ * durable`.
+ */
 export function overruledText(
   { rule, answer, instead: replacement }: OverruledForm,
   { kind }: Pick<Transition, 'kind'>,
