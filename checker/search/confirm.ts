@@ -16,11 +16,11 @@ import {
   witnessingProcesses,
 } from './semantics/evaluate-predicate.ts';
 import { exceptionAt, NO_EXCEPTION } from './trace/failure.ts';
-import { examineLasso } from './trace/lasso.ts';
-import { lastMoment } from './trace/replay.ts';
-import { type Run, statesOf } from './trace/run.ts';
-import type { Path } from './trace/trace.ts';
-import { runsOf } from './trace/trace-of.ts';
+import { confirmLasso } from './trace/lasso.ts';
+import { finalInput } from './trace/replay.ts';
+import { type ModelExecution, statesOf } from './trace/run.ts';
+import type { SearchPath } from './trace/trace.ts';
+import { replayPath } from './trace/trace-of.ts';
 
 /**
  * The result of each declared property, followed by the exception that ended the search, if there was one. A path that the deadline leaves no
@@ -73,7 +73,7 @@ function withoutPath(
 
 const unconfirmed = (
   { name, kind }: Pick<PropertyResult, 'name' | 'kind'>,
-  path: Path,
+  path: SearchPath,
 ): PropertyResult => ({
   name,
   kind,
@@ -90,15 +90,15 @@ const unconfirmed = (
 function confirmed(
   configuration: Configuration,
   property: Property<Subject>,
-  path: Path,
+  path: SearchPath,
 ): PropertyResult {
   const { name, kind } = property;
   const witness = isWitness(kind);
-  const runs = runsOf(configuration, path);
+  const runs = replayPath(configuration, path);
   const all = runs.map((run) =>
     isLiveness(kind)
-      ? examineLasso(configuration, property, run, path.loop ?? path.steps.length)
-      : violationAt(property, lastMoment(run)),
+      ? confirmLasso(configuration, property, run, path.loop ?? path.steps.length)
+      : violationAt(property, finalInput(run)),
   );
   const shown = all.find((one) => typeof one !== 'string' && one.reason !== undefined) ?? all[0]!;
   if (typeof shown === 'string' || shown.reason === undefined) {
@@ -119,7 +119,10 @@ function confirmed(
 }
 
 /** @throws ModelError naming a function that is impure in a state of some runs */
-export function refuseImpurityIn(configuration: Configuration, runs: readonly Run[]): void {
+export function refuseImpurityIn(
+  configuration: Configuration,
+  runs: readonly ModelExecution[],
+): void {
   for (const run of runs)
     for (const state of statesOf(run))
       refuseImpurity(configuration, run.system, state, 0, new CloneCache());
@@ -140,7 +143,7 @@ function confirmedException(
   configuration: Configuration,
   { path, error }: NonNullable<Exploration['failure']>,
 ): PropertyResult {
-  const exception = runsOf(configuration, path)
+  const exception = replayPath(configuration, path)
     .map((run) => exceptionAt(configuration, run))
     .find((one) => one !== undefined);
   if (exception === undefined) throw error;

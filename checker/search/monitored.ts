@@ -9,8 +9,8 @@ import { betweenEvents } from './engine/limits/between-events.ts';
 import { secondsFromNow } from './engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
-import { endOf } from './trace/run.ts';
-import { runsOf } from './trace/trace-of.ts';
+import { lastStateOf } from './trace/run.ts';
+import { replayPath } from './trace/trace-of.ts';
 
 /** What the monitor of a model adds to the result of a search. */
 export interface Monitored {
@@ -98,7 +98,7 @@ async function exploreOnce(
   const monitored = await betweenEvents((): Monitored => {
     const violations = (isViolated && !complete ? [] : paths).flatMap((path): PropertyResult[] => {
       // The state is one of the monitor's own model.
-      const reason = monitor.violationIn(endOf(runsOf(configuration, path)[0]!) as never);
+      const reason = monitor.violationIn(lastStateOf(replayPath(configuration, path)[0]!) as never);
       if (reason === undefined) return [];
       return [{ name: NO_TASK_FAILURE, kind: 'invariant', status: 'violated', path, reason }];
     });

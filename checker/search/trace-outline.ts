@@ -1,13 +1,17 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import { changedSlots } from './semantics/abstract-step.ts';
-import type { Path, Trace } from './trace/trace.ts';
-import { type Finding, headingOf } from './trace/trace-of.ts';
+import type { SearchPath, Trace } from './trace/trace.ts';
+import { headingOf, type TraceConclusion } from './trace/trace-of.ts';
 
 /**
  * The trace of a path for which there is no time to run the model. It has the transitions and the changes of state, but not the messages that
  * each step sends. `replayTrace` completes it.
  */
-export function outlineOf(configuration: Configuration, path: Path, finding: Finding): Trace {
+export function outlineOf(
+  configuration: Configuration,
+  path: SearchPath,
+  finding: TraceConclusion,
+): Trace {
   const { initial, steps, loop } = path;
   return {
     ...headingOf(configuration, finding),

@@ -12,11 +12,11 @@ import type {
   ModelState,
   TransitionSystem,
 } from '../../checker/search/semantics/transition-system.ts';
-import { examineLasso } from '../../checker/search/trace/lasso.ts';
-import { lastMoment } from '../../checker/search/trace/replay.ts';
-import { endOf, type Run } from '../../checker/search/trace/run.ts';
-import type { Path } from '../../checker/search/trace/trace.ts';
-import { runsOf } from '../../checker/search/trace/trace-of.ts';
+import { confirmLasso } from '../../checker/search/trace/lasso.ts';
+import { finalInput } from '../../checker/search/trace/replay.ts';
+import { lastStateOf, type ModelExecution } from '../../checker/search/trace/run.ts';
+import type { SearchPath } from '../../checker/search/trace/trace.ts';
+import { replayPath } from '../../checker/search/trace/trace-of.ts';
 import { lowered } from '../reference/explorer.ts';
 import { expectedOf } from '../reference/liveness.ts';
 import { orbitsOf } from '../reference/orbits.ts';
@@ -100,24 +100,24 @@ export class Oracle {
   }
 
   /** @throws ModelError if the path is not an execution of the model */
-  replay(path: Path): readonly Run[] {
+  replay(path: SearchPath): readonly ModelExecution[] {
     const system = this.#system;
-    const starts = system.initial.map((start): Run => ({ system, start, steps: [] }));
-    return runsOf(this.#configuration, path, starts);
+    const starts = system.initial.map((start): ModelExecution => ({ system, start, steps: [] }));
+    return replayPath(this.#configuration, path, starts);
   }
 
   /** Whether a path violates or witnesses a property. */
-  confirms(property: Property<Subject>, path: Path): boolean {
+  confirms(property: Property<Subject>, path: SearchPath): boolean {
     const [configuration, system] = [this.#configuration, this.#system];
     return this.replay(path).some((run) => {
       if (isLiveness(property.kind))
         return (
-          typeof examineLasso(configuration, property, run, path.loop ?? path.steps.length) !==
+          typeof confirmLasso(configuration, property, run, path.loop ?? path.steps.length) !==
           'string'
         );
-      if (property.kind === 'deadlock-free' && !isDeadlock(system.successors(endOf(run))))
+      if (property.kind === 'deadlock-free' && !isDeadlock(system.successors(lastStateOf(run))))
         return false;
-      return reasonOf(property, lastMoment(run)) !== undefined;
+      return reasonOf(property, finalInput(run)) !== undefined;
     });
   }
 }

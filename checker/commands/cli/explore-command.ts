@@ -13,7 +13,7 @@ import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
-import { isEarlierAsyncTrace } from '../../search/trace/earlier-async-trace.ts';
+import { isLegacyAsyncTrace } from '../../search/trace/earlier-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../outside/io.ts';
 import { type ExitCode, faultOf } from './exit-code.ts';
@@ -89,7 +89,7 @@ function traceStart({ spec: file, restarted }: ExploreRequest, { specs }: Loaded
   );
   const configuration = configure(spec, { variant, set });
   // A replay migrates a trace of an earlier format.
-  const replayed = isEarlierAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
+  const replayed = isLegacyAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
   const walk = walkOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
   if (walk !== undefined) return walk;
   // The open page replays what is left of the trace.

@@ -14,7 +14,7 @@ import { dotToSvg } from '../../output/render/svg.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { stateGraphOf } from '../../search/trace/state-graph.ts';
+import { buildStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 import type { Io } from '../outside/io.ts';
@@ -44,7 +44,7 @@ const TEXTS: Readonly<
   itf: ({ traces }) => traceToItf(only(traces)),
   mermaid: ({ traces }) => traceToMermaid(only(traces)),
   shiviz: ({ traces }) => traceToShiViz(only(traces)),
-  graph: ({ configurations }) => stateGraphToDot(stateGraphOf(single(configurations))),
+  graph: ({ configurations }) => stateGraphToDot(buildStateGraph(single(configurations))),
   junit: ({ suites }) => toJUnit(suites()),
   sarif: ({ suites }) => toSarif(suites()),
   github: ({ suites }) => toAnnotations(suites()),

@@ -17,7 +17,7 @@ import { executorOf } from '../../search/executor.ts';
 import { searchInRounds } from '../../search/guided/rounds.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
-import type { Path, Trace } from '../../search/trace/trace.ts';
+import type { SearchPath, Trace } from '../../search/trace/trace.ts';
 import type { Lanes } from '../../search/widening/schedule.ts';
 import type { Io } from '../outside/io.ts';
 import { MEMORY_SHARE } from './options.ts';
@@ -61,7 +61,7 @@ export async function stoppable<Result>(
  */
 export async function searchScopes(
   configurations: readonly Configuration[],
-  request: SearchFlags & { readonly prefix?: Path | undefined } & Pick<SearchOptions, 'show'>,
+  request: SearchFlags & { readonly prefix?: SearchPath | undefined } & Pick<SearchOptions, 'show'>,
   { io, runSearch: check, lanes }: Tools,
   signal: AbortSignal,
   prefix = '',
@@ -144,7 +144,7 @@ function rejectOptions(
     disk,
     limits,
     prefix,
-  }: SearchFlags & { readonly prefix?: Path | undefined },
+  }: SearchFlags & { readonly prefix?: SearchPath | undefined },
 ): void {
   if (queue !== undefined && configurations.some((one) => executorOf(one) !== undefined))
     throw needsStates(configurations[0]!.spec, '--queue');

@@ -9,10 +9,10 @@ import type { StateForm } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf, formatMessage } from '../../search/semantics/transition-text.ts';
 import { NO_EXCEPTION, taskFailureAt } from '../../search/trace/failure.ts';
-import { lastMoment } from '../../search/trace/replay.ts';
-import { after, endOf, type Run } from '../../search/trace/run.ts';
-import { storyOf } from '../../search/trace/story.ts';
-import { traceOfRun } from '../../search/trace/trace-of.ts';
+import { finalInput } from '../../search/trace/replay.ts';
+import { lastStateOf, type ModelExecution, withStep } from '../../search/trace/run.ts';
+import { displayStepsOf } from '../../search/trace/story.ts';
+import { traceOfExecution } from '../../search/trace/trace-of.ts';
 import { gathered } from './sending.ts';
 
 /** A transition that is possible in a state. */
@@ -38,7 +38,7 @@ export interface Judgement {
 /** A state with the run to it. Its successors are computed on first use. */
 export class Position {
   readonly configuration: Configuration;
-  readonly run: Run;
+  readonly run: ModelExecution;
   /** The position one step before; undefined at the start. */
   readonly previous: Position | undefined;
   readonly #next = new Map<number, Position>();
@@ -46,14 +46,14 @@ export class Position {
   #choices: readonly Choice[] | string | undefined;
   #judgements: readonly Judgement[] | undefined;
 
-  constructor(configuration: Configuration, run: Run, previous?: Position) {
+  constructor(configuration: Configuration, run: ModelExecution, previous?: Position) {
     this.configuration = configuration;
     this.run = run;
     this.previous = previous;
   }
 
   get form(): StateForm {
-    this.#form ??= this.run.system.form(endOf(this.run));
+    this.#form ??= this.run.system.form(lastStateOf(this.run));
     return this.#form;
   }
 
@@ -77,7 +77,7 @@ export class Position {
     if (known !== undefined || typeof this.choices === 'string') return known;
     const chosen = this.choices[choice];
     if (chosen === undefined || chosen.cut !== undefined) return undefined;
-    const next = new Position(this.configuration, after(this.run, chosen.successor), this);
+    const next = new Position(this.configuration, withStep(this.run, chosen.successor), this);
     this.#next.set(choice, next);
     return next;
   }
@@ -105,7 +105,7 @@ export class Position {
     const { name, kind, predicate } = property;
     const reason = unlessThrown(() => {
       if (kind === 'deadlock-free' && !this.#isDeadlock) return undefined;
-      const moment = lastMoment(this.run);
+      const moment = finalInput(this.run);
       return isLiveness(kind) ? findViolation(predicate, moment) : reasonOf(property, moment);
     });
     const isFound = reason !== undefined;
@@ -120,8 +120,8 @@ export class Position {
   }
 }
 
-function choicesAfter(configuration: Configuration, run: Run): readonly Choice[] {
-  const successors = run.system.successors(endOf(run));
+function choicesAfter(configuration: Configuration, run: ModelExecution): readonly Choice[] {
+  const successors = run.system.successors(lastStateOf(run));
   const names = successors.map(({ transition }) => descriptionOf(transition));
   return successors.map((successor, number) => {
     const { target } = successor;
@@ -139,12 +139,12 @@ function choicesAfter(configuration: Configuration, run: Run): readonly Choice[]
 /** What a step changes, and the messages that it sends. */
 function effectsOf(
   configuration: Configuration,
-  run: Run,
+  run: ModelExecution,
   successor: Successor,
 ): readonly string[] {
-  const step: Run = { ...run, start: endOf(run), steps: [successor] };
-  const [scene] = storyOf(
-    traceOfRun(configuration, step, { name: '', kind: 'invariant', reason: '' }),
+  const step: ModelExecution = { ...run, start: lastStateOf(run), steps: [successor] };
+  const [scene] = displayStepsOf(
+    traceOfExecution(configuration, step, { name: '', kind: 'invariant', reason: '' }),
   );
   const sent = gathered(scene?.sends ?? []);
   return [

@@ -3,7 +3,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
-import { startsOf } from '../../search/trace/run.ts';
+import { initialExecutions } from '../../search/trace/run.ts';
 import { Position } from './position.ts';
 import type { Walk } from './walk.ts';
 
@@ -49,7 +49,7 @@ export class WalkReplayer {
     const known = this.#starts.get(key);
     if (known !== undefined) return known;
     const configuration = configure(spec, walk);
-    const starts = startsOf(configuration).map((run) => new Position(configuration, run));
+    const starts = initialExecutions(configuration).map((run) => new Position(configuration, run));
     this.#starts.set(key, starts);
     return starts;
   }

@@ -1,6 +1,6 @@
 import { stringifyForm } from '../../language/values/canonical.ts';
 import type { MessageForm } from '../../search/semantics/transition.ts';
-import type { Journey } from '../../search/trace/journeys.ts';
+import type { MessageLifetime } from '../../search/trace/journeys.ts';
 
 /** A message with all processes to which one step sends it. */
 export interface Sending {
@@ -9,7 +9,9 @@ export interface Sending {
 }
 
 /** Groups equal messages of one step. */
-export function gathered(sends: readonly Pick<Journey, 'message' | 'to'>[]): readonly Sending[] {
+export function gathered(
+  sends: readonly Pick<MessageLifetime, 'message' | 'to'>[],
+): readonly Sending[] {
   const byText = new Map<string, { readonly message: MessageForm; readonly to: string[] }>();
   for (const { message, to } of sends) {
     const text = stringifyForm(message);

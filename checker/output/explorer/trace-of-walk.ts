@@ -1,6 +1,10 @@
-import { examineLasso } from '../../search/trace/lasso.ts';
+import { confirmLasso } from '../../search/trace/lasso.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { type Finding, NO_PROPERTY, traceOfRun } from '../../search/trace/trace-of.ts';
+import {
+  NO_PROPERTY,
+  type TraceConclusion,
+  traceOfExecution,
+} from '../../search/trace/trace-of.ts';
 import type { Position } from './position.ts';
 import type { ReplayedWalk } from './replayed-walk.ts';
 import type { Walk } from './walk.ts';
@@ -8,7 +12,7 @@ import type { Walk } from './walk.ts';
 /** The trace of the run to a position. If the run decides a property, the trace shows it. */
 export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' | 'loop'>): Trace {
   const { configuration, run } = end;
-  return traceOfRun(configuration, run, cycleOf(end, shows, loop) ?? findingAt(end, shows));
+  return traceOfExecution(configuration, run, cycleOf(end, shows, loop) ?? findingAt(end, shows));
 }
 
 /** The trace of the steps that a walk has taken, for a file. It names a property only if it decides one. */
@@ -17,7 +21,7 @@ export function traceToSave({ spec: { file }, way }: ReplayedWalk, walk: Walk): 
   const shown = traceOfWalk(position, position === way.at(-1) ? walk : {});
   const { configuration, run } = position;
   return {
-    ...(shown.property.reason === '' ? traceOfRun(configuration, run, NO_PROPERTY) : shown),
+    ...(shown.property.reason === '' ? traceOfExecution(configuration, run, NO_PROPERTY) : shown),
     ...(file !== undefined && !file.startsWith('specs/') && { module: file }),
   };
 }
@@ -27,16 +31,19 @@ function cycleOf(
   { configuration, run }: Position,
   shows: string | undefined,
   loop: number | undefined,
-): Finding | undefined {
+): TraceConclusion | undefined {
   const property = configuration.properties.find(({ name }) => name === shows);
   if (property === undefined || loop === undefined) return undefined;
-  const examined = examineLasso(configuration, property, run, loop);
+  const examined = confirmLasso(configuration, property, run, loop);
   if (typeof examined === 'string') return undefined;
   return { name: property.name, kind: property.kind, loop, ...examined };
 }
 
 /** The property for the trace. If none is decided, one about a refinement or the calls of a shared object, which the chart then shows. */
-function findingAt({ configuration, judgements }: Position, shows: string | undefined): Finding {
+function findingAt(
+  { configuration, judgements }: Position,
+  shows: string | undefined,
+): TraceConclusion {
   const decided =
     judgements.find(
       ({ answer, name }) => name === shows && (answer === 'violated' || answer === 'reached'),

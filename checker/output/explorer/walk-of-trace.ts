@@ -2,18 +2,23 @@ import stringify from 'json-stable-stringify';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import { transitionKey } from '../../search/semantics/transition-text.ts';
-import { follow, type Run, startsOf, statesOf } from '../../search/trace/run.ts';
+import {
+  followTransitions,
+  initialExecutions,
+  type ModelExecution,
+  statesOf,
+} from '../../search/trace/run.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import { traceStep } from '../../search/trace/trace-of.ts';
 import type { Walk } from './walk.ts';
 
 /** The walk that takes the steps of a trace; undefined if the model cannot take them. */
 export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | undefined {
-  const starts = startsOf(configuration);
+  const starts = initialExecutions(configuration);
   const start = starts.findIndex(({ system, start }) => isSame(system.form(start), trace.initial));
   if (starts[start] === undefined) return undefined;
   const effects = trace.steps.map(effectOf);
-  const runs = follow(
+  const runs = followTransitions(
     configuration,
     [starts[start]],
     trace.steps.map(({ transition }) => transition),
@@ -34,7 +39,7 @@ export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | 
 const effectOf = ({ changed, sent }: TraceStep) => ({ changed, sent });
 
 /** The number of each step's transition among the possible ones. */
-function choicesOf(run: Run): readonly number[] {
+function choicesOf(run: ModelExecution): readonly number[] {
   const { system, steps } = run;
   const states = statesOf(run);
   return steps.map(({ transition, target }, index) => {

@@ -2,12 +2,12 @@ import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
-import { beginningsOf } from '../../search/trace/beginning.ts';
+import { describeInitialState } from '../../search/trace/beginning.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
-import { processOf, timerTexts } from '../../search/trace/process-form.ts';
-import { lanesOf, type Scene } from '../../search/trace/story.ts';
+import { decodeProcess, describeTimers } from '../../search/trace/process-form.ts';
+import { type DisplayStep, lanesOf } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { wordsOfReason } from '../../search/trace/wording.ts';
+import { reasonTokens } from '../../search/trace/wording.ts';
 import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
 
@@ -23,7 +23,7 @@ function wholeOf(trace: Trace): string {
  */
 export function lanesToDraw(
   trace: Trace,
-  story: readonly Scene[],
+  story: readonly DisplayStep[],
   isLive: boolean,
 ): readonly string[] {
   const { starts = [] } = trace;
@@ -31,7 +31,7 @@ export function lanesToDraw(
   if (all.length === 0) return [whole];
   const drawn = story.filter(({ isIdle }) => !isIdle);
   const taking = new Set(drawn.flatMap(({ lane = whole, received }) => [lane, received?.from]));
-  const named = new Set([...starts, ...wordsOfReason(trace)]);
+  const named = new Set([...starts, ...reasonTokens(trace)]);
   const lanes = all.filter((name) => isLive || taking.has(name) || named.has(name));
   const hasWhole =
     taking.has(whole) ||
@@ -64,7 +64,7 @@ const nameText = (name: string): Paragraph => paragraph(name, LANE_NAME, Infinit
 function beginning(trace: Trace, lane: string, width: number, used: number): readonly Paragraph[] {
   const whole = wholeOf(trace);
   if (trace.processes.length > 0) {
-    const varied = beginningsOf(trace).filter(({ process = whole }) => process === lane);
+    const varied = describeInitialState(trace).filter(({ process = whole }) => process === lane);
     if (lane === whole)
       return varied.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
     return [
@@ -88,7 +88,7 @@ const SEVERAL = 'one of several initial states';
 
 /** The initial state of a process, with as many fields on a line as fit. */
 function initialTexts(form: Json | undefined, width: number): readonly Paragraph[] {
-  const { local, timers } = processOf(form);
+  const { local, timers } = decodeProcess(form);
   const shape = shapeOf(local);
   const parts =
     shape.is === 'record'
@@ -97,7 +97,7 @@ function initialTexts(form: Json | undefined, width: number): readonly Paragraph
         )
       : [formatAbbreviated(local, 90)];
   const lines: string[] = [];
-  for (const part of [...parts, ...timerTexts(timers)]) {
+  for (const part of [...parts, ...describeTimers(timers)]) {
     const isFitting = lines.length > 0 && widthOf(`${lines.at(-1)}, ${part}`, CHANGE) <= width;
     lines.push(isFitting ? `${lines.pop()}, ${part}` : part);
   }

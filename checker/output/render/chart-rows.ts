@@ -1,4 +1,4 @@
-import type { Scene } from '../../search/trace/story.ts';
+import type { DisplayStep } from '../../search/trace/story.ts';
 import { abstractLook, CHANGE, READ, SHARED, stepLook, TITLE } from './chart-style.ts';
 import { type Flight, type Side, sideIn, sideOut } from './flight.ts';
 import { type BoxLook, INSET, outerHeight } from './picture.ts';
@@ -7,7 +7,7 @@ import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 
 /** One step of a chart: its texts, its arrows and its height, before the layout gives it a position. */
 export interface Row {
-  readonly scene: Scene;
+  readonly scene: DisplayStep;
   readonly lane: number;
   /** None for a loss, a duplication or an idle step. */
   readonly cells: readonly Cell[];
@@ -57,7 +57,7 @@ interface Chart {
 }
 
 export function rowOf(
-  scene: Scene,
+  scene: DisplayStep,
   lane: number,
   { lanes, flights, widths, colourOf }: Chart,
 ): Row {
@@ -80,7 +80,7 @@ export function rowOf(
   return { scene, lane, cells, arrival, port, departures, height };
 }
 
-function cellsOf(scene: Scene, lane: number, last: number, width: number): readonly Cell[] {
+function cellsOf(scene: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
   const { transition, isIdle, shared, reads, abstract } = scene;
   const isMark = transition.kind === 'loss' || transition.kind === 'duplication';
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
@@ -100,7 +100,7 @@ function cellsOf(scene: Scene, lane: number, last: number, width: number): reado
 
 function arrivalOf(
   flight: Flight,
-  scene: Scene,
+  scene: DisplayStep,
   width: number,
   colourOf: (kind: string) => string,
 ): Arrival {

@@ -1,6 +1,6 @@
 import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
-import type { AbstractScene } from '../../search/trace/story.ts';
+import type { AbstractDisplayStep } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { BoxLook, Line } from './picture.ts';
 import type { TextStyle } from './text.ts';
@@ -108,7 +108,7 @@ export function stepLook(transition: Transition): BoxLook {
 }
 
 /** The look of the box of an abstract system's step. */
-export const abstractLook = (kind: AbstractScene['kind']): BoxLook =>
+export const abstractLook = (kind: AbstractDisplayStep['kind']): BoxLook =>
   kind === 'astray' ? { ...BAD, thickness: 3 } : { fill: '#F3EAF7', border: '#6A3D8F' };
 
 export const FITS_NOWHERE: TextStyle = { size: 10.5, colour: VERMILION, bold: true };

@@ -1,12 +1,12 @@
-import type { Journey } from '../../search/trace/journeys.ts';
-import type { Scene } from '../../search/trace/story.ts';
+import type { MessageLifetime } from '../../search/trace/journeys.ts';
+import type { DisplayStep } from '../../search/trace/story.ts';
 
 /**
  * One arrow of a chart: a message from the step that sent it to the step that took it. Where the network duplicates the
  * message, one arrow ends and another starts.
  */
 export interface Flight {
-  readonly journey: Journey;
+  readonly journey: MessageLifetime;
   readonly fromLane: number;
   readonly toLane: number;
   readonly fromStep: number;
@@ -22,11 +22,11 @@ export type Side = 'left' | 'right';
 
 /** The arrows of a chart: one to each step that takes a message, and those that leave a cycle. Others that are still in flight have none. */
 export const flightsOf = (
-  story: readonly Scene[],
+  story: readonly DisplayStep[],
   processes: readonly string[],
 ): readonly Flight[] => {
-  const flightTo = (toStep: number, journey: Journey, into: Flight['into']): Flight => {
-    const { from, to, start, doubledAt, isCopy } = journey;
+  const flightTo = (toStep: number, journey: MessageLifetime, into: Flight['into']): Flight => {
+    const { from, to, start, duplicatedAt: doubledAt, isCopy } = journey;
     const doubled = doubledAt.findLast((step) => step < toStep);
     return {
       journey,
@@ -43,7 +43,7 @@ export const flightsOf = (
       ? []
       : [flightTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
     ...sends
-      .filter(({ isForNextRound }) => isForNextRound)
+      .filter(({ arrivesNextIteration: isForNextRound }) => isForNextRound)
       .map((one) => flightTo(story.length + 1, one, 'next round')),
   ]);
 };

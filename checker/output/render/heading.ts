@@ -2,14 +2,14 @@ import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.
 import { FAULTS } from '../../language/spec/faults.ts';
 import { headingSettings } from '../../language/spec/heading-settings.ts';
 import { joinNames } from '../../language/values/format.ts';
-import type { Scene } from '../../search/trace/story.ts';
+import type { DisplayStep } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { brokenRules, lengthText } from '../../search/trace/wording.ts';
+import { brokenRules, describeLength } from '../../search/trace/wording.ts';
 import { faultBudgets } from '../report/fault-budgets.ts';
 
 /** The spec, its variant and the length of the trace: `raft, variant votes-twice: 9 steps`. */
 export const headline = ({ spec, variant, steps, loop }: Trace): string =>
-  `${spec}${variant === null ? '' : `, variant ${variant}`}: ${lengthText(steps.length, loop)}`;
+  `${spec}${variant === null ? '' : `, variant ${variant}`}: ${describeLength(steps.length, loop)}`;
 
 /** What a diagram shows: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
 export function finding({ property: { shows, name, label } }: Trace): string {
@@ -68,7 +68,7 @@ export const variantTexts = (trace: Trace): readonly string[] => [
 ];
 
 /** The text about omitted steps, which have no effect; undefined if all steps are shown. */
-export function omittedText(story: readonly Scene[]): string | undefined {
+export function omittedText(story: readonly DisplayStep[]): string | undefined {
   const idle = story.filter(({ isIdle }) => isIdle).map(({ number }) => String(number));
   if (idle.length === 0) return undefined;
   return idle.length === 1

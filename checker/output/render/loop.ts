@@ -1,5 +1,5 @@
 import type { Trace } from '../../search/trace/trace.ts';
-import { endText } from '../../search/trace/wording.ts';
+import { describeEnding } from '../../search/trace/wording.ts';
 import { FOR_EVER, LOOP_TEXT, REGION } from './chart-style.ts';
 import { type Box, boxAt, type Line, PADDING, type Picture, type Point } from './picture.ts';
 import { heightOf, paragraph, widthOfAll } from './text.ts';
@@ -32,7 +32,7 @@ export function loopOf(
   { start, end, right }: Extent,
 ): Picture & { readonly height: number } {
   const { steps, loop } = trace;
-  const text = endText(trace);
+  const text = describeEnding(trace);
   if (loop === undefined || text === undefined) return { boxes: [], lines: [], height: 0 };
   const bottom = end + BELOW - 8;
   const below = textAt('loop_end', text, end + 10, right);

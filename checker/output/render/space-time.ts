@@ -1,4 +1,4 @@
-import { lanesOf, type Scene, storyOf } from '../../search/trace/story.ts';
+import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { callsColumn } from './calls-column.ts';
 import { arrowsOf } from './chart-arrows.ts';
@@ -29,7 +29,9 @@ const MANY = 12;
  */
 export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawing {
   const isLive = live !== undefined;
-  const story = storyOf(trace).map((scene) => (isLive ? { ...scene, isIdle: false } : scene));
+  const story = displayStepsOf(trace).map((scene) =>
+    isLive ? { ...scene, isIdle: false } : scene,
+  );
   const lanes = lanesToDraw(trace, story, isLive);
   const isDrawn = ({ toStep }: Flight) => !story[toStep - 1]?.isIdle;
   const flights = flightsOf(story, lanes).filter(isDrawn);
@@ -86,7 +88,7 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
 }
 
 /** The index of the lane of a step. The lane of the whole comes first, and a member may have the same name. */
-const laneIn = (lanes: readonly string[], { lane }: Scene): number =>
+const laneIn = (lanes: readonly string[], { lane }: DisplayStep): number =>
   lane === undefined ? 0 : lanes.lastIndexOf(lane);
 
 /** A line through all lanes for a transition of the environment that happens to all. */

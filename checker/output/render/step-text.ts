@@ -1,12 +1,12 @@
 import { describeEvent } from '../../search/semantics/transition-text.ts';
-import { isIgnored, neverArriving, type Scene } from '../../search/trace/story.ts';
+import { type DisplayStep, describeUndelivered, isIgnored } from '../../search/trace/story.ts';
 import { briefFields } from '../../search/trace/wording.ts';
 import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-style.ts';
 import type { Flight } from './flight.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
 /** The text of a step's box: its number and transition, the changes, and the sent messages that never arrive. */
-export function stepText(scene: Scene, width: number): readonly Paragraph[] {
+export function stepText(scene: DisplayStep, width: number): readonly Paragraph[] {
   return [
     paragraph(`${scene.number}. ${stepTitle(scene)}`, TITLE, width),
     ...scene.changes.map((line) => paragraph(line, CHANGE, width)),
@@ -16,16 +16,16 @@ export function stepText(scene: Scene, width: number): readonly Paragraph[] {
 }
 
 /** The title of a step: `receives vote`. */
-export const stepTitle = ({ transition, isByzantine }: Scene): string =>
+export const stepTitle = ({ transition, isByzantine }: DisplayStep): string =>
   transition.kind === 'lie'
     ? `lies to ${transition.to}`
     : describeEvent(transition, isByzantine, ({ kind }) => kind);
 
 /** The effects of a step that its arrows do not show. */
-const asidesOf = (scene: Scene): readonly string[] => [
+const asidesOf = (scene: DisplayStep): readonly string[] => [
   ...(isIgnored(scene) ? ['no effect'] : []),
-  ...scene.noted,
-  ...neverArriving(scene),
+  ...scene.historyChanges,
+  ...describeUndelivered(scene),
 ];
 
 /** The text of an arrow: the kind of the message above its end, the fields below. */
@@ -36,7 +36,7 @@ export interface ArrowText {
 
 export function arrowText(
   { journey, into, toStep }: Flight,
-  { sends }: Scene,
+  { sends }: DisplayStep,
   colour: string,
   width: number,
 ): ArrowText {
@@ -61,8 +61,8 @@ export function arrowText(
 const WAITING = 'the copy is still in flight';
 
 /** Whether the copy that a duplication made stays in flight. */
-const isInFlight = ([copy]: Scene['sends']): boolean =>
-  copy !== undefined && copy.end === undefined && copy.doubledAt.length === 0;
+const isInFlight = ([copy]: DisplayStep['sends']): boolean =>
+  copy !== undefined && copy.end === undefined && copy.duplicatedAt.length === 0;
 
 const paragraphs = (text: string, style: TextStyle, width: number): readonly Paragraph[] =>
   text === '' ? [] : [paragraph(text, style, width)];

@@ -1,6 +1,6 @@
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
-import { type Scene, storyOf } from '../../search/trace/story.ts';
-import type { Frame, Trace } from '../../search/trace/trace.ts';
+import { type DisplayStep, displayStepsOf } from '../../search/trace/story.ts';
+import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
 import {
   BADGE,
   BADGE_NAME,
@@ -49,7 +49,7 @@ export function storyboard(trace: Trace, top: number, width: number, most: numbe
   const columns = Math.max(1, Math.min(2, fitting(1)), Math.min(MOST_COLUMNS, fitting(most)));
   const each = Math.max(least, (width + GAP) / columns - GAP);
   const scale = Math.min(most, each / least);
-  const scenes = storyOf(trace);
+  const scenes = displayStepsOf(trace);
   const titles = frames.map((frame) =>
     titleOf(frame, scenes[frame.step - 1]!, each - 2 * PADDING, scale),
   );
@@ -72,7 +72,7 @@ export function storyboard(trace: Trace, top: number, width: number, most: numbe
 }
 
 /** The frames without the processes that are empty in all of them. */
-function withoutIdle(frames: readonly Frame[]): readonly Frame[] {
+function withoutIdle(frames: readonly StoryboardFrame[]): readonly StoryboardFrame[] {
   const isShown = (process: string) => frames.some(({ shows }) => shows[process]?.length !== 0);
   return frames.map((frame) => ({
     ...frame,
@@ -81,7 +81,7 @@ function withoutIdle(frames: readonly Frame[]): readonly Frame[] {
 }
 
 /** The number of a step, with its milestone, or else with what happens. */
-export function headingOf({ step, text }: Frame, scene: Scene): string {
+export function headingOf({ step, text }: StoryboardFrame, scene: DisplayStep): string {
   const { transition, lane = '' } = scene;
   const what =
     transition.kind === 'loss' || transition.kind === 'duplication'
@@ -91,7 +91,12 @@ export function headingOf({ step, text }: Frame, scene: Scene): string {
 }
 
 /** The heading of a frame, then the decisions in which the variant differs from the model. */
-function titleOf(frame: Frame, scene: Scene, width: number, scale: number): readonly Paragraph[] {
+function titleOf(
+  frame: StoryboardFrame,
+  scene: DisplayStep,
+  width: number,
+  scale: number,
+): readonly Paragraph[] {
   return [
     paragraph(headingOf(frame, scene), magnified(FRAME_TITLE, scale), width),
     ...scene.overruled.map((line) => paragraph(line, magnified(FRAME_DECISION, scale), width)),
@@ -109,8 +114,8 @@ interface Place {
 
 /** A row for each process: its name, then its parts. Rows that have changed since the previous frame are highlighted. */
 const rowsOf = (
-  { step, shows }: Frame,
-  before: Frame | undefined,
+  { step, shows }: StoryboardFrame,
+  before: StoryboardFrame | undefined,
   { left, top, width, names, scale }: Place,
 ): readonly Box[] =>
   Object.entries(shows).flatMap(([process, parts], index) => {

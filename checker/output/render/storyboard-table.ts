@@ -7,9 +7,9 @@ import {
   columnsOf,
   stepsByImportance,
 } from '../../search/trace/frames-to-draw.ts';
-import { neverArriving, type Scene, storyOf } from '../../search/trace/story.ts';
+import { type DisplayStep, describeUndelivered, displayStepsOf } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { endText } from '../../search/trace/wording.ts';
+import { describeEnding } from '../../search/trace/wording.ts';
 import { clip } from '../report/layout.ts';
 import {
   CHANGE,
@@ -50,7 +50,7 @@ interface Row {
 
 /** The default storyboard: the most important fields and steps, as many as fit in the given room. */
 export function storyboardTable(trace: Trace, top: number, width: number, height: number): Drawing {
-  const story = storyOf(trace);
+  const story = displayStepsOf(trace);
   const all = columnsOf(trace);
   const ranked = stepsByImportance(trace, story, all).slice(
     0,
@@ -77,7 +77,7 @@ export function storyboardTable(trace: Trace, top: number, width: number, height
       look: ROW,
     },
   ].filter(() => columns.length > 0);
-  const end = endText(trace);
+  const end = describeEnding(trace);
   let left =
     height - sum(head.map(({ cells }) => rowHeight(cells))) - (end ? 3 : 1) * rowHeight([]);
   const shown = ranked
@@ -115,13 +115,15 @@ export function storyboardTable(trace: Trace, top: number, width: number, height
   return drawn(rows, [names, events, ...widths.values()], columns, top);
 }
 
-const nameOf = ({ number, lane = '' }: Scene) =>
+const nameOf = ({ number, lane = '' }: DisplayStep) =>
   paragraph(`${number}. ${lane}`, TABLE_NAME, CELL_WIDTH);
 
 /** What happens in a step, with its milestone and its changes to the fields that have no column. */
-function eventOf({ frames }: Trace, scene: Scene, hidden: readonly Column[], width: number) {
+function eventOf({ frames }: Trace, scene: DisplayStep, hidden: readonly Column[], width: number) {
   const milestone = frames?.find(({ step }) => step === scene.number)?.text ?? [];
-  const effects = [milestone, changesIn(hidden, scene), neverArriving(scene)].flat().join(', ');
+  const effects = [milestone, changesIn(hidden, scene), describeUndelivered(scene)]
+    .flat()
+    .join(', ');
   return [
     paragraph(`${transitionText(scene)}${effects && `: ${effects}`}`, CHANGE, width),
     ...scene.overruled.map((line) => paragraph(line, DECISION, width)),

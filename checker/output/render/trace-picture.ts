@@ -1,6 +1,6 @@
-import { storyOf } from '../../search/trace/story.ts';
+import { displayStepsOf } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { fairnessText, inShort } from '../../search/trace/wording.ts';
+import { describeFairness, reasonSummary } from '../../search/trace/wording.ts';
 import {
   FAIRNESS,
   FRAME_DECISION,
@@ -97,7 +97,7 @@ const USUAL = 900;
 const MOST_SCALE = 1.7;
 
 function titleOf(trace: Trace, width: number, scale: number): readonly Paragraph[] {
-  const omitted = omittedText(storyOf(trace));
+  const omitted = omittedText(displayStepsOf(trace));
   return [
     paragraph(finding(trace), magnified(HEADING, scale), width),
     paragraph(headline(trace), magnified(SUBHEADING, scale), width),
@@ -112,13 +112,13 @@ function titleOf(trace: Trace, width: number, scale: number): readonly Paragraph
 
 function verdictOf(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const inner = width - 2 * PADDING;
-  const fairness = fairnessText(trace);
+  const fairness = describeFairness(trace);
   const style = { ...HEADING, size: 14, colour: verdictColour(trace) };
   const aside = magnified(FAIRNESS, scale);
   return [
     paragraph(verdictLine(trace), magnified(style, scale), inner),
     paragraph(
-      inShort(trace.property.reason).replaceAll('\n', ' '),
+      reasonSummary(trace.property.reason).replaceAll('\n', ' '),
       magnified(REASON, scale),
       inner,
     ),

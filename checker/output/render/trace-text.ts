@@ -2,17 +2,17 @@ import { formatFrame } from '../../language/findings/source-location.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatRecordFields } from '../../language/values/format.ts';
 import { describeEvent } from '../../search/semantics/transition-text.ts';
-import { beginningsOf } from '../../search/trace/beginning.ts';
+import { describeInitialState } from '../../search/trace/beginning.ts';
 import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/frames-to-draw.ts';
 import {
+  type DisplayStep,
+  describeUndelivered,
+  displayStepsOf,
   isIgnored,
   lanesOf,
-  neverArriving,
-  type Scene,
-  storyOf,
 } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { briefMessage, endText, fairnessText } from '../../search/trace/wording.ts';
+import { briefMessage, describeEnding, describeFairness } from '../../search/trace/wording.ts';
 import { hanging } from '../report/layout.ts';
 import { headline, omittedText, variantTexts, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';
@@ -30,8 +30,8 @@ export const traceToText = (trace: Trace, options: { readonly isWhole?: boolean 
 /** The numbered steps of a trace with their changes. Steps without an effect are left out. */
 export function executionToText(trace: Trace, { isWhole = false } = {}): string {
   const lane = laneWidth(trace);
-  const end = endText(trace);
-  const story = storyOf(trace);
+  const end = describeEnding(trace);
+  const story = displayStepsOf(trace);
   const omitted = omittedText(story);
   return [
     headline(trace),
@@ -40,7 +40,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
     ...(trace.abstract === undefined
       ? []
       : [abstractStart(trace.abstract, trace.steps.length === 0), '']),
-    ...beginningsOf(trace).map(
+    ...describeInitialState(trace).map(
       ({ process: who = '', text }) => `   0  ${who.padEnd(lane)}begins with ${text}`,
     ),
     ...(trace.primaryKeys
@@ -55,7 +55,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
 }
 
 function reasonLines(trace: Trace): readonly string[] {
-  const fairness = fairnessText(trace);
+  const fairness = describeFairness(trace);
   return [
     ...trace.property.reason.split('\n').map((line) => (line === '' ? '' : `  ${line}`)),
     ...(trace.property.stack ?? []).map((frame) => `    ${formatFrame(frame)}`),
@@ -75,7 +75,9 @@ const KEY_STEPS = 5;
 export function causeToText(trace: Trace, lines: number): string {
   const isLong = lines > VISIBLE_LINES && !trace.primaryKeys && !trace.outline;
   const columns = isLong ? columnsOf(trace).filter(({ isRead }) => isRead) : [];
-  const key = isLong ? stepsByImportance(trace, storyOf(trace), columns).slice(0, KEY_STEPS) : [];
+  const key = isLong
+    ? stepsByImportance(trace, displayStepsOf(trace), columns).slice(0, KEY_STEPS)
+    : [];
   const lane = laneWidth(trace);
   const steps = key
     .toSorted((one, other) => one.number - other.number)
@@ -97,7 +99,7 @@ const OUTLINE =
 /** The steps of a trace alone, also those without an effect. */
 export function stepsToText(trace: Trace): string {
   const lane = laneWidth(trace);
-  return storyOf(trace)
+  return displayStepsOf(trace)
     .flatMap((scene) => sceneLines(trace, scene, lane))
     .map(escapeInvisible)
     .join('\n');
@@ -106,16 +108,16 @@ export function stepsToText(trace: Trace): string {
 const laneWidth = (trace: Trace): number =>
   Math.max(0, ...lanesOf(trace).map((name) => name.length + 2));
 
-function sceneLines(trace: Trace, scene: Scene, lane: number): readonly string[] {
+function sceneLines(trace: Trace, scene: DisplayStep, lane: number): readonly string[] {
   const opening = scene.number - 1 === trace.loop ? [FOR_EVER] : [];
   const parts = [...effects(scene), ...abstractStep(trace, scene)];
   return [...opening, ...together(stepLine(scene, lane), parts, ' '.repeat(6 + lane))];
 }
 
-const stepLine = (scene: Scene, lane: number): string =>
+const stepLine = (scene: DisplayStep, lane: number): string =>
   `${String(scene.number).padStart(4)}  ${(scene.lane ?? '').padEnd(lane)}${transitionText(scene)}`;
 
-const wrongResults = ({ overruled }: Scene): readonly string[] =>
+const wrongResults = ({ overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
 
 /** A step and its effects, on as few lines as possible. */
@@ -140,7 +142,7 @@ const abstractStart = (
 ): string => `      ${isAstray ? '≠' : '='} ${system}: ${formatRecordFields(initial)}`;
 
 /** The abstract system's step, on one line; none where it stutters. */
-function abstractStep({ abstract }: Trace, scene: Scene): readonly string[] {
+function abstractStep({ abstract }: Trace, scene: DisplayStep): readonly string[] {
   if (abstract === undefined || scene.abstract === undefined) return [];
   const { kind, title, changes } = scene.abstract;
   if (kind === 'stutters') return [];
@@ -149,7 +151,7 @@ function abstractStep({ abstract }: Trace, scene: Scene): readonly string[] {
 }
 
 /** A step without its process: `receives vote {term 1} from server-2 (step 3)`. */
-export function transitionText({ number, transition, isByzantine, received }: Scene): string {
+export function transitionText({ number, transition, isByzantine, received }: DisplayStep): string {
   const event = describeEvent(transition, isByzantine, briefMessage);
   if (!('message' in transition)) return event;
   const text = `${event} from ${transition.from}`;
@@ -159,12 +161,12 @@ export function transitionText({ number, transition, isByzantine, received }: Sc
 }
 
 /** The changes, the decisions of a variant, and the sent messages that never arrive. Other messages appear in the step that receives them. */
-const effects = (scene: Scene): readonly string[] => [
+const effects = (scene: DisplayStep): readonly string[] => [
   ...(isIgnored(scene) ? ['no effect'] : []),
-  ...[...scene.changes, ...scene.shared, ...scene.noted]
+  ...[...scene.changes, ...scene.shared, ...scene.historyChanges]
     .join(', ')
     .split('\n')
     .filter((line) => line !== ''),
   ...wrongResults(scene),
-  ...neverArriving(scene),
+  ...describeUndelivered(scene),
 ];

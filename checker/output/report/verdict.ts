@@ -9,7 +9,7 @@ import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
-import { inShort, lengthText } from '../../search/trace/wording.ts';
+import { describeLength, reasonSummary } from '../../search/trace/wording.ts';
 import type { Colours } from './colours.ts';
 import { count, counted } from './numbers.ts';
 import {
@@ -220,7 +220,7 @@ function announceFailure(property: PropertyResult, report: CheckReport): readonl
   const label = titleOf(property, report) === name ? '' : ` (${report.labels?.[name]})`;
   return [
     `"${name}"${label} fails ${path?.loop === undefined ? '' : 'in '}${traceLengthText(property, report)}.`,
-    ...(state === undefined ? [] : [`In the last state: ${inShort(state)}.`]),
+    ...(state === undefined ? [] : [`In the last state: ${reasonSummary(state)}.`]),
     ...(endsInStuttering(property)
       ? [explainStuttering(property, report).trim()].filter(Boolean)
       : []),
@@ -235,7 +235,7 @@ function traceLengthText(property: PropertyResult, { result }: CheckReport): str
   const { steps = [], loop } = property.path ?? {};
   return loop === undefined
     ? `after ${counted(steps.length, 'step')}${lengthRemark(property, result)}`
-    : `an infinite fair execution (${lengthText(steps.length, loop)}${shorteningRemark(property, result, (text) => `; ${text}`)})`;
+    : `an infinite fair execution (${describeLength(steps.length, loop)}${shorteningRemark(property, result, (text) => `; ${text}`)})`;
 }
 
 /** Why a property has failed, in a sentence. */
@@ -250,7 +250,7 @@ export function failureText(property: PropertyResult, report: CheckReport): stri
   if (property.path?.loop !== undefined)
     return `"${property.name}" is violated by ${traceLengthText(property, report)}: ${property.reason}.${endsInStuttering(property) ? explainStuttering(property, report) : ''}`;
   // The author's reason may leave out the state.
-  const state = property.state === undefined ? '' : inShort(property.state);
+  const state = property.state === undefined ? '' : reasonSummary(property.state);
   return `"${property.name}" is violated ${traceLengthText(property, report)}${state && `, with ${state}`}${reasonText(property)}`;
 }
 
@@ -284,7 +284,7 @@ const isShortest = ({ strategy, reexecution, isCovering }: CheckResult): boolean
 function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
   if (reason === undefined) return '.';
   const thrown = frame === undefined ? '' : ` It was thrown ${formatFrame(frame)}.`;
-  return `: ${inShort(reason).replace(/\.?$/, '.')}${thrown}`;
+  return `: ${reasonSummary(reason).replace(/\.?$/, '.')}${thrown}`;
 }
 
 /** If a step is enabled where an execution stops, the property cannot already assume `weak(anyStep)`. */

@@ -10,7 +10,7 @@ import type { Audit, PropertyResult } from '../engine/result.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { pathOf, type Run } from '../trace/run.ts';
+import { type ModelExecution, pathOf } from '../trace/run.ts';
 import { AuditedGraph, type Missed, type Node, WORK_OF_TRANSITION } from './audited-graph.ts';
 import { walkAnyNetwork } from './covering-walks.ts';
 
@@ -37,7 +37,7 @@ type AuditResult = { readonly audit?: Audit | undefined; readonly corrected?: Ex
 export function auditSearch(
   configuration: Configuration,
   exploration: Exploration,
-  samples: readonly Run[],
+  samples: readonly ModelExecution[],
   unreached: readonly Property<Subject>[] = [],
 ): AuditResult {
   nowIn('auditing the search');
@@ -161,7 +161,7 @@ export const markMissed = (
       : result,
   );
 
-function auditFailure(spec: string, finding: string, run: Run | undefined): ModelError {
+function auditFailure(spec: string, finding: string, run: ModelExecution | undefined): ModelError {
   const steps = (run?.steps ?? []).map(({ transition }) => `\n  ${descriptionOf(transition)}`);
   const where = steps.length === 0 ? '' : ` It gets there by these steps:${steps.join('')}`;
   return new ModelError(

@@ -10,12 +10,12 @@ import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { isWitness, type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
-import { type Arrival, type Run, runTo } from '../trace/run.ts';
+import { executionTo, type ModelExecution, type ReachedState } from '../trace/run.ts';
 
 /** The work of a transition is this plus the length of its target's canonical key, which predicts its time well. */
 export const WORK_OF_TRANSITION = 200;
 
-export interface Node extends Arrival {
+export interface Node extends ReachedState {
   /** The same state in the engine; undefined if the engine cannot represent it. */
   readonly searched: SearchedState | undefined;
   /** The other states that it leads to, once it has been expanded. */
@@ -24,13 +24,13 @@ export interface Node extends Arrival {
 
 /** An execution that the engine has missed. It ends in a violation of `cause`, or in a state in which a function throws `cause`. */
 export interface Missed {
-  readonly run: Run;
+  readonly run: ModelExecution;
   readonly cause: Property<Subject> | FunctionFailed;
 }
 
 /** Any other difference between the engine and the reference semantics, with the execution that leads to it. */
 export interface Disagreement {
-  readonly run: Run;
+  readonly run: ModelExecution;
   /** What the reference semantics finds, as a clause. */
   readonly finding: string;
 }
@@ -60,8 +60,8 @@ export class AuditedGraph {
   }
 
   /** Checks the properties along an execution that the engine has sampled. Its states are not stored, since the engine chose them. */
-  follow({ start, steps }: Run): void {
-    let from: Arrival = { state: start, view: this.#system.view(start) };
+  follow({ start, steps }: ModelExecution): void {
+    let from: ReachedState = { state: start, view: this.#system.view(start) };
     this.#check('state', from, { state: from.view });
     for (const successor of steps) {
       checkDeadline();
@@ -119,13 +119,18 @@ export class AuditedGraph {
     return key;
   }
 
-  #arrival(from: Arrival, successor: Successor): Arrival {
+  #arrival(from: ReachedState, successor: Successor): ReachedState {
     const state = successor.target;
     return { state, view: this.#system.view(state), incoming: { from, successor } };
   }
 
   /** @param position the index at which `counterparts` probably has the state */
-  #add(key: string, to: Arrival, counterparts: Counterparts | undefined, position: number): Node {
+  #add(
+    key: string,
+    to: ReachedState,
+    counterparts: Counterparts | undefined,
+    position: number,
+  ): Node {
     this.#check('state', to, { state: to.view });
     const searched = counterparts?.find(this.#system.form(to.state), position);
     if (counterparts !== undefined && searched === undefined)
@@ -136,12 +141,12 @@ export class AuditedGraph {
     return node;
   }
 
-  #checkStep(to: Arrival): void {
+  #checkStep(to: ReachedState): void {
     const { from, successor } = to.incoming!;
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(by: DecidedBy, at: Arrival, moment: PredicateInput): void {
+  #check(by: DecidedBy, at: ReachedState, moment: PredicateInput): void {
     for (const property of this.#open) {
       const { kind, name } = property;
       if (DECIDED_BY[kind] !== by) continue;
@@ -153,23 +158,23 @@ export class AuditedGraph {
       );
       if (reason === undefined) continue;
       if (isWitness(kind)) this.#disagree(at, `a witness of "${name}", which the engine missed`);
-      else this.missed ??= { run: runTo(this.#system, at), cause: property };
+      else this.missed ??= { run: executionTo(this.#system, at), cause: property };
     }
   }
 
   /** Runs work in the last state of an execution. An exception of the model there is a violation that the engine has missed. */
-  catching<Result>(at: Arrival | Run, work: () => Result): Result | undefined {
+  catching<Result>(at: ReachedState | ModelExecution, work: () => Result): Result | undefined {
     try {
       return work();
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
-      this.missed ??= { run: 'steps' in at ? at : runTo(this.#system, at), cause: error };
+      this.missed ??= { run: 'steps' in at ? at : executionTo(this.#system, at), cause: error };
       return undefined;
     }
   }
 
-  #disagree(at: Arrival, finding: string): void {
-    this.disagreement ??= { run: runTo(this.#system, at), finding };
+  #disagree(at: ReachedState, finding: string): void {
+    this.disagreement ??= { run: executionTo(this.#system, at), finding };
   }
 }
 

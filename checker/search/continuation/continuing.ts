@@ -7,10 +7,10 @@ import { Deadline } from '../engine/limits/deadline.ts';
 import { isEnoughFor } from '../engine/limits/is-enough.ts';
 import { secondsFromNow } from '../engine/limits/stopwatch.ts';
 import type { SearchOptions } from '../engine/result.ts';
-import { examineLasso } from '../trace/lasso.ts';
+import { confirmLasso } from '../trace/lasso.ts';
 import { statesOf } from '../trace/run.ts';
-import type { Path } from '../trace/trace.ts';
-import { runsOf } from '../trace/trace-of.ts';
+import type { SearchPath } from '../trace/trace.ts';
+import { replayPath } from '../trace/trace-of.ts';
 import { decidedByPrefix } from './decided-by-prefix.ts';
 import { obligationAfter } from './open-obligations.ts';
 
@@ -26,7 +26,7 @@ export const continuing = (engine: Engine): Engine => ({
 });
 
 async function exploreAfter(
-  prefix: Path,
+  prefix: SearchPath,
   engine: Engine,
   configuration: Configuration,
   options: SearchOptions,
@@ -64,8 +64,8 @@ async function exploreAfter(
   return { ...whole, decisions };
 }
 
-function examine(configuration: Configuration, prefix: Path) {
-  const run = runsOf(configuration, prefix)[0]!;
+function examine(configuration: Configuration, prefix: SearchPath) {
+  const run = replayPath(configuration, prefix)[0]!;
   const findings = decidedByPrefix(configuration, prefix, run);
   const states = findings.failure ? [] : statesOf(run).map((state) => run.system.view(state));
   const obligations = configuration.properties.map((one) => obligationAfter(one, states));
@@ -96,9 +96,9 @@ function decisionOn(
   if (property.kind !== 'formula')
     return found ?? decisions.find(({ kind }) => kind === 'undecided') ?? { kind: 'undecided' };
   // The prefix may satisfy a formula that its continuation violates.
-  const isViolation = (path: Path) =>
-    runsOf(configuration, path).some(
-      (run) => typeof examineLasso(configuration, property, run, path.loop ?? 0) !== 'string',
+  const isViolation = (path: SearchPath) =>
+    replayPath(configuration, path).some(
+      (run) => typeof confirmLasso(configuration, property, run, path.loop ?? 0) !== 'string',
     );
   return found && isViolation(found.path) ? found : { kind: 'undecided', reason: FORMULA };
 }
@@ -106,7 +106,7 @@ function decisionOn(
 /** The limit on the steps of the prefix in all samples together, since each sample is replayed. The first sample may exceed it. */
 const MAX_SAMPLED_STEPS = 64;
 
-function withPrefix(prefix: Path, exploration: Exploration): Exploration {
+function withPrefix(prefix: SearchPath, exploration: Exploration): Exploration {
   const {
     complete,
     stopped,
@@ -117,7 +117,7 @@ function withPrefix(prefix: Path, exploration: Exploration): Exploration {
     ...rest
   } = exploration;
   const { length } = prefix.steps;
-  const whole = ({ steps, loop, ...rest }: Path): Path => ({
+  const whole = ({ steps, loop, ...rest }: SearchPath): SearchPath => ({
     ...rest,
     initial: prefix.initial,
     steps: [...prefix.steps, ...steps],

@@ -6,14 +6,14 @@ import type { Exploration } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { isDeadlock } from '../semantics/configured-system.ts';
 import { casesOf, isWitness, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import { examineLasso } from '../trace/lasso.ts';
-import { type Run, statesOf } from '../trace/run.ts';
-import type { Path } from '../trace/trace.ts';
+import { confirmLasso } from '../trace/lasso.ts';
+import { type ModelExecution, statesOf } from '../trace/run.ts';
+import type { SearchPath } from '../trace/trace.ts';
 
 /** What the steps of a prefix show by themselves. */
 export interface PrefixFindings {
   /** The part of the prefix that violates or witnesses a property, by the index of the property. */
-  readonly paths: ReadonlyMap<number, Path>;
+  readonly paths: ReadonlyMap<number, SearchPath>;
   readonly failure?: Exploration['failure'];
 }
 
@@ -23,11 +23,11 @@ export interface PrefixFindings {
  */
 export function decidedByPrefix(
   configuration: Configuration,
-  prefix: Path,
-  run: Run,
+  prefix: SearchPath,
+  run: ModelExecution,
 ): PrefixFindings {
   const { spec, properties } = configuration;
-  const paths = new Map<number, Path>();
+  const paths = new Map<number, SearchPath>();
   for (const [length, state] of statesOf(run).entries()) {
     checkDeadline();
     const path = () => ({ initial: prefix.initial, steps: prefix.steps.slice(0, length) });
@@ -53,18 +53,18 @@ export function decidedByPrefix(
 /** The liveness properties that a prefix with a loop violates. */
 function violatedByLasso(
   configuration: Configuration,
-  prefix: Path,
-  run: Run,
-): readonly (readonly [number, Path])[] {
+  prefix: SearchPath,
+  run: ModelExecution,
+): readonly (readonly [number, SearchPath])[] {
   const { loop } = prefix;
   if (loop === undefined) return [];
   const isViolated = (property: Property<Subject>) =>
     isLiveness(property.kind) &&
-    typeof examineLasso(configuration, property, run, loop) !== 'string';
+    typeof confirmLasso(configuration, property, run, loop) !== 'string';
   return configuration.properties.flatMap((one, at) => (isViolated(one) ? [[at, prefix]] : []));
 }
 
-function momentAt({ system, start, steps }: Run, length: number): PredicateInput {
+function momentAt({ system, start, steps }: ModelExecution, length: number): PredicateInput {
   const last = steps[length - 1];
   if (last === undefined) return { state: system.view(start), isStart: true };
   const before = steps[length - 2]?.target ?? start;

@@ -5,10 +5,15 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { betweenEvents } from '../engine/limits/between-events.ts';
 import { noted } from '../engine/limits/running-call.ts';
 import { needsStates } from '../semantics/configured-system.ts';
-import { isEarlierAsyncTrace, matchesOf } from '../trace/earlier-async-trace.ts';
-import { type Difference, replayTrace, runsOfTrace, visibleDifference } from '../trace/replay.ts';
-import { pathOf, type Run } from '../trace/run.ts';
-import type { Path, Trace } from '../trace/trace.ts';
+import { findMatches, isLegacyAsyncTrace } from '../trace/earlier-async-trace.ts';
+import {
+  executionsOfTrace,
+  type ReplayDifference,
+  replayTrace,
+  visibleDifference,
+} from '../trace/replay.ts';
+import { type ModelExecution, pathOf } from '../trace/run.ts';
+import type { SearchPath, Trace } from '../trace/trace.ts';
 
 type Choices = Pick<Selection, 'variant' | 'scope' | 'set'>;
 
@@ -16,7 +21,7 @@ type Choices = Pick<Selection, 'variant' | 'scope' | 'set'>;
 export interface StartingPoint {
   readonly configuration: Configuration;
   /** The steps of the trace, as the model takes them in this configuration. */
-  readonly prefix: Path;
+  readonly prefix: SearchPath;
 }
 
 /**
@@ -68,32 +73,32 @@ function choicesFor(spec: Spec, trace: Trace, chosen: Choices): Choices {
 /** The slots of a protocol's state that show the fault budgets. They change with the settings, and follow from the transitions. */
 const FAULT_SLOTS = ['faults', 'partition'];
 
-function prefixOf(configuration: Configuration, trace: Trace): Path {
-  if (isEarlierAsyncTrace(trace, configuration)) return prefixOfVisibleSteps(configuration, trace);
+function prefixOf(configuration: Configuration, trace: Trace): SearchPath {
+  if (isLegacyAsyncTrace(trace, configuration)) return prefixOfVisibleSteps(configuration, trace);
   const ignored = configuration.model.kind === 'protocol' ? FAULT_SLOTS : [];
-  const runs = runsOfTrace(trace, configuration, ignored);
+  const runs = executionsOfTrace(trace, configuration, ignored);
   if ('verdict' in runs) throw misfit(runs);
   return pathWith(runs[0]!, trace.loop);
 }
 
 /** Several executions may have the same visible steps. One that shows the property of the trace is preferred. */
-function prefixOfVisibleSteps(configuration: Configuration, trace: Trace): Path {
+function prefixOfVisibleSteps(configuration: Configuration, trace: Trace): SearchPath {
   const replayed = replayTrace(trace, configuration);
   if (replayed.verdict === 'confirmed') return prefixOf(configuration, replayed.trace);
   let longest = -1;
-  for (const { run, matched, loop } of matchesOf(trace, configuration)) {
+  for (const { run, matched, loop } of findMatches(trace, configuration)) {
     if (matched === trace.steps.length) return pathWith(run, loop);
     longest = Math.max(longest, matched);
   }
   throw misfit(visibleDifference(trace, longest));
 }
 
-const pathWith = (run: Run, loop: number | undefined): Path => ({
+const pathWith = (run: ModelExecution, loop: number | undefined): SearchPath => ({
   ...pathOf(run),
   ...(loop !== undefined && { loop }),
 });
 
-function misfit({ at, differences: [first] }: Difference): UsageError {
+function misfit({ at, differences: [first] }: ReplayDifference): UsageError {
   const place = typeof at === 'number' ? `Step ${at}` : 'Its initial state';
   return new UsageError(
     `${place} does not fit the model${first === undefined ? '' : `: ${first}`}. Use the settings of the trace, or save a new trace if the model has changed.`,

@@ -6,9 +6,9 @@ import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { findViolation, isWitness } from '../semantics/evaluate-predicate.ts';
 import { findAmbiguousFairness } from '../semantics/fairness-class.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
-import { endOf, type Run, statesOf } from '../trace/run.ts';
-import type { Path } from '../trace/trace.ts';
-import { runsOf, startsOfPaths } from '../trace/trace-of.ts';
+import { lastStateOf, type ModelExecution, statesOf } from '../trace/run.ts';
+import type { SearchPath } from '../trace/trace.ts';
+import { replayPath, startsOfPaths } from '../trace/trace-of.ts';
 import { type Evidence, joined } from './evidence.ts';
 import { Receivers, unhandledMessages } from './model/unhandled-messages.ts';
 import { unknownFields } from './model/unknown-fields.ts';
@@ -19,7 +19,7 @@ export interface Examination extends Evidence {
   /** Why a property cannot fail, by its name. */
   readonly whyVacuous: ReadonlyMap<string, string | undefined>;
   /** The executions that lead to the sample of states. */
-  readonly samples: readonly Run[];
+  readonly samples: readonly ModelExecution[];
   /** The states of these, those that are far apart first. */
   readonly states: readonly ModelState[];
 }
@@ -35,10 +35,13 @@ export function examine(configuration: Configuration, exploration: Exploration):
     decision.kind === 'found' && !isWitness(properties[at]!.kind) ? decision.path : [],
   );
   const starts = startsOfPaths(configuration, [...violations, ...samples]);
-  const replayed = (path: Path) => runsOf(configuration, path, starts)[0]!;
+  const replayed = (path: SearchPath) => replayPath(configuration, path, starts)[0]!;
   const runs = samples.map(replayed);
   // Functions read the most in states that are far apart.
-  const states = [...[...violations.map(replayed), ...runs].map(endOf), ...runs.flatMap(statesOf)];
+  const states = [
+    ...[...violations.map(replayed), ...runs].map(lastStateOf),
+    ...runs.flatMap(statesOf),
+  ];
   const fields = unknownFields(configuration, states, exploration.hasInKey);
   const system = transitionSystemOf(configuration);
   const view = states[0] && system.view(states[0]);

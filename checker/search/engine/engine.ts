@@ -4,7 +4,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Receivers } from '../diagnostics/model/unhandled-messages.ts';
 import type { ProtocolState } from '../semantics/protocol-state.ts';
 import type { StateForm } from '../semantics/transition.ts';
-import type { Path } from '../trace/trace.ts';
+import type { SearchPath } from '../trace/trace.ts';
 import type { Figures, SearchOptions, Stop } from './result.ts';
 
 /**
@@ -24,7 +24,7 @@ export interface Exploration extends Figures {
   /** One decision for each property of the configuration, in order. */
   readonly decisions: readonly Decision[];
   /** Paths to a sample of the states. `check` replays them on the model, for the diagnostics and the audit. */
-  readonly samples?: readonly Path[];
+  readonly samples?: readonly SearchPath[];
   /** The initial states as the fast engine has them after a complete search. An audit starts there. */
   readonly searched?: () => readonly SearchedState[];
   /** After a complete covering search, whether it has reached the local states and the history of a state. */
@@ -36,7 +36,7 @@ export interface Exploration extends Figures {
   /** The fields that handlers read but that no message of that kind has. Only a complete search by the fast engine reports them. */
   readonly unsentFields?: readonly Finding[];
   /** The exception from a model function or a property that ended the search, with the path to the state in which it was thrown. */
-  readonly failure?: { readonly path: Path; readonly error: FunctionFailed };
+  readonly failure?: { readonly path: SearchPath; readonly error: FunctionFailed };
   /** The number of transitions that each bound pruned, in configuration order. */
   readonly cuts: ArrayLike<number>;
   /** Why the declared symmetry was not used. */
@@ -55,7 +55,7 @@ export interface SearchedState {
 /** What a search found out about a property. */
 export type Decision =
   /** The path leads to a violation or a witness. For a liveness property, it has a `loop`. */
-  | { readonly kind: 'found'; readonly path: Path }
+  | { readonly kind: 'found'; readonly path: SearchPath }
   /** An exhaustive search found no violation or witness. `readsConstants` is set if the property always read the same values. */
   | { readonly kind: 'nothing'; readonly readsConstants?: boolean }
   /** The search ended early, or `reason` explains why the property cannot be decided. See `PropertyResult` for `isSkipped`. */

@@ -7,9 +7,9 @@ import { casesOf } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import type { Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { type Arrival, runTo } from '../trace/run.ts';
+import { executionTo, type ReachedState } from '../trace/run.ts';
 import type { Trace } from '../trace/trace.ts';
-import { type Finding, traceOfRun } from '../trace/trace-of.ts';
+import { type TraceConclusion, traceOfExecution } from '../trace/trace-of.ts';
 
 /** The reference semantics is slow. After this many transitions the search continues depth-first, and after twice as many it gives up. */
 const EFFORT = 20_000;
@@ -22,7 +22,7 @@ export interface Pruned {
 }
 
 /** A state, and for each process or pair whether the property still waits for something there. */
-interface Node extends Arrival {
+interface Node extends ReachedState {
   readonly open: readonly boolean[];
 }
 
@@ -37,7 +37,7 @@ export function prunedExecution(
   const system = transitionSystemOf(configuration);
   const seen = new Set<string>();
   const queue: Node[] = [];
-  const add = (arrival: Arrival, before?: Node) => {
+  const add = (arrival: ReachedState, before?: Node) => {
     const open = openIn(property, arrival.view, before?.open);
     const key = `${open} ${system.key(arrival.state)}`;
     if (!seen.has(key)) queue.push({ ...arrival, open });
@@ -59,7 +59,7 @@ export function prunedExecution(
       else if (isOpen || found === undefined) {
         const finding = prunedFinding(property, successor, bound);
         found = {
-          trace: traceOfRun(configuration, runTo(system, from), finding),
+          trace: traceOfExecution(configuration, executionTo(system, from), finding),
           bound,
           isShortest,
         };
@@ -77,7 +77,7 @@ export const prunedFinding = (
   { name, kind }: Property<Subject>,
   { transition }: Successor,
   bound: Limit,
-): Finding => ({
+): TraceConclusion => ({
   name,
   kind,
   isPruned: true,

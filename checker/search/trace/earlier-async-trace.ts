@@ -6,19 +6,19 @@ import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { after, endOf, type Run, startsOf } from './run.ts';
+import { initialExecutions, lastStateOf, type ModelExecution, withStep } from './run.ts';
 import type { Trace } from './trace.ts';
 
 /**
  * Whether a trace of async code predates `holds-trace/2`. Its hidden state cannot be reproduced, and the built-in fakes may have divided
  * their work into other steps, so only its visible steps can be compared.
  */
-export const isEarlierAsyncTrace = ({ format }: Trace, { model }: Configuration): boolean =>
+export const isLegacyAsyncTrace = ({ format }: Trace, { model }: Configuration): boolean =>
   format === 'holds-trace/1' && model.kind === 'system' && model.isAsync === true;
 
 /** An execution of the current model that matches the first steps of a trace. */
 export interface Match {
-  readonly run: Run;
+  readonly run: ModelExecution;
   /** How many steps of the trace it matches. */
   readonly matched: number;
   /** The number of its steps before the trace's loop, once the match has reached the loop. */
@@ -29,25 +29,31 @@ export interface Match {
  * The executions that match a prefix of the trace, depth-first and closest first. The same tasks and faults must make the same visible
  * changes in the same order. Steps of tasks that change nothing visible may be added or left out.
  */
-export function* matchesOf(trace: Trace, configuration: Configuration): Iterable<Match> {
+export function* findMatches(trace: Trace, configuration: Configuration): Iterable<Match> {
   const states = [trace.initial];
   for (const { changed } of trace.steps) states.push({ ...states.at(-1), ...changed });
-  const open = startsOf(configuration).map((run): Match => ({ run, matched: 0, loop: undefined }));
+  const stack = initialExecutions(configuration).map(
+    (execution): Match => ({ run: execution, matched: 0, loop: undefined }),
+  );
   const seen = new Set<string>();
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
-    const { run, matched } = next;
-    const key = `${matched} ${next.loop} ${run.system.key(endOf(run))}`;
-    if (seen.has(key) || !isMatch(run, states[matched]!, configuration)) continue;
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    const { run: execution, matched } = next;
+    const key = `${matched} ${next.loop} ${execution.system.key(lastStateOf(execution))}`;
+    if (seen.has(key) || !isMatch(execution, states[matched]!, configuration)) continue;
     seen.add(key);
-    const match = { ...next, loop: matched === trace.loop ? run.steps.length : next.loop };
+    const match = { ...next, loop: matched === trace.loop ? execution.steps.length : next.loop };
     yield match;
-    open.push(...extensionsOf(match, trace).toReversed());
+    stack.push(...extensionsOf(match, trace).toReversed());
   }
 }
 
-function isMatch(run: Run, saved: StateForm, configuration: Configuration): boolean {
-  const { system } = run;
-  const state = endOf(run);
+function isMatch(
+  execution: ModelExecution,
+  saved: StateForm,
+  configuration: Configuration,
+): boolean {
+  const { system } = execution;
+  const state = lastStateOf(execution);
   return (
     resembles(saved, system.form(state)) &&
     exceededBound(configuration, state, system.view(state)) === undefined
@@ -55,20 +61,23 @@ function isMatch(run: Run, saved: StateForm, configuration: Configuration): bool
 }
 
 /** Takes the next step of the trace, leaves it out, or adds a step of the task that acted last or acts next. */
-function extensionsOf({ run, matched, loop }: Match, { steps }: Trace): readonly Match[] {
+function extensionsOf(
+  { run: execution, matched, loop }: Match,
+  { steps }: Trace,
+): readonly Match[] {
   const [last, next] = [steps[matched - 1], steps[matched]].map((one) => one?.transition);
-  const successors = run.system.successors(endOf(run));
-  const taking = (wanted: Transition | undefined, count: number) =>
+  const successors = execution.system.successors(lastStateOf(execution));
+  const extendBy = (wanted: Transition | undefined, count: number) =>
     successors
       .filter(({ transition }) => wanted !== undefined && actorOf(transition) === actorOf(wanted))
       .toSorted(
         (one, other) => distance(one.transition, wanted) - distance(other.transition, wanted),
       )
-      .map((successor) => ({ run: after(run, successor), matched: count, loop }));
+      .map((successor) => ({ run: withStep(execution, successor), matched: count, loop }));
   return [
-    ...taking(next, matched + 1),
-    ...(isOfTask(next) ? [{ run, matched: matched + 1, loop }] : []),
-    ...[next, last].filter(isOfTask).flatMap((one) => taking(one, matched)),
+    ...extendBy(next, matched + 1),
+    ...(isTaskStep(next) ? [{ run: execution, matched: matched + 1, loop }] : []),
+    ...[next, last].filter(isTaskStep).flatMap((one) => extendBy(one, matched)),
   ];
 }
 
@@ -80,7 +89,7 @@ const actorOf = (transition: Transition): string =>
   transition.kind === 'action' ? JSON.stringify([transition.action, transition.member]) : '';
 
 /** A task's own steps are named after it, and those of a fault after the fault. */
-const isOfTask = (transition: Transition | undefined): boolean =>
+const isTaskStep = (transition: Transition | undefined): boolean =>
   transition?.kind === 'action' && transition.action === transition.member;
 
 /** Whether a saved value looks like the current one. The current one may have more fields, and other times, ids and error messages. */
@@ -92,7 +101,7 @@ function resembles(saved: Json, current: Json | undefined): boolean {
       saved.length === current.length &&
       saved.every((item, at) => resembles(item, current[at]))
     );
-  if (!isObject(saved)) return masked(saved) === masked(current);
+  if (!isObject(saved)) return maskVolatile(saved) === maskVolatile(current);
   // A restart used to erase the results of a server's requests.
   if (saved['at'] === 'idle') return true;
   if (!isObject(current)) return false;
@@ -101,7 +110,8 @@ function resembles(saved: Json, current: Json | undefined): boolean {
       name === HIDDEN_FIELD ||
       (name === 'error' && saved['at'] === 'failed') ||
       Object.entries(current).some(
-        ([other, now]) => masked(other) === masked(name) && resembles(value, now),
+        ([other, currentValue]) =>
+          maskVolatile(other) === maskVolatile(name) && resembles(value, currentValue),
       ),
   );
 }
@@ -109,4 +119,4 @@ function resembles(saved: Json, current: Json | undefined): boolean {
 /** Timestamps, dates and random hexadecimal ids. */
 const VOLATILE = /\d{4}-\d\d-\d\dT[\d:.]+Z|[\da-f][\da-f-]{9,}/g;
 
-const masked = (value: Json): string => JSON.stringify(value).replaceAll(VOLATILE, '…');
+const maskVolatile = (value: Json): string => JSON.stringify(value).replaceAll(VOLATILE, '…');

@@ -7,7 +7,7 @@ import { type Predicate, type Property, predicatesOf } from '../../language/prop
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import { endOf, type Run } from './run.ts';
+import { lastStateOf, type ModelExecution } from './run.ts';
 
 /** The name of the property that every model is checked for. */
 export const NO_EXCEPTION = 'no function throws an exception';
@@ -23,11 +23,14 @@ export interface Exception {
 }
 
 /** The exception that the model or a property throws in the last state of a run or in a transition from it, if there is one. */
-export function exceptionAt(configuration: Configuration, run: Run): Exception | undefined {
+export function exceptionAt(
+  configuration: Configuration,
+  execution: ModelExecution,
+): Exception | undefined {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_DEPTH;
   try {
-    evaluateAll(configuration, run);
+    evaluateAll(configuration, execution);
     return undefined;
   } catch (error) {
     if (error instanceof FunctionFailed) return { reason: error.message, stack: stackOf(error) };
@@ -37,9 +40,9 @@ export function exceptionAt(configuration: Configuration, run: Run): Exception |
   }
 }
 
-function evaluateAll(configuration: Configuration, run: Run): void {
-  const { system } = run;
-  const last = endOf(run);
+function evaluateAll(configuration: Configuration, execution: ModelExecution): void {
+  const { system } = execution;
+  const last = lastStateOf(execution);
   const state = system.view(last);
   const successors = system.successors(last);
   const steps = successors.flatMap(({ target, step }): readonly PredicateInput[] => {
@@ -51,23 +54,28 @@ function evaluateAll(configuration: Configuration, run: Run): void {
   });
   for (const property of configuration.properties) {
     if (property.kind === 'deadlock-free' && !isDeadlock(successors)) continue;
-    const moments = OF_STATES.includes(property.predicate.over) ? [] : steps;
+    const inputs = STATE_PREDICATES.includes(property.predicate.over) ? [] : steps;
     callNamed(
       () => `property "${property.name}"`,
-      () => evaluateCases(property, [{ state, isStart: run.steps.length === 0 }, ...moments]),
+      () => evaluateCases(property, [{ state, isStart: execution.steps.length === 0 }, ...inputs]),
     );
   }
 }
 
-const OF_STATES: readonly Predicate['over'][] = ['state', 'each', 'pair'];
+const STATE_PREDICATES: readonly Predicate['over'][] = ['state', 'each', 'pair'];
 
 /** Evaluates all cases of a property, ignoring the verdicts. */
-function evaluateCases(property: Property<Subject>, moments: readonly PredicateInput[]): void {
+function evaluateCases(property: Property<Subject>, inputs: readonly PredicateInput[]): void {
   for (const one of predicatesOf(property))
-    for (const moment of moments) for (const _ of casesOf(one, moment));
+    for (const input of inputs) for (const _ of casesOf(one, input));
 }
 
 /** Why the last state of an execution violates `NO_TASK_FAILURE`, whatever the declared properties expect; undefined if it does not. */
-export const taskFailureAt = ({ model }: Configuration, run: Run): string | undefined =>
+export const taskFailureAt = (
+  { model }: Configuration,
+  execution: ModelExecution,
+): string | undefined =>
   // The state is one of the monitor's own model.
-  model.kind === 'system' ? model.monitor?.([]).violationIn(endOf(run) as never) : undefined;
+  model.kind === 'system'
+    ? model.monitor?.([]).violationIn(lastStateOf(execution) as never)
+    : undefined;

@@ -12,7 +12,7 @@ import { risingSpans } from '../../language/values/rising-spans.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
-import { endOf, type Run, statesOf } from './run.ts';
+import { lastStateOf, type ModelExecution, statesOf } from './run.ts';
 
 /** Whether an infinite run satisfies one term of a fairness assumption. */
 interface FairnessCheck {
@@ -36,65 +36,69 @@ interface ClassInCycle {
  * no code with the liveness search.
  *
  * @param loop the number of steps before the repeated part; all steps, if the run stops at its end
- * @param risen the families of rising numbers that are all higher after each cycle. A message with such a number
+ * @param risingFamilies the families of rising numbers that are all higher after each cycle. A message with such a number
  * differs in each cycle, so it is in flight only for a limited time, and its delivery is not enabled for ever.
  */
 export function checkFairness(
   configuration: Configuration,
   fairness: readonly Fairness[],
-  run: Run,
+  execution: ModelExecution,
   loop: number,
-  risen: ReadonlySet<string>,
+  risingFamilies: ReadonlySet<string>,
 ): readonly FairnessCheck[] {
-  const meaning = new FairTerms(configuration.model);
-  const { system } = run;
-  const states = loop === run.steps.length ? [endOf(run)] : statesOf(run).slice(loop, -1);
-  const enabled = states.map((state) => changesOf(run, state));
-  const all = statesOf(run);
-  const taken = run.steps.flatMap(({ transition, target }, step) =>
-    step >= loop && system.key(target) !== system.key(all[step]!) ? [transition] : [],
+  const fairTerms = new FairTerms(configuration.model);
+  const { system } = execution;
+  const states =
+    loop === execution.steps.length
+      ? [lastStateOf(execution)]
+      : statesOf(execution).slice(loop, -1);
+  const enabled = states.map((state) => changingSuccessors(execution, state));
+  const allStates = statesOf(execution);
+  const taken = execution.steps.flatMap(({ transition, target }, step) =>
+    step >= loop && system.key(target) !== system.key(allStates[step]!) ? [transition] : [],
   );
   return fairness.flatMap(({ strength, terms }) =>
     terms.map((term) => {
-      const keysIn = (transitions: readonly Transition[]) => classesIn(term, transitions, meaning);
+      const keysIn = (transitions: readonly Transition[]) =>
+        classesIn(term, transitions, fairTerms);
       const takenKeys = keysIn(taken);
       const enabledKeys = enabled.map((changes) =>
         keysIn(changes.map(({ transition }) => transition)),
       );
       const temporary = new Set(
         enabled.flat().flatMap(({ transition, taken }) => {
-          const found = meaning.classOf(term, transition);
+          const found = fairTerms.classOf(term, transition);
           const hasRisen = [...risingSpans(taken?.message).keys()].some((family) =>
-            risen.has(family),
+            risingFamilies.has(family),
           );
           return found?.isSingleMessage && hasRisen ? [found.key] : [];
         }),
       );
       const names = new Map(enabledKeys.flatMap((classes) => [...classes]));
-      const classes = [...names].map(([key, who]) => ({
-        who,
+      const classes = [...names].map(([key, label]) => ({
+        who: label,
         isTaken: takenKeys.has(key),
         isTemporary: temporary.has(key),
         enabled: enabledKeys.filter((keys) => keys.has(key)).length,
       }));
-      return checkTerm(strength, meaning.resolve(term), classes, states.length);
+      return checkTerm(strength, fairTerms.resolve(term), classes, states.length);
     }),
   );
 }
 
 /** The successors that differ from a state, including those that exceed a bound. */
-const changesOf = ({ system }: Run, state: ModelState): readonly Successor[] =>
+const changingSuccessors = ({ system }: ModelExecution, state: ModelState): readonly Successor[] =>
   system.successors(state).filter(({ target }) => system.key(target) !== system.key(state));
 
 /** Maps the keys of the transitions' fairness classes to their labels. */
 const classesIn = (
   term: FairTerm,
   transitions: readonly Transition[],
-  meaning: FairTerms,
+  fairTerms: FairTerms,
 ): ReadonlyMap<string, string> =>
   new Map(
     transitions.flatMap((transition) => {
-      const found = meaning.classOf(term, transition);
+      const found = fairTerms.classOf(term, transition);
       return found === undefined ? [] : [[found.key, found.who] as const];
     }),
   );
@@ -107,42 +111,42 @@ function checkTerm(
 ): FairnessCheck {
   const isUnfair = ({ isTaken, isTemporary, enabled }: ClassInCycle) =>
     !isTaken && !isTemporary && (strength === 'strong' || enabled === states);
-  const namesOf = (some: readonly ClassInCycle[]) =>
-    joinNames(some.map(({ who }) => who).filter((who) => who !== ''));
+  const namesOf = (group: readonly ClassInCycle[]) =>
+    joinNames(group.map(({ who: label }) => label).filter((label) => label !== ''));
   const unfair = classes.filter(isUnfair);
   if (unfair.length === 0)
     return {
-      text: goingOn(
+      text: describeRepeated(
         term,
         classes.filter(({ isTaken }) => isTaken),
         namesOf,
       ),
       isSatisfied: true,
     };
-  const who = namesOf(unfair);
+  const label = namesOf(unfair);
   return {
-    text: `${strength} fairness of ${termName(term)}: enabled and NEVER TAKEN${who === '' ? '' : ` (${who})`}`,
+    text: `${strength} fairness of ${termName(term)}: enabled and NEVER TAKEN${label === '' ? '' : ` (${label})`}`,
     isSatisfied: false,
   };
 }
 
 /** Describes the repeated transitions: `every message is delivered`, `proposer-1 and proposer-2 repeat prepare`. */
-function goingOn(
+function describeRepeated(
   term: Term,
   taken: readonly ClassInCycle[],
-  namesOf: (some: readonly ClassInCycle[]) => string,
+  namesOf: (group: readonly ClassInCycle[]) => string,
 ): string {
   if (taken.length === 0) return '';
-  const known = 'environment' in term ? goingOnInNetwork(term.environment) : undefined;
+  const known = 'environment' in term ? describeRepeatedEnvironment(term.environment) : undefined;
   if (known !== undefined) return known;
-  const who = namesOf(taken);
+  const label = namesOf(taken);
   const name = 'action' in term ? term.action : termName(term);
-  if (who === '') return `${name} repeats`;
+  if (label === '') return `${name} repeats`;
   const verb = 'role' in term ? 'continue' : 'repeat';
-  return `${who} ${verb}${taken.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
+  return `${label} ${verb}${taken.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
 }
 
-function goingOnInNetwork(name: string): string | undefined {
+function describeRepeatedEnvironment(name: string): string | undefined {
   if (name === 'deliver') return 'every message is delivered';
   if (name === 'tick') return 'time passes';
   const [, kind] = /^receive (.*)$/s.exec(name) ?? [];

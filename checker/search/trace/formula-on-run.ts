@@ -12,10 +12,10 @@ import {
 } from '../../language/property/formula.ts';
 import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
-import { since, whenAt } from './liveness-on-run.ts';
+import { describePosition, describeSince } from './liveness-on-run.ts';
 
 /** An infinite execution: a prefix followed by a cycle. */
-interface EndlessRun {
+interface LassoView {
   /** The states of the prefix and of one iteration of the cycle. The last is followed by the state at index `loop`. */
   readonly states: readonly StateView[];
   readonly loop: number;
@@ -24,143 +24,149 @@ interface EndlessRun {
 }
 
 /** Explains which part of a formula is false on a lasso, and where. Returns undefined if the formula is true. */
-export function failureOf(formula: Formula, run: EndlessRun): string | undefined {
-  const reading = new Reading(formula, run);
-  return reading.isTrue(formula, 0) ? undefined : reading.failure(formula, 0);
+export function explainFormulaViolation(formula: Formula, lasso: LassoView): string | undefined {
+  const evaluator = new FormulaEvaluator(formula, lasso);
+  return evaluator.isTrue(formula, 0) ? undefined : evaluator.failure(formula, 0);
 }
 
 type Temporal = Formula & { readonly is: 'every step' | 'some step' | 'always' | 'eventually' };
 
-type Named = ReturnType<typeof predicatesIn>[number];
+type NamedPredicate = ReturnType<typeof predicatesIn>[number];
 
 /** Evaluates subformulas in the states of a lasso, by the definition of each operator. */
-class Reading {
-  readonly #run: EndlessRun;
-  readonly #predicates: readonly Named[];
+class FormulaEvaluator {
+  readonly #lasso: LassoView;
+  readonly #predicates: readonly NamedPredicate[];
   readonly #cases = new Map<string, PredicateCase | undefined>();
   /** Memoises the truth value of each subformula at each position. */
   readonly #truth = new Map<Formula, boolean[]>();
   /** For each temporal operator, a range [from, to) of states that do not decide it. Skipping it keeps nested operators linear. */
   readonly #scanned = new Map<Formula, { readonly from: number; readonly to: number }>();
 
-  constructor(formula: Formula, run: EndlessRun) {
-    this.#run = run;
+  constructor(formula: Formula, lasso: LassoView) {
+    this.#lasso = lasso;
     this.#predicates = predicatesIn(formula);
   }
 
   /** Whether a part is true from a state on. */
-  isTrue(part: Formula, at: number): boolean {
-    const known = this.#truth.get(part) ?? [];
-    this.#truth.set(part, known);
-    known[at] ??= this.#evaluated(part, at);
-    return known[at];
+  isTrue(subformula: Formula, position: number): boolean {
+    const known = this.#truth.get(subformula) ?? [];
+    this.#truth.set(subformula, known);
+    known[position] ??= this.#evaluate(subformula, position);
+    return known[position];
   }
 
-  #evaluated(part: Formula, at: number): boolean {
-    switch (part.is) {
+  #evaluate(subformula: Formula, position: number): boolean {
+    switch (subformula.is) {
       case 'now':
-        return (this.#caseAt(part, at)?.verdict === true) === part.wanted;
+        return (this.#caseAt(subformula, position)?.verdict === true) === subformula.wanted;
       case 'every step':
       case 'always':
-        return this.#firstDecisive(part, at) === undefined;
+        return this.#firstDecisive(subformula, position) === undefined;
       case 'some step':
       case 'eventually':
-        return this.#firstDecisive(part, at) !== undefined;
+        return this.#firstDecisive(subformula, position) !== undefined;
       case 'and':
-        return part.of.every((one) => this.isTrue(one, at));
+        return subformula.of.every((one) => this.isTrue(one, position));
       case 'or':
-        return part.of.some((one) => this.isTrue(one, at));
+        return subformula.of.some((one) => this.isTrue(one, position));
     }
   }
 
   /** Why a part is false from a state on. */
-  failure(part: Formula, at: number): string {
-    switch (part.is) {
+  failure(subformula: Formula, position: number): string {
+    switch (subformula.is) {
       case 'now':
-        return `${this.#textOf(negate(part))}${this.#detail(part, at)}`;
+        return `${this.#format(negate(subformula))}${this.#detail(subformula, position)}`;
       case 'every step':
-        return `${this.#nameOf(part.predicate)} is ${!part.wanted} for step ${(this.#firstDecisive(part, at) ?? at) + 1}`;
+        return `${this.#nameOf(subformula.predicate)} is ${!subformula.wanted} for step ${(this.#firstDecisive(subformula, position) ?? position) + 1}`;
       case 'some step':
-        return `${since(at)}, there is no step for which ${this.#nameOf(part.predicate)} is ${part.wanted}`;
+        return `${describeSince(position)}, there is no step for which ${this.#nameOf(subformula.predicate)} is ${subformula.wanted}`;
       case 'always':
-        return this.failure(part.of, this.#firstDecisive(part, at) ?? at);
+        return this.failure(subformula.of, this.#firstDecisive(subformula, position) ?? position);
       case 'eventually': {
-        const again = Math.max(at, this.#run.loop);
-        const never = `${since(at)}, it is never true that ${this.#textOf(part.of)}`;
-        return part.of.is === 'now'
-          ? `${never}${this.#detail(part.of, again)}`
-          : `${never}: ${this.failure(part.of, again)}`;
+        const positionInCycle = Math.max(position, this.#lasso.loop);
+        const never = `${describeSince(position)}, it is never true that ${this.#format(subformula.of)}`;
+        return subformula.of.is === 'now'
+          ? `${never}${this.#detail(subformula.of, positionInCycle)}`
+          : `${never}: ${this.failure(subformula.of, positionInCycle)}`;
       }
       case 'and':
-        return this.failure(part.of.find((one) => !this.isTrue(one, at)) ?? part, at);
+        return this.failure(
+          subformula.of.find((one) => !this.isTrue(one, position)) ?? subformula,
+          position,
+        );
       case 'or': {
-        const last = part.of.at(-1);
+        const last = subformula.of.at(-1);
         if (last === undefined) return 'an empty disjunction is always false';
         // The premise of the implication is true, and its conclusion fails.
-        const others = part.of.slice(0, -1).map((one) => this.#textOf(negate(one)));
+        const others = subformula.of.slice(0, -1).map((one) => this.#format(negate(one)));
         const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
-        return `${though}${this.failure(last, at)}`;
+        return `${though}${this.failure(last, position)}`;
       }
     }
   }
 
   /** Says when a predicate has the wrong value, with the author's reason or else the state that it reads. */
-  #detail(part: Extract<Formula, { readonly is: 'now' }>, at: number): string {
-    const found = this.#caseAt(part, at);
+  #detail(subformula: Extract<Formula, { readonly is: 'now' }>, position: number): string {
+    const found = this.#caseAt(subformula, position);
     const reason = found?.verdict instanceof Because ? found.verdict.reason : found?.detail;
-    return ` (${whenAt(at)}: ${reason})`;
+    return ` (${describePosition(position)}: ${reason})`;
   }
 
   /** The first state that the run visits from `at` on and that decides a temporal operator: a counterexample for `always`, and so on. */
-  #firstDecisive(part: Temporal, at: number): number | undefined {
-    const { states, loop } = this.#run;
-    const from = Math.min(at, loop);
-    const known = this.#scanned.get(part);
+  #firstDecisive(subformula: Temporal, position: number): number | undefined {
+    const { states, loop } = this.#lasso;
+    const from = Math.min(position, loop);
+    const known = this.#scanned.get(subformula);
     let to = known !== undefined && known.from <= from ? Math.max(from, known.to) : from;
-    while (to < states.length && !this.#decides(part, to)) to++;
-    this.#scanned.set(part, { from, to });
+    while (to < states.length && !this.#decides(subformula, to)) to++;
+    this.#scanned.set(subformula, { from, to });
     return to < states.length ? to : undefined;
   }
 
-  #decides(part: Temporal, at: number): boolean {
-    switch (part.is) {
+  #decides(subformula: Temporal, position: number): boolean {
+    switch (subformula.is) {
       case 'every step':
-        return this.#run.changes[at] === true && !this.#isStep(part, at);
+        return this.#lasso.changes[position] === true && !this.#isStep(subformula, position);
       case 'some step':
-        return this.#run.changes[at] === true && this.#isStep(part, at);
+        return this.#lasso.changes[position] === true && this.#isStep(subformula, position);
       case 'always':
-        return !this.isTrue(part.of, at);
+        return !this.isTrue(subformula.of, position);
       case 'eventually':
-        return this.isTrue(part.of, at);
+        return this.isTrue(subformula.of, position);
     }
   }
 
-  #isStep(part: Extract<Formula, { readonly predicate: unknown }>, at: number): boolean {
-    return (this.#caseAt(part, at)?.verdict === true) === part.wanted;
+  #isStep(
+    subformula: Extract<Formula, { readonly predicate: unknown }>,
+    position: number,
+  ): boolean {
+    return (this.#caseAt(subformula, position)?.verdict === true) === subformula.wanted;
   }
 
   /** Evaluates a predicate on a state, or on the step from it. */
-  #caseAt({ predicate }: Extract<Formula, { readonly predicate: unknown }>, at: number) {
-    const { states, loop } = this.#run;
-    const key = `${this.#predicates.indexOf(predicate)} ${at}`;
+  #caseAt({ predicate }: Extract<Formula, { readonly predicate: unknown }>, position: number) {
+    const { states, loop } = this.#lasso;
+    const key = `${this.#predicates.indexOf(predicate)} ${position}`;
     if (!this.#cases.has(key)) {
-      const here = states[at]!;
-      const next = states[at + 1] ?? states[loop]!;
-      const moment = predicate.over === 'state' ? { state: here } : { state: next, before: here };
-      const [found] = casesOf(predicate, moment);
+      const here = states[position]!;
+      const next = states[position + 1] ?? states[loop]!;
+      const input = predicate.over === 'state' ? { state: here } : { state: next, before: here };
+      const [found] = casesOf(predicate, input);
       this.#cases.set(key, found);
     }
     return this.#cases.get(key);
   }
 
-  #textOf(part: Formula): string {
-    return formatFormula(part, (one) => this.#nameOf(one));
+  #format(subformula: Formula): string {
+    return formatFormula(subformula, (one) => this.#nameOf(one));
   }
 
   /** The name of a predicate. One without a unique name is called `P1`, `P2` and so on, by its position in the formula. */
-  #nameOf(predicate: Named): string {
-    const isOwn = this.#predicates.filter(({ name }) => name === predicate.name).length === 1;
-    return isOwn && predicate.name !== ''
+  #nameOf(predicate: NamedPredicate): string {
+    const isUnique = this.#predicates.filter(({ name }) => name === predicate.name).length === 1;
+    return isUnique && predicate.name !== ''
       ? predicate.name
       : `P${this.#predicates.indexOf(predicate) + 1}`;
   }

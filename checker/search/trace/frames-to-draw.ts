@@ -8,8 +8,8 @@ import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import { membersOf, ownFields, sharedFields } from './members.ts';
-import { processOf } from './process-form.ts';
-import type { Scene } from './story.ts';
+import { decodeProcess } from './process-form.ts';
+import type { DisplayStep } from './story.ts';
 import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */
@@ -33,19 +33,26 @@ export function columnsOf(trace: Trace): readonly Column[] {
   const states = [trace.initial];
   for (const { meanwhile, changed } of trace.steps)
     states.push({ ...states.at(-1), ...meanwhile, ...changed });
-  const all = sourcesOf(trace).flatMap(({ owner, fieldsIn, isRead }, place) => {
+  const columns = sourcesOf(trace).flatMap(({ owner, fieldsIn, isRead }, ownerIndex) => {
     const records = states.map(fieldsIn);
     return [...new Set(records.flatMap(Object.keys))].map((field) => {
       const values = records.map((fields) => fields[field]);
       const changes = values.flatMap((now, at) =>
         at === 0 || isSame(values[at - 1], now) ? [] : at,
       );
-      return { owner, field, place, isRead: isRead(field), values, changes: new Set(changes) };
+      return {
+        owner,
+        field,
+        place: ownerIndex,
+        isRead: isRead(field),
+        values,
+        changes: new Set(changes),
+      };
     });
   });
   return [
-    ...all.filter(({ isRead }) => isRead),
-    ...all.filter(({ isRead, changes }) => !isRead && changes.size > 0),
+    ...columns.filter(({ isRead }) => isRead),
+    ...columns.filter(({ isRead, changes }) => !isRead && changes.size > 0),
   ];
 }
 
@@ -53,7 +60,10 @@ const isSame = (one: Json = null, other: Json = null): boolean =>
   one === other || stringifyForm(one) === stringifyForm(other);
 
 /** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
-export const changesIn = (columns: readonly Column[], { number, lane }: Scene): readonly string[] =>
+export const changesIn = (
+  columns: readonly Column[],
+  { number, lane }: DisplayStep,
+): readonly string[] =>
   columns
     .filter(({ changes }) => changes.has(number))
     .flatMap(({ owner, field, values }) =>
@@ -87,7 +97,7 @@ function sourcesOf(trace: Trace): readonly Source[] {
     return [
       ...processes.flatMap((owner) => [
         { owner, fieldsIn: (state: StateForm) => runtimeFields(state[owner]), isRead: () => false },
-        source(owner, (state) => fieldsOf(processOf(state[owner]).local)),
+        source(owner, (state) => fieldsOf(decodeProcess(state[owner]).local)),
       ]),
       // The history variable repeats what the processes did, so only the part that the property reads matters.
       source('history', (state) =>
@@ -118,7 +128,7 @@ function fieldsOf(form: Json): JsonObject {
 
 /** The fields that the environment maintains for a process: its status, timers and clock. */
 function runtimeFields(form: Json | undefined): JsonObject {
-  const { condition = 'up', timers, ahead, clock } = processOf(form);
+  const { condition = 'up', timers, ahead, clock } = decodeProcess(form);
   const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);
   return {
     '(status)': condition,
@@ -134,24 +144,26 @@ function runtimeFields(form: Json | undefined): JsonObject {
  */
 export function stepsByImportance(
   { loop = Infinity, frames = [] }: Trace,
-  story: readonly Scene[],
+  steps: readonly DisplayStep[],
   columns: readonly Column[],
-): readonly Scene[] {
+): readonly DisplayStep[] {
   const read = columns.filter(({ isRead }) => isRead).map(({ changes }) => changes);
-  const wrong = story.filter(({ overruled }) => overruled.length > 0).map(({ number }) => number);
+  const overruledSteps = steps
+    .filter(({ overruled }) => overruled.length > 0)
+    .map(({ number }) => number);
   const decisive = new Set([
-    wrong.at(-1),
+    overruledSteps.at(-1),
     ...frames.map(({ step }) => step),
     ...read.map((changes) => [...changes].at(-1)),
   ]);
-  const ranks = story.map(({ number, transition }) => {
-    if (number === story.length || number === wrong[0]) return 0;
+  const ranks = steps.map(({ number, transition }) => {
+    if (number === steps.length || number === overruledSteps[0]) return 0;
     if (decisive.has(number) || isFault(transition)) return 1;
-    return number > loop || read.some((changes) => changes.has(number)) ? 3 : story.length + 3;
+    return number > loop || read.some((changes) => changes.has(number)) ? 3 : steps.length + 3;
   });
   // A step is caused by the step that sent its message and, less directly, by the previous step of its process.
   const later = new Map<string | undefined, number>();
-  for (const { number, lane, received } of story.toReversed()) {
+  for (const { number, lane, received } of steps.toReversed()) {
     const rank = Math.min(ranks[number - 1]!, (later.get(lane) ?? Infinity) + 2);
     ranks[number - 1] = rank;
     later.set(lane, Math.max(rank, 1));
@@ -159,7 +171,7 @@ export function stepsByImportance(
     if (sender >= 0 && sender < number)
       ranks[sender] = Math.min(ranks[sender]!, Math.max(rank, 1) + 1);
   }
-  return story
+  return steps
     .filter(({ isIdle }) => !isIdle)
     .sort(
       (one, other) =>

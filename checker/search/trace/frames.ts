@@ -10,20 +10,22 @@ import {
   toStoryboardParts,
 } from '../../language/spec/storyboard.ts';
 import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import { isLong, keySteps } from './key-steps.ts';
-import { type Run, statesOf } from './run.ts';
-import type { Frame } from './trace.ts';
+import { isLong, selectKeySteps } from './key-steps.ts';
+import { type ModelExecution, statesOf } from './run.ts';
+import type { StoryboardFrame } from './trace.ts';
 
 /** The storyboard of a run; empty if it is short, and undefined if its spec has none. */
 export function framesOf(
   { storyboard, model }: Configuration,
-  run: Run,
-): readonly Frame[] | undefined {
-  const { steps } = run;
+  execution: ModelExecution,
+): readonly StoryboardFrame[] | undefined {
+  const { steps } = execution;
   if (storyboard === undefined) return undefined;
   if (!isLong(steps)) return [];
-  const reached = storyboard.milestones.map(([name, predicate]) => reachedIn(run, name, predicate));
-  const chosen = keySteps(
+  const reached = storyboard.milestones.map(([name, predicate]) =>
+    findMilestones(execution, name, predicate),
+  );
+  const chosen = selectKeySteps(
     steps.map(({ overruled }, index) => {
       const reaches = reached.flatMap((at) => at[index] ?? []);
       return {
@@ -36,57 +38,63 @@ export function framesOf(
   );
   return chosen.map(({ step, reaches }) => ({
     step,
-    ...(reaches.length > 0 && { text: sentenceOf(reaches) }),
-    shows: shownAfter(storyboard, model, run, step),
+    ...(reaches.length > 0 && { text: describeMilestones(reaches) }),
+    shows: displayedPartsAfter(storyboard, model, execution, step),
   }));
 }
 
 /** A milestone, and the process that reaches it. The process is empty for a milestone of the whole state. */
-interface Reached {
+interface ReachedMilestone {
   readonly who: string;
   readonly name: string;
 }
 
 /** The milestones of a step as a sentence: `server-1 has a new entry and commits an entry`. */
-const sentenceOf = (all: readonly Reached[]): string =>
-  all
-    .map(({ who, name }, at) => (who === all[at - 1]?.who ? name : `${who} ${name}`.trim()))
+const describeMilestones = (milestones: readonly ReachedMilestone[]): string =>
+  milestones
+    .map(({ who: process, name }, at) =>
+      process === milestones[at - 1]?.who ? name : `${process} ${name}`.trim(),
+    )
     .join(' and ');
 
 /** For each step whether it reaches a milestone. */
-function reachedIn(run: Run, name: string, predicate: Predicate): readonly (Reached | undefined)[] {
-  const isOfSteps = predicate.over === 'step';
-  const views = statesOf(run).map((state) => run.system.view(state));
-  const trueOf = (moment: PredicateInput) =>
-    Array.from(casesOf(predicate, moment)).flatMap(({ who, verdict }) =>
-      verdict === true ? [who] : [],
+function findMilestones(
+  execution: ModelExecution,
+  name: string,
+  predicate: Predicate,
+): readonly (ReachedMilestone | undefined)[] {
+  const isStepPredicate = predicate.over === 'step';
+  const views = statesOf(execution).map((state) => execution.system.view(state));
+  const satisfyingProcesses = (input: PredicateInput) =>
+    Array.from(casesOf(predicate, input)).flatMap(({ who: process, verdict }) =>
+      verdict === true ? [process] : [],
     );
-  return run.steps.map(({ step }, index) => {
-    const now = trueOf({ state: views[index + 1]!, before: views[index], step });
-    const before = isOfSteps ? [] : trueOf({ state: views[index]! });
-    const who = now.find((one) => !before.includes(one));
-    return who === undefined ? undefined : { who, name };
+  return execution.steps.map(({ step }, index) => {
+    const now = satisfyingProcesses({ state: views[index + 1]!, before: views[index], step });
+    const before = isStepPredicate ? [] : satisfyingProcesses({ state: views[index]! });
+    const process = now.find((one) => !before.includes(one));
+    return process === undefined ? undefined : { who: process, name };
   });
 }
 
 /** The displayed parts of each process after a step. */
-function shownAfter(
+function displayedPartsAfter(
   { shows }: Storyboard,
   { processes }: ModelInstance,
-  run: Run,
+  execution: ModelExecution,
   step: number,
-): Frame['shows'] {
-  const view = run.system.view(statesOf(run)[step]!);
+): StoryboardFrame['shows'] {
+  const view = execution.system.view(statesOf(execution)[step]!);
   // Only a protocol has processes, and its world has this type.
   const world = view.world as World<unknown>;
   return Object.fromEntries(
     processes.flatMap(({ id, roleName }): [string, readonly StoryboardPart[]][] => {
       const show = shows[roleName];
-      const own = view.locals(roleName).find(([one]) => one === id);
-      if (show === undefined || own === undefined) return [];
+      const entry = view.locals(roleName).find(([one]) => one === id);
+      if (show === undefined || entry === undefined) return [];
       const condition = !world.isUp(id) ? 'down' : world.isPaused(id) ? 'paused' : undefined;
       const badge = condition === undefined ? [] : [{ badge: condition }];
-      return [[String(id), [...badge, ...toStoryboardParts(show(own[1], { self: id, world }))]]];
+      return [[String(id), [...badge, ...toStoryboardParts(show(entry[1], { self: id, world }))]]];
     }),
   );
 }

@@ -3,10 +3,10 @@
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
 import type { MessageForm } from '../semantics/transition.ts';
-import type { Lost, Trace, TraceStep } from './trace.ts';
+import type { LostMessage, Trace, TraceStep } from './trace.ts';
 
 /** The lifetime of one message, from its sending to its removal from the network. */
-export interface Journey {
+export interface MessageLifetime {
   readonly from: string;
   readonly to: string;
   readonly message: MessageForm;
@@ -15,50 +15,53 @@ export interface Journey {
   /** Whether it is a duplicate that the network created. */
   readonly isCopy: boolean;
   /** The numbers of the steps in which the network duplicated it. */
-  readonly doubledAt: readonly number[];
+  readonly duplicatedAt: readonly number[];
   /** The step in which it arrived or was lost on its own; undefined if it is in flight at the end of the trace, or its connection ended. */
   readonly end: { readonly step: number; readonly how: 'deliver' | 'discard' | 'loss' } | undefined;
   /** The step that removed it from the network because its connection ended. */
   readonly lostAt: number | undefined;
   /** Whether it is sent in one iteration of a cycle and received in the next. */
-  readonly isForNextRound: boolean;
+  readonly arrivesNextIteration: boolean;
 }
 
-type Growing = { -readonly [Member in keyof Journey]: Journey[Member] };
+type MutableLifetime = { -readonly [Member in keyof MessageLifetime]: MessageLifetime[Member] };
 
 /** The lifetimes of all messages of a trace, in the order of sending. */
-export function journeysOf(trace: Trace): readonly Journey[] {
-  const byStart: (readonly Growing[])[] = [initialJourneys(trace)];
+export function messageLifetimes(trace: Trace): readonly MessageLifetime[] {
+  const byStart: (readonly MutableLifetime[])[] = [initialLifetimes(trace)];
   for (const [index, step] of trace.steps.entries()) {
     const number = index + 1;
     for (const { sentAt, ...one } of step.lost ?? []) {
-      const lost = inFlight(byStart[sentAt] ?? [], one);
+      const lost = findInFlight(byStart[sentAt] ?? [], one);
       if (lost !== undefined) lost.lostAt = number;
     }
     const copies = removeOrDuplicate(byStart[step.sentAt ?? -1] ?? [], step, number);
     const sent = step.sent.map(({ to, message }) =>
-      begin(senderOf(step), to, message, number, false),
+      createLifetime(senderOf(step), to, message, number, false),
     );
     byStart.push([...copies, ...sent]);
   }
-  const journeys = byStart.flat();
+  const lifetimes = byStart.flat();
   const { loop } = trace;
   return loop === undefined
-    ? journeys
-    : journeys.map((one) => ({ ...one, isForNextRound: isForNextRound(one, journeys, loop) }));
+    ? lifetimes
+    : lifetimes.map((one) => ({
+        ...one,
+        isForNextRound: arrivesNextIteration(one, lifetimes, loop),
+      }));
 }
 
 /**
  * Whether a message that one iteration of the cycle leaves in flight arrives in the next, as an older message of its kind did in this one.
  */
-const isForNextRound = (
-  { from, to, message, start, end }: Journey,
-  journeys: readonly Journey[],
+const arrivesNextIteration = (
+  { from, to, message, start, end }: MessageLifetime,
+  lifetimes: readonly MessageLifetime[],
   loop: number,
 ): boolean =>
   end === undefined &&
   start > loop &&
-  journeys.some(
+  lifetimes.some(
     (one) =>
       one.start <= loop &&
       one.end !== undefined &&
@@ -73,28 +76,28 @@ const isForNextRound = (
  * @param lifetimes the messages that were sent in the same step as it
  */
 function removeOrDuplicate(
-  journeys: readonly Growing[],
+  lifetimes: readonly MutableLifetime[],
   { transition }: TraceStep,
   number: number,
-): readonly Growing[] {
+): readonly MutableLifetime[] {
   if (!('message' in transition)) return [];
   const { kind, from, process, message } = transition;
-  const taken = inFlight(journeys, { from, to: process, message });
+  const taken = findInFlight(lifetimes, { from, to: process, message });
   if (taken === undefined) return [];
   if (kind !== 'duplication') {
     taken.end = { step: number, how: kind };
     return [];
   }
-  taken.doubledAt = [...taken.doubledAt, number];
-  return [begin(from, process, message, number, true)];
+  taken.duplicatedAt = [...taken.duplicatedAt, number];
+  return [createLifetime(from, process, message, number, true)];
 }
 
 /** The first equal message that is still in flight. */
-const inFlight = (
-  journeys: readonly Growing[],
-  { from, to, message }: Omit<Lost, 'sentAt'>,
-): Growing | undefined =>
-  journeys.find(
+const findInFlight = (
+  lifetimes: readonly MutableLifetime[],
+  { from, to, message }: Omit<LostMessage, 'sentAt'>,
+): MutableLifetime | undefined =>
+  lifetimes.find(
     (one) =>
       one.end === undefined &&
       one.lostAt === undefined &&
@@ -103,33 +106,33 @@ const inFlight = (
       stringifyForm(one.message) === stringifyForm(message),
   );
 
-const begin = (
+const createLifetime = (
   from: string,
   to: string,
   message: MessageForm,
   start: number,
   isCopy: boolean,
-): Growing => ({
+): MutableLifetime => ({
   from,
   to,
   message,
   start,
   isCopy,
-  doubledAt: [],
+  duplicatedAt: [],
   end: undefined,
   lostAt: undefined,
-  isForNextRound: false,
+  arrivesNextIteration: false,
 });
 
 /** The lifetimes of the messages that are in flight initially. */
-const initialJourneys = ({ initial, processes }: Trace): readonly Growing[] =>
+const initialLifetimes = ({ initial, processes }: Trace): readonly MutableLifetime[] =>
   // A plain system has no network, but its state may have a field of that name.
   (processes.length === 0 ? [] : messagesIn(initial['network'])).map(({ from, to, message }) =>
-    begin(from, to, message, 0, false),
+    createLifetime(from, to, message, 0, false),
   );
 
 /** The messages in the slot `network` of a state. */
-export const messagesIn = (network: Json = []): readonly Omit<Lost, 'sentAt'>[] =>
+export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sentAt'>[] =>
   (isList(network) ? network : []).flatMap((one) => {
     const { from, to, message } = isObject(one) ? one : {};
     return isObject(message) && 'kind' in message

@@ -1,9 +1,9 @@
 /** Chooses the steps of a long trace that get a frame in its storyboard, the summary that precedes the full trace. */
 
 /** Traces of up to this many steps need no storyboard. */
-const SHORT = 8;
+const MAX_SHORT_STEPS = 8;
 
-const MOST_FRAMES = 8;
+const MAX_FRAMES = 8;
 
 /** A step that may get a frame. */
 interface Candidate {
@@ -16,15 +16,15 @@ interface Candidate {
  * Selects steps by priority: the last step and the first at which a variant's rule returns a wrong result, then other wrong results, then
  * milestones.
  */
-export function keySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
+export function selectKeySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
   const firstWrong = steps.find(({ isOverruled }) => isOverruled)?.step;
   const weightOf = ({ step, isOverruled, isMilestone }: Step) =>
     step === steps.length || step === firstWrong ? 3 : isOverruled ? 2 : Number(isMilestone);
   return steps
     .filter((one) => weightOf(one) > 0)
     .toSorted((one, other) => weightOf(other) - weightOf(one) || other.step - one.step)
-    .slice(0, MOST_FRAMES)
+    .slice(0, MAX_FRAMES)
     .toSorted((one, other) => one.step - other.step);
 }
 
-export const isLong = ({ length }: readonly unknown[]): boolean => length > SHORT;
+export const isLong = ({ length }: readonly unknown[]): boolean => length > MAX_SHORT_STEPS;

@@ -7,13 +7,13 @@ import { risingSpans, shiftRising } from '../../language/values/rising-spans.ts'
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { checkFairness } from './fair-run.ts';
-import { failureOf } from './formula-on-run.ts';
-import { violationOf } from './liveness-on-run.ts';
-import { endOf, type Run, statesOf } from './run.ts';
-import { standingTime } from './standing-time.ts';
+import { explainFormulaViolation } from './formula-on-run.ts';
+import { explainLivenessViolation } from './liveness-on-run.ts';
+import { lastStateOf, type ModelExecution, statesOf } from './run.ts';
+import { explainStalledTime } from './standing-time.ts';
 
 /** A confirmed counterexample of a liveness property. */
-interface Examined {
+interface ConfirmedLasso {
   /** Why the property is violated. */
   readonly reason: string;
   /** Why the run is fair: for each assumption the transitions that happen again and again. */
@@ -33,33 +33,39 @@ interface Examined {
  * @param loop the number of steps before the cycle; all steps, if the run stops at its end for ever
  * @returns the confirmed counterexample, or a sentence that says why it is none
  */
-export function examineLasso(
+export function confirmLasso(
   configuration: Configuration,
   property: Property<Subject>,
-  run: Run,
+  execution: ModelExecution,
   loop: number,
-): Examined | string {
-  const { system } = run;
-  const states = statesOf(run);
-  const back = states[loop];
-  if (back === undefined) return `the loop starts after step ${loop}, which does not exist`;
-  const isStop = loop === run.steps.length;
-  const rises = risesBetween(configuration, back, endOf(run));
+): ConfirmedLasso | string {
+  const { system } = execution;
+  const states = statesOf(execution);
+  const loopState = states[loop];
+  if (loopState === undefined) return `the loop starts after step ${loop}, which does not exist`;
+  const isStop = loop === execution.steps.length;
+  const rises = risesBetween(configuration, loopState, lastStateOf(execution));
   const lowered = new Map([...rises].map(([family, by]) => [family, -by]));
-  if (system.key(back) !== system.key(shiftRising(endOf(run), lowered)))
+  if (system.key(loopState) !== system.key(shiftRising(lastStateOf(execution), lowered)))
     return `the last step does not lead back to the state after step ${loop}`;
-  const bound = isStop ? boundAt(configuration, run, back) : undefined;
+  const bound = isStop ? pruningBound(configuration, execution, loopState) : undefined;
   if (bound !== undefined)
     return `the execution does not stop in its last state: the bound ${bound} only prunes the steps that follow`;
-  const risen = new Set(rises.keys());
-  const checks = checkFairness(configuration, property.fairness ?? [], run, loop, risen);
+  const risingFamilies = new Set(rises.keys());
+  const checks = checkFairness(
+    configuration,
+    property.fairness ?? [],
+    execution,
+    loop,
+    risingFamilies,
+  );
   const unfair = checks.find(({ isSatisfied }) => !isSatisfied);
   if (unfair !== undefined) return `the execution is not fair: ${unfair.text}`;
   const views = states.map((state) => system.view(state));
   const { predicate } = property;
   const reason =
     predicate.over === 'run'
-      ? failureOf(predicate.formula, {
+      ? explainFormulaViolation(predicate.formula, {
           // After a cycle the last state is that at its beginning.
           states: isStop ? views : views.slice(0, -1),
           loop,
@@ -67,18 +73,18 @@ export function examineLasso(
             (state, at) => system.key(states[at + 1] ?? state) !== system.key(state),
           ),
         })
-      : violationOf(property, views, loop);
+      : explainLivenessViolation(property, views, loop);
   if (reason === undefined) return `the execution does not violate "${property.name}"`;
-  const still = standingTime(configuration, run, loop);
+  const stalledTime = explainStalledTime(configuration, execution, loop);
   return {
     reason,
-    fairness: [...checks.map(({ text }) => text), still].filter((text) => text !== ''),
-    ...(isStop && isStuck(run, back) && { isStuck: true }),
+    fairness: [...checks.map(({ text }) => text), stalledTime].filter((text) => text !== ''),
+    ...(isStop && isStuck(execution, loopState) && { isStuck: true }),
     ...(rises.size === 0 ? {} : { rises: Object.fromEntries(rises) }),
   };
 }
 
-const isStuck = ({ system }: Run, state: ModelState): boolean =>
+const isStuck = ({ system }: ModelExecution, state: ModelState): boolean =>
   isDeadlock(
     system.successors(state).filter(({ target }) => system.key(target) !== system.key(state)),
   );
@@ -102,14 +108,14 @@ function risesBetween(
 }
 
 /** The first bound that prunes a transition from a state; undefined if none does. */
-function boundAt(
+function pruningBound(
   configuration: Configuration,
-  { system }: Run,
+  { system }: ModelExecution,
   state: ModelState,
 ): string | undefined {
   for (const { target } of system.successors(state)) {
-    const broken = exceededBound(configuration, target, system.view(target));
-    if (broken !== undefined) return `${broken.name}=${broken.limit}`;
+    const exceeded = exceededBound(configuration, target, system.view(target));
+    if (exceeded !== undefined) return `${exceeded.name}=${exceeded.limit}`;
   }
   return undefined;
 }

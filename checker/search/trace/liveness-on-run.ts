@@ -12,7 +12,7 @@ import type { StateView } from '../semantics/state-view.ts';
  * @param states the states of the run, in order
  * @param loop the index at which the infinite cycle begins; if it is the last, the run stops there
  */
-export function violationOf(
+export function explainLivenessViolation(
   property: Property<Subject>,
   states: readonly StateView[],
   loop: number,
@@ -23,16 +23,16 @@ export function violationOf(
   );
   const subjects = Math.max(goals[0]?.length ?? 0, triggers[0]?.length ?? 0);
   for (let subject = 0; subject < subjects; subject++) {
-    const of = (cases: readonly PredicateCase[]) => cases[subject] ?? cases[0];
-    const met = goals.map((cases) => of(cases)?.verdict === true);
-    const raised = triggers.map((cases) => of(cases)?.verdict === true);
-    const how = brokenHow(property.kind, met, raised, loop);
-    if (how === undefined) continue;
-    const at = met.indexOf(false, loop);
-    const shown = of(goals[at] ?? []);
-    const when = at === states.length - 1 ? 'at the end' : whenAt(at);
-    if (shown !== undefined)
-      return `${how}${subjectText(shown, how.endsWith(when) ? '' : `${when}: `)}`;
+    const caseOfSubject = (cases: readonly PredicateCase[]) => cases[subject] ?? cases[0];
+    const satisfied = goals.map((cases) => caseOfSubject(cases)?.verdict === true);
+    const triggered = triggers.map((cases) => caseOfSubject(cases)?.verdict === true);
+    const violation = describeViolation(property.kind, satisfied, triggered, loop);
+    if (violation === undefined) continue;
+    const at = satisfied.indexOf(false, loop);
+    const failing = caseOfSubject(goals[at] ?? []);
+    const when = at === states.length - 1 ? 'at the end' : describePosition(at);
+    if (failing !== undefined)
+      return `${violation}${describeCase(failing, violation.endsWith(when) ? '' : `${when}: `)}`;
   }
   return undefined;
 }
@@ -43,32 +43,32 @@ const casesIn = (predicate: Predicate, state: StateView): readonly PredicateCase
 
 /**
  * How a run violates a property; undefined if it does not.
- * @param met whether the predicate is true, state by state
- * @param raised whether the trigger is true, state by state
+ * @param satisfied whether the predicate is true, state by state
+ * @param triggered whether the trigger is true, state by state
  */
-function brokenHow(
+function describeViolation(
   kind: Property<Subject>['kind'],
-  met: readonly boolean[],
-  raised: readonly boolean[],
+  satisfied: readonly boolean[],
+  triggered: readonly boolean[],
   loop: number,
 ): string | undefined {
-  const neverFrom = (start: number) => !met.slice(Math.min(start, loop)).includes(true);
+  const neverFrom = (start: number) => !satisfied.slice(Math.min(start, loop)).includes(true);
   switch (kind) {
     case 'eventually':
       return neverFrom(0) ? 'the condition is never true' : undefined;
     case 'always-eventually':
       return neverFrom(loop)
-        ? `${since(lastTrue(met) + 1)}, the condition is never true again`
+        ? `${describeSince(lastTrue(satisfied) + 1)}, the condition is never true again`
         : undefined;
     case 'eventually-always':
-      if (!met.slice(loop).includes(false)) return undefined;
-      return loop === met.length - 1
+      if (!satisfied.slice(loop).includes(false)) return undefined;
+      return loop === satisfied.length - 1
         ? 'the condition is false at the end'
         : 'the condition is false infinitely often';
     case 'leads-to': {
-      const open = raised.indexOf(true, lastTrue(met) + 1);
+      const open = triggered.indexOf(true, lastTrue(satisfied) + 1);
       return open >= 0 && neverFrom(loop)
-        ? `${since(open)}, the condition is never true`
+        ? `${describeSince(open)}, the condition is never true`
         : undefined;
     }
     default:
@@ -78,15 +78,17 @@ function brokenHow(
 
 const lastTrue = (values: readonly boolean[]): number => values.lastIndexOf(true);
 
-export const since = (state: number): string =>
+export const describeSince = (state: number): string =>
   state === 0 ? 'from the start' : `from step ${state} onwards`;
 
 /** Names the state with this index: `after step 3`. */
-export const whenAt = (state: number): string =>
+export const describePosition = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 
 /** The process, and the author's reason or else its state. */
-function subjectText({ who, detail, verdict }: PredicateCase, when: string): string {
-  const whom = who === '' ? '' : ` for ${who}`;
-  return verdict instanceof Because ? `${whom}: ${verdict.reason}` : `${whom} (${when}${detail})`;
+function describeCase({ who, detail, verdict }: PredicateCase, when: string): string {
+  const suffix = who === '' ? '' : ` for ${who}`;
+  return verdict instanceof Because
+    ? `${suffix}: ${verdict.reason}`
+    : `${suffix} (${when}${detail})`;
 }

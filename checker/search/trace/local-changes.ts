@@ -11,10 +11,10 @@ export function localChanges(before: Json, after: Json): readonly string[] {
   const changed = Object.keys(after).filter(
     (name) => stringifyForm(before[name] ?? null) !== stringifyForm(after[name] ?? null),
   );
-  const isCleared = (name: string) => isNothing(shapeOf(after[name] ?? null));
-  const isOfPhase = (name: string) =>
+  const isCleared = (name: string) => isEmpty(shapeOf(after[name] ?? null));
+  const isPhaseField = (name: string) =>
     typeof before[name] === 'string' && typeof after[name] === 'string';
-  if (!changed.some(isOfPhase)) return differences(before, after);
+  if (!changed.some(isPhaseField)) return differences(before, after);
   const [old, now] = [before, after].map((state) =>
     Object.fromEntries(
       Object.entries(state).filter(([name]) => !changed.includes(name) || !isCleared(name)),
@@ -23,7 +23,7 @@ export function localChanges(before: Json, after: Json): readonly string[] {
   return differences(old ?? before, now ?? after);
 }
 
-function isNothing(shape: Shape): boolean {
+function isEmpty(shape: Shape): boolean {
   switch (shape.is) {
     case 'atom':
       return shape.text === 'none';

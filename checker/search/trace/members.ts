@@ -7,13 +7,13 @@ import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
 
 /** With more members than this, no lanes are drawn, because they are probably data, such as the cells of a board. */
-const MOST = 8;
+const MAX_LANES = 8;
 
 /**
  * The members of `forEach` that act in a trace. A member counts as an actor if it is an id, or if the state has a part for it: an entry of
  * a Map, an object or a list, or a field of its name.
  */
-export interface Members {
+export interface ActingMembers {
   /** Includes members that take no step in this trace, but have a part of the state like the others. */
   readonly names: readonly string[];
   /** The fields that have a part for each member; the others are shared. */
@@ -21,7 +21,7 @@ export interface Members {
 }
 
 /** The members of a plain system that act; none of a protocol. */
-export function membersOf({ processes, initial, steps }: Trace): Members {
+export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
   if (processes.length > 0) return { names: [], fields: new Set() };
   const keys = Object.keys(initial).map((field) => {
     const states = [initial, ...steps.map(({ changed }) => changed)];
@@ -35,13 +35,13 @@ export function membersOf({ processes, initial, steps }: Trace): Members {
     const member = candidatesOf(transition).find(isActing);
     return member === undefined ? [] : [nameOf(member)];
   });
-  const divided = keys.filter(({ own }) => acting.some((name) => own.has(name)));
-  const names = new Set([...acting, ...divided.flatMap(({ own }) => [...own])]);
-  return names.size > MOST
+  const perMember = keys.filter(({ own }) => acting.some((name) => own.has(name)));
+  const names = new Set([...acting, ...perMember.flatMap(({ own }) => [...own])]);
+  return names.size > MAX_LANES
     ? { names: [], fields: new Set() }
     : {
         names: [...names].sort((one, other) => one.localeCompare(other, 'en', { numeric: true })),
-        fields: new Set(divided.map(({ field }) => field)),
+        fields: new Set(perMember.map(({ field }) => field)),
       };
 }
 
@@ -51,31 +51,31 @@ export function membersOf({ processes, initial, steps }: Trace): Members {
 function keysOf(forms: readonly Json[]): ReadonlySet<string> {
   const lengths = forms.map(shapeOf).flatMap((one) => (one.is === 'list' ? one.items.length : []));
   return new Set(
-    new Set(lengths).size > 1 ? [] : forms.flatMap((form) => [...partsOf(form).keys()]),
+    new Set(lengths).size > 1 ? [] : forms.flatMap((form) => [...entriesByName(form).keys()]),
   );
 }
 
 /** The member that takes a step; undefined if none does. */
-export const memberIn = (transition: Transition, { names }: Members): string | undefined =>
+export const memberIn = (transition: Transition, { names }: ActingMembers): string | undefined =>
   candidatesOf(transition)
     .map(nameOf)
     .find((name) => names.includes(name));
 
 /** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
-export function ownFields(state: StateForm, member: string, { fields }: Members): JsonObject {
+export function ownFields(state: StateForm, member: string, { fields }: ActingMembers): JsonObject {
   const own = [...fields].flatMap((field) => {
-    const part = partsOf(state[field] ?? null).get(member);
+    const part = entriesByName(state[field] ?? null).get(member);
     return part === undefined ? [] : [[field, part] as const];
   });
   const whole = state[member];
   if (whole !== undefined) own.push([member, whole]);
-  const isOne = fields.size + (whole === undefined ? 0 : 1) === 1;
-  const shape = isOne && own[0] !== undefined ? shapeOf(own[0][1]) : undefined;
+  const isSingle = fields.size + (whole === undefined ? 0 : 1) === 1;
+  const shape = isSingle && own[0] !== undefined ? shapeOf(own[0][1]) : undefined;
   return shape?.is === 'record' ? shape.fields : Object.fromEntries(own);
 }
 
 /** The fields of a state that belong to no member. */
-export const sharedFields = (state: StateForm, { names, fields }: Members): StateForm =>
+export const sharedFields = (state: StateForm, { names, fields }: ActingMembers): StateForm =>
   Object.fromEntries(
     Object.entries(state).filter(
       ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
@@ -87,11 +87,11 @@ function candidatesOf(transition: Transition): readonly Json[] {
   if (transition.kind !== 'action') return [];
   const { member, choice } = transition;
   if (choice !== undefined) return [choice];
-  return member === undefined ? [] : [member, ...partsOf(member).values()];
+  return member === undefined ? [] : [member, ...entriesByName(member).values()];
 }
 
 /** The parts of a Map, an object or a list by the names of their keys. */
-function partsOf(form: Json): ReadonlyMap<string, Json> {
+function entriesByName(form: Json): ReadonlyMap<string, Json> {
   const shape = shapeOf(form);
   switch (shape.is) {
     case 'map':

@@ -5,36 +5,44 @@ import { formatForm } from '../../language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
 
 /** A path at which a trace and the model differ, with the value of each. */
-export interface Mismatch {
+export interface TraceMismatch {
   readonly place: string;
   readonly trace: string;
   readonly model: string;
 }
 
 /** Finds the innermost paths at which two JSON values differ. */
-export function mismatches(trace: Json, model: Json, place: string): readonly Mismatch[] {
+export function findMismatches(trace: Json, model: Json, path: string): readonly TraceMismatch[] {
   if (stringifyForm(trace) === stringifyForm(model)) return [];
-  if (isObject(trace) && isObject(model)) return inObjects(trace, model, place);
+  if (isObject(trace) && isObject(model)) return compareObjects(trace, model, path);
   if (isList(trace) && isList(model) && trace.length === model.length)
     return trace.flatMap((item, index) =>
-      mismatches(item, model[index] ?? null, `${place}[${index}]`),
+      findMismatches(item, model[index] ?? null, `${path}[${index}]`),
     );
-  return [{ place, trace: formatForm(trace), model: formatForm(model) }];
+  return [{ place: path, trace: formatForm(trace), model: formatForm(model) }];
 }
 
 /** The shortest list of mismatches, which belongs to the most similar value; undefined if there are no lists. */
-export const fewest = (all: readonly (readonly Mismatch[])[]): readonly Mismatch[] | undefined =>
-  all.toSorted((one, other) => one.length - other.length)[0];
+export const fewestMismatches = (
+  lists: readonly (readonly TraceMismatch[])[],
+): readonly TraceMismatch[] | undefined =>
+  lists.toSorted((one, other) => one.length - other.length)[0];
 
-function inObjects(trace: JsonObject, model: JsonObject, place: string): readonly Mismatch[] {
+function compareObjects(
+  trace: JsonObject,
+  model: JsonObject,
+  path: string,
+): readonly TraceMismatch[] {
   const names = Object.keys({ ...trace, ...model });
   return names.flatMap((name) => {
-    const at = place === '' ? name : `${place}.${name}`;
+    const fieldPath = path === '' ? name : `${path}.${name}`;
     const [old, now] = [trace[name], model[name]];
-    if (old !== undefined && now !== undefined) return mismatches(old, now, at);
-    return old === now ? [] : [{ place: at, trace: textOrMissing(old), model: textOrMissing(now) }];
+    if (old !== undefined && now !== undefined) return findMismatches(old, now, fieldPath);
+    return old === now
+      ? []
+      : [{ place: fieldPath, trace: formatOrMissing(old), model: formatOrMissing(now) }];
   });
 }
 
-const textOrMissing = (form: Json | undefined): string =>
+const formatOrMissing = (form: Json | undefined): string =>
   form === undefined ? 'missing' : formatForm(form);

@@ -21,7 +21,7 @@ interface ProcessForm {
 }
 
 /** Reads a process's state from a trace. */
-export function processOf(form: Json = null): ProcessForm {
+export function decodeProcess(form: Json = null): ProcessForm {
   const condition = CONDITIONS.find((one) => isObject(form) && `#${one}` in form);
   const inner = (isObject(form) ? form[`#${condition}`] : undefined) ?? form;
   if (!isObject(inner) || inner['#timed'] === undefined)
@@ -40,16 +40,16 @@ export function timerChanges(
   transition: Transition,
 ): readonly string[] {
   const names = Object.keys({ ...before.timers, ...after.timers });
-  const served = transition.kind === 'timer' ? transition.timer : undefined;
+  const fired = transition.kind === 'timer' ? transition.timer : undefined;
   const lines = names.flatMap((name) => {
     const [old, now] = [before.timers[name], after.timers[name]];
     // A timer always stops before it is handled, so this needs no line.
-    if (old === now || (now === undefined && name === served)) return [];
+    if (old === now || (now === undefined && name === fired)) return [];
     if (now === undefined) return [`timer ${name} stops`];
     if (now === 0) return [`timer ${name} is due`];
     if (transition.kind === 'tick' || transition.kind === 'late') return [];
-    const starts = old === undefined || name === served;
-    return [starts ? `timer ${name}: ${inTicks(now)}` : `timer ${name} ${old} → ${now}`];
+    const starts = old === undefined || name === fired;
+    return [starts ? `timer ${name}: ${formatTicks(now)}` : `timer ${name} ${old} → ${now}`];
   });
   const clock = [
     ...(before.ahead === after.ahead ? [] : [`clock ahead ${before.ahead} → ${after.ahead}`]),
@@ -59,7 +59,7 @@ export function timerChanges(
 }
 
 /** The running timers: `timer lease: 3 ticks`. */
-export const timerTexts = (timers: JsonObject): readonly string[] =>
-  Object.entries(timers).map(([name, left]) => `timer ${name}: ${inTicks(left)}`);
+export const describeTimers = (timers: JsonObject): readonly string[] =>
+  Object.entries(timers).map(([name, left]) => `timer ${name}: ${formatTicks(left)}`);
 
-const inTicks = (count: Json): string => `${count} ${count === 1 ? 'tick' : 'ticks'}`;
+const formatTicks = (count: Json): string => `${count} ${count === 1 ? 'tick' : 'ticks'}`;

@@ -10,16 +10,23 @@ import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { isEarlierAsyncTrace, matchesOf } from './earlier-async-trace.ts';
+import { findMatches, isLegacyAsyncTrace } from './earlier-async-trace.ts';
 import { exceptionAt, NO_EXCEPTION, taskFailureAt } from './failure.ts';
-import { examineLasso } from './lasso.ts';
-import { fewest, type Mismatch, mismatches } from './mismatch.ts';
-import { type DeadEnd, endOf, follow, pastOf, type Run, startsOf } from './run.ts';
+import { confirmLasso } from './lasso.ts';
+import { fewestMismatches, findMismatches, type TraceMismatch } from './mismatch.ts';
+import {
+  type DeadEnd,
+  followTransitions,
+  initialExecutions,
+  lastStateOf,
+  type ModelExecution,
+  pastOf,
+} from './run.ts';
 import type { Trace, TraceStep } from './trace.ts';
-import { NO_PROPERTY, refinementOf, traceOfRun, traceStep } from './trace-of.ts';
+import { NO_PROPERTY, refinementOf, traceOfExecution, traceStep } from './trace-of.ts';
 
 /** The result of a replay. A confirmed result carries the trace as rebuilt from the model, with up-to-date explanations. */
-export type ReplayResult = Confirmation | Difference;
+export type ReplayResult = Confirmation | ReplayDifference;
 
 interface Confirmation {
   readonly verdict: 'confirmed';
@@ -28,7 +35,7 @@ interface Confirmation {
   readonly isPartial?: true;
 }
 
-export interface Difference {
+export interface ReplayDifference {
   readonly verdict: 'differs';
   /** The part of the trace that differs; a step by its number, from 1. */
   readonly at: number | 'start' | 'property' | 'heading';
@@ -41,35 +48,35 @@ export interface Difference {
  * the same states, steps and verdict. Explanations may differ, because they vary between versions of Holds.
  */
 export function replayTrace(trace: Trace, configuration: Configuration): ReplayResult {
-  if (isEarlierAsyncTrace(trace, configuration)) return replayVisibleSteps(trace, configuration);
+  if (isLegacyAsyncTrace(trace, configuration)) return replayVisibleSteps(trace, configuration);
   const result = replay(trace, configuration);
   const kinds = trace.steps.map(({ transition: { kind } }) => kind);
   return result.verdict === 'differs' &&
     configuration.environment.synchronous &&
     kinds.includes('tick') &&
     kinds.includes('pause')
-    ? { ...result, differences: [...result.differences, MESSAGES_WAIT] }
+    ? { ...result, differences: [...result.differences, PAUSED_TICK_HINT] }
     : result;
 }
 
-const MESSAGES_WAIT =
+const PAUSED_TICK_HINT =
   'This trace may come from an earlier version of Holds, in which a tick consumed the messages waiting for a paused process.';
 
 function replay(trace: Trace, configuration: Configuration): ReplayResult {
-  const runs = runsOfTrace(trace, configuration);
-  if ('verdict' in runs) return runs;
-  const results = runs.map((run) => replayProperty(trace, configuration, run));
+  const executions = executionsOfTrace(trace, configuration);
+  if ('verdict' in executions) return executions;
+  const results = executions.map((execution) => replayProperty(trace, configuration, execution));
   return results.find(({ verdict }) => verdict === 'confirmed') ?? results[0]!;
 }
 
 function replayVisibleSteps(trace: Trace, configuration: Configuration): ReplayResult {
   let longest = -1;
-  let difference: Difference | undefined;
-  for (const { run, matched, loop } of matchesOf(trace, configuration)) {
+  let difference: ReplayDifference | undefined;
+  for (const { run: execution, matched, loop } of findMatches(trace, configuration)) {
     longest = Math.max(longest, matched);
     if (matched < trace.steps.length) continue;
     const aligned = loop === undefined ? trace : { ...trace, loop };
-    const result = replayProperty(aligned, configuration, run);
+    const result = replayProperty(aligned, configuration, execution);
     if (result.verdict === 'confirmed') return { ...result, isPartial: true };
     difference ??= result;
   }
@@ -77,11 +84,11 @@ function replayVisibleSteps(trace: Trace, configuration: Configuration): ReplayR
 }
 
 /** Why a legacy trace of async code does not match. @param longest the number of matching steps, or -1 if even the initial state differs */
-export function visibleDifference(trace: Trace, longest: number): Difference {
+export function visibleDifference(trace: Trace, longest: number): ReplayDifference {
   const step = trace.steps[longest];
   return step === undefined
-    ? differsBy('start', 'the fakes or tasks start with other data')
-    : differsBy(
+    ? differenceAt('start', 'the fakes or tasks start with other data')
+    : differenceAt(
         longest + 1,
         `${descriptionOf(step.transition)}: the model has no step with the same visible changes`,
       );
@@ -91,31 +98,36 @@ export function visibleDifference(trace: Trace, longest: number): Difference {
  * The executions that have the states and steps of a trace, or the reason why there is none. There are several only if they look the same.
  * @param ignored the slots that are not compared
  */
-export function runsOfTrace(
+export function executionsOfTrace(
   trace: Trace,
   configuration: Configuration,
   ignored: readonly string[] = [],
-): readonly Run[] | Difference {
-  const all = startsOf(configuration);
+): readonly ModelExecution[] | ReplayDifference {
+  const all = initialExecutions(configuration);
   const initial = without(ignored, trace.initial);
   const forms = all.map(({ system, start }) => without(ignored, system.form(start)));
   const starts = all.filter((_, index) => stringifyForm(forms[index]!) === stringifyForm(initial));
   if (starts.length === 0)
-    return differs('start', fewest(forms.map((form) => mismatches(initial, form, 'initial'))));
+    return differenceFrom(
+      'start',
+      fewestMismatches(forms.map((form) => findMismatches(initial, form, 'initial'))),
+    );
   const refinement = refinementOf(configuration, trace.property.name);
   const compared = (step: TraceStep): Json => {
     const changed = without(ignored, step.changed);
     return trace.outline ? changed : effectOf({ ...step, changed });
   };
-  const textOfStep = (step: TraceStep) => stringifyForm(compared(step));
-  const texts = trace.steps.map(textOfStep);
-  const runs = follow(
+  const keyOfStep = (step: TraceStep) => stringifyForm(compared(step));
+  const stepKeys = trace.steps.map(keyOfStep);
+  const executions = followTransitions(
     configuration,
     starts,
     trace.steps.map(({ transition }) => transition),
-    (run, index) => textOfStep(traceStep(run, index, refinement)) === texts[index],
+    (execution, index) => keyOfStep(traceStep(execution, index, refinement)) === stepKeys[index],
   );
-  return 'obstacle' in runs ? differsInStep(trace, runs, refinement, compared) : runs;
+  return 'obstacle' in executions
+    ? differsInStep(trace, executions, refinement, compared)
+    : executions;
 }
 
 const without = (slots: readonly string[], state: StateForm): StateForm =>
@@ -126,94 +138,117 @@ function differsInStep(
   { number, choices, obstacle }: DeadEnd,
   refinement: Refinement | undefined,
   compared: (step: TraceStep) => Json,
-): Difference {
+): ReplayDifference {
   const step = trace.steps[number - 1]!;
   const text = descriptionOf(step.transition);
   if (choices.length === 0)
-    return differsBy(number, `${text}: this step is not possible, because ${obstacle}`);
-  const all = choices.map((run) =>
-    mismatches(compared(step), compared(traceStep(run, number - 1, refinement)), ''),
+    return differenceAt(number, `${text}: this step is not possible, because ${obstacle}`);
+  const all = choices.map((execution) =>
+    findMismatches(compared(step), compared(traceStep(execution, number - 1, refinement)), ''),
   );
-  return differs(number, fewest(all), `${text}: `);
+  return differenceFrom(number, fewestMismatches(all), `${text}: `);
 }
 
 /** Evaluates the property at the end of the run, and compares the rest of the trace. */
-function replayProperty(trace: Trace, configuration: Configuration, run: Run): ReplayResult {
+function replayProperty(
+  trace: Trace,
+  configuration: Configuration,
+  execution: ModelExecution,
+): ReplayResult {
   const { name } = trace.property;
-  if (name === NO_PROPERTY.name) return compare(trace, traceOfRun(configuration, run, NO_PROPERTY));
+  if (name === NO_PROPERTY.name)
+    return compare(trace, traceOfExecution(configuration, execution, NO_PROPERTY));
   if (name === NO_EXCEPTION) {
-    const exception = exceptionAt(configuration, run);
+    const exception = exceptionAt(configuration, execution);
     return exception === undefined
-      ? differsBy('property', 'no function throws an exception in the last state')
-      : compare(trace, traceOfRun(configuration, run, { name, kind: 'invariant', ...exception }));
+      ? differenceAt('property', 'no function throws an exception in the last state')
+      : compare(
+          trace,
+          traceOfExecution(configuration, execution, { name, kind: 'invariant', ...exception }),
+        );
   }
   if (name === NO_TASK_FAILURE) {
-    const reason = taskFailureAt(configuration, run);
+    const reason = taskFailureAt(configuration, execution);
     return reason === undefined
-      ? differsBy('property', 'no task has failed in that way in the last state')
-      : compare(trace, traceOfRun(configuration, run, { name, kind: 'invariant', reason }));
+      ? differenceAt('property', 'no task has failed in that way in the last state')
+      : compare(
+          trace,
+          traceOfExecution(configuration, execution, { name, kind: 'invariant', reason }),
+        );
   }
   const property = configuration.properties.find((one) => one.name === name);
-  if (property === undefined) return differsBy('property', `there is no property named "${name}"`);
-  if (trace.property.shows === 'pruned') return replayPruned(trace, configuration, run, property);
-  if (isLiveness(property.kind)) return replayLiveness(trace, configuration, run, property);
+  if (property === undefined)
+    return differenceAt('property', `there is no property named "${name}"`);
+  if (trace.property.shows === 'pruned')
+    return replayPruned(trace, configuration, execution, property);
+  if (isLiveness(property.kind)) return replayLiveness(trace, configuration, execution, property);
   const reason =
-    property.kind === 'deadlock-free' && !isDeadlock(run.system.successors(endOf(run)))
+    property.kind === 'deadlock-free' &&
+    !isDeadlock(execution.system.successors(lastStateOf(execution)))
       ? undefined
-      : reasonOf(property, lastMoment(run));
+      : reasonOf(property, finalInput(execution));
   if (reason === undefined) {
-    const shown = trace.property.shows === 'witness' ? 'a witness of' : 'a violation of';
-    return differsBy('property', `the last state does not show ${shown} "${name}"`);
+    const expected = trace.property.shows === 'witness' ? 'a witness of' : 'a violation of';
+    return differenceAt('property', `the last state does not show ${expected} "${name}"`);
   }
-  return compare(trace, traceOfRun(configuration, run, { name, kind: property.kind, reason }));
+  return compare(
+    trace,
+    traceOfExecution(configuration, execution, { name, kind: property.kind, reason }),
+  );
 }
 
 function replayPruned(
   trace: Trace,
   configuration: Configuration,
-  run: Run,
+  execution: ModelExecution,
   property: Property<Subject>,
 ): ReplayResult {
-  for (const next of run.system.successors(endOf(run))) {
-    const bound = exceededBound(configuration, next.target, run.system.view(next.target));
+  for (const next of execution.system.successors(lastStateOf(execution))) {
+    const bound = exceededBound(configuration, next.target, execution.system.view(next.target));
     if (bound)
-      return compare(trace, traceOfRun(configuration, run, prunedFinding(property, next, bound)));
+      return compare(
+        trace,
+        traceOfExecution(configuration, execution, prunedFinding(property, next, bound)),
+      );
   }
-  return differsBy('property', 'no bound prunes a step from the last state');
+  return differenceAt('property', 'no bound prunes a step from the last state');
 }
 
 /** Checks that the infinite run is possible, is fair and violates the property, and compares the rest of the trace. */
 function replayLiveness(
   trace: Trace,
   configuration: Configuration,
-  run: Run,
+  execution: ModelExecution,
   property: Property<Subject>,
 ): ReplayResult {
   const { loop } = trace;
   const { name, kind } = property;
   if (loop === undefined)
-    return differsBy(
+    return differenceAt(
       'property',
       `"${name}" is a liveness property, but the trace does not say where its loop starts`,
     );
-  const examined = examineLasso(configuration, property, run, loop);
-  if (typeof examined === 'string') return differsBy('property', examined);
-  return compare(trace, traceOfRun(configuration, run, { name, kind, loop, ...examined }));
+  const confirmed = confirmLasso(configuration, property, execution, loop);
+  if (typeof confirmed === 'string') return differenceAt('property', confirmed);
+  return compare(
+    trace,
+    traceOfExecution(configuration, execution, { name, kind, loop, ...confirmed }),
+  );
 }
 
 /** Compares the verdict of a trace, whose steps are confirmed, with that of the model. */
 function compare(trace: Trace, model: Trace): ReplayResult {
-  const found = trace.outline ? [] : mismatches(verdictOf(trace), verdictOf(model), '');
+  const found = trace.outline ? [] : findMismatches(verdictOf(trace), verdictOf(model), '');
   if (found.length === 0) return { verdict: 'confirmed', trace: model };
-  const ofProperty = found.every(({ place }) => place.startsWith('property'));
-  return differs(ofProperty ? 'property' : 'heading', found);
+  const isInProperty = found.every(({ place }) => place.startsWith('property'));
+  return differenceFrom(isInProperty ? 'property' : 'heading', found);
 }
 
 /** The part of a step that must match the model. The description in `words` is left out, because it varies between versions of Holds. */
 const effectOf = ({ transition, sentAt, changed, sent, abstract }: TraceStep): Json =>
-  jsonOf({ transition: withoutWords(transition), sentAt, changed, sent, abstract });
+  jsonOf({ transition: withoutDescription(transition), sentAt, changed, sent, abstract });
 
-function withoutWords(transition: Transition): Transition {
+function withoutDescription(transition: Transition): Transition {
   if (transition.kind !== 'action') return transition;
   const { words: _, ...rest } = transition;
   return rest;
@@ -224,25 +259,32 @@ const verdictOf = ({ property, processes, abstract, rises }: Trace): Json =>
   jsonOf({ property: { kind: property.kind, shows: property.shows }, processes, abstract, rises });
 
 /** The last state and step of a run, for the evaluation of a property. */
-export function lastMoment(run: Run): PredicateInput {
-  const { system, steps } = run;
+export function finalInput(execution: ModelExecution): PredicateInput {
+  const { system, steps } = execution;
   const last = steps.at(-1);
-  const state = system.view(endOf(run));
-  const past = pastOf(run);
+  const state = system.view(lastStateOf(execution));
+  const past = pastOf(execution);
   if (last === undefined) return { state, isStart: true, past };
-  const before = endOf({ ...run, steps: steps.slice(0, -1) });
+  const before = lastStateOf({ ...execution, steps: steps.slice(0, -1) });
   const isChanged = system.key(before) !== system.key(last.target);
   return { state, before: isChanged ? system.view(before) : undefined, step: last.step, past };
 }
 
-const differsBy = (at: Difference['at'], ...differences: readonly string[]): Difference => ({
+const differenceAt = (
+  at: ReplayDifference['at'],
+  ...differences: readonly string[]
+): ReplayDifference => ({
   verdict: 'differs',
   at,
   differences,
 });
 
-const differs = (at: Difference['at'], found: readonly Mismatch[] = [], prefix = ''): Difference =>
-  differsBy(
+const differenceFrom = (
+  at: ReplayDifference['at'],
+  found: readonly TraceMismatch[] = [],
+  prefix = '',
+): ReplayDifference =>
+  differenceAt(
     at,
     ...found.map(
       ({ place, trace, model }) =>

@@ -9,10 +9,10 @@ import type { StateView } from '../semantics/state-view.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { descriptionOf, transitionKey } from '../semantics/transition-text.ts';
-import type { Path } from './trace.ts';
+import type { SearchPath } from './trace.ts';
 
 /** A run of a model: an initial state, and the successor taken at each step. */
-export interface Run {
+export interface ModelExecution {
   readonly system: TransitionSystem;
   readonly start: ModelState;
   readonly steps: readonly Successor[];
@@ -23,20 +23,20 @@ export interface DeadEnd {
   /** The number of the step, from 1. */
   readonly number: number;
   /** The executions that end with the expected transition, but in an unexpected state. */
-  readonly choices: readonly Run[];
+  readonly choices: readonly ModelExecution[];
   /** If there are no such runs: why the transition is not possible. */
   readonly obstacle: string;
 }
 
 /** A state, with the transition by which a search reached it. */
-export interface Arrival {
+export interface ReachedState {
   readonly state: ModelState;
   readonly view: StateView;
-  readonly incoming?: { readonly from: Arrival; readonly successor: Successor };
+  readonly incoming?: { readonly from: ReachedState; readonly successor: Successor };
 }
 
 /** The run by which a search reached a state. */
-export function runTo(system: TransitionSystem, end: Arrival): Run {
+export function executionTo(system: TransitionSystem, end: ReachedState): ModelExecution {
   const steps: Successor[] = [];
   let from = end;
   for (; from.incoming !== undefined; from = from.incoming.from)
@@ -45,16 +45,17 @@ export function runTo(system: TransitionSystem, end: Arrival): Run {
 }
 
 /** The states of a run, the initial one first. */
-export const statesOf = ({ start, steps }: Run): readonly ModelState[] => [
+export const statesOf = ({ start, steps }: ModelExecution): readonly ModelState[] => [
   start,
   ...steps.map(({ target }) => target),
 ];
 
 /** The last state of a run. */
-export const endOf = ({ start, steps }: Run): ModelState => steps.at(-1)?.target ?? start;
+export const lastStateOf = ({ start, steps }: ModelExecution): ModelState =>
+  steps.at(-1)?.target ?? start;
 
 /** A run as predicates with a history see it: the initial local states, and the steps of processes. */
-export const pastOf = ({ system, start, steps }: Run): ProcessTrace => ({
+export const pastOf = ({ system, start, steps }: ModelExecution): ProcessTrace => ({
   start: system.view(start).locals,
   steps: steps.flatMap(({ step }, index) =>
     step === undefined ? [] : [{ ...step, number: index + 1 }],
@@ -62,25 +63,25 @@ export const pastOf = ({ system, start, steps }: Run): ProcessTrace => ({
 });
 
 /** A run in the form in which engines return it. */
-export const pathOf = ({ system, start, steps }: Run): Path => ({
+export const pathOf = ({ system, start, steps }: ModelExecution): SearchPath => ({
   initial: system.form(start),
   steps: steps.map(({ transition, target }) => ({ transition, state: system.form(target) })),
 });
 
 /** The runs without steps, one for each initial state. */
-export function startsOf(configuration: Configuration): readonly Run[] {
+export function initialExecutions(configuration: Configuration): readonly ModelExecution[] {
   const system = transitionSystemOf(configuration);
   return system.initial.map((start) => ({ system, start, steps: [] }));
 }
 
-/** A run that `follow` extends in place, because copying its steps each time would take quadratic time. */
-interface GrowingRun extends Run {
+/** A run that `followTransitions` extends in place, because copying its steps each time would take quadratic time. */
+interface MutableExecution extends ModelExecution {
   readonly steps: Successor[];
 }
 
 /** A possible next step of a run. */
 interface Extension {
-  readonly run: GrowingRun;
+  readonly run: MutableExecution;
   readonly step: Successor;
 }
 
@@ -89,87 +90,96 @@ interface Extension {
  * as Records of two classes with one name do.
  * @param fits whether the execution's last step, at `index`, is the expected one. It must not retain the execution, which is mutated
  */
-export function follow(
+export function followTransitions(
   configuration: Configuration,
-  starts: readonly Run[],
+  starts: readonly ModelExecution[],
   transitions: readonly Transition[],
-  fits: (run: Run, index: number) => boolean,
-): readonly Run[] | DeadEnd {
-  let runs: readonly GrowingRun[] = starts.map((run) => ({ ...run, steps: [...run.steps] }));
+  fits: (execution: ModelExecution, index: number) => boolean,
+): readonly ModelExecution[] | DeadEnd {
+  let executions: readonly MutableExecution[] = starts.map((execution) => ({
+    ...execution,
+    steps: [...execution.steps],
+  }));
   for (const [index, transition] of transitions.entries()) {
-    const possible = runs.flatMap((run) => extensionsBy(run, transition));
+    const possible = executions.flatMap((execution) => extensionsBy(execution, transition));
     const allowed = possible.filter((one) => boundAfter(configuration, one) === undefined);
-    const fitting = allowed.filter(({ run, step }) => {
+    const fitting = allowed.filter(({ run: execution, step }) => {
       checkDeadline();
-      run.steps.push(step);
-      const isFitting = fits(run, index);
-      run.steps.pop();
+      execution.steps.push(step);
+      const isFitting = fits(execution, index);
+      execution.steps.pop();
       return isFitting;
     });
     if (fitting.length === 0) {
-      const obstacle = obstacleTo(configuration, runs[0]!, transition, possible[0]);
+      const obstacle = explainObstacle(configuration, executions[0]!, transition, possible[0]);
       return {
         number: index + 1,
-        choices: allowed.map(({ run, step }) => after(run, step)),
+        choices: allowed.map(({ run: execution, step }) => withStep(execution, step)),
         obstacle,
       };
     }
     // One run is kept for each last state, so that their number does not grow with their length.
-    runs = extended(
+    executions = applyExtensions(
       fitting.length === 1
         ? fitting
-        : uniqueBy(fitting, ({ run, step }) => run.system.key(step.target)),
+        : uniqueBy(fitting, ({ run: execution, step }) => execution.system.key(step.target)),
     );
   }
-  return runs;
+  return executions;
 }
 
 /** Applies extensions, which are grouped by execution. The last of a group mutates the execution, and the others copy it. */
-const extended = (all: readonly Extension[]): readonly GrowingRun[] =>
-  all.map(({ run, step }, at) => {
-    const own = all[at + 1]?.run === run ? { ...run, steps: [...run.steps] } : run;
-    own.steps.push(step);
-    return own;
+const applyExtensions = (extensions: readonly Extension[]): readonly MutableExecution[] =>
+  extensions.map(({ run: execution, step }, at) => {
+    const extended =
+      extensions[at + 1]?.run === execution
+        ? { ...execution, steps: [...execution.steps] }
+        : execution;
+    extended.steps.push(step);
+    return extended;
   });
 
 /** A copy of a run with one more step. */
-export const after = (run: Run, successor: Successor): Run => ({
-  ...run,
-  steps: [...run.steps, successor],
+export const withStep = (execution: ModelExecution, successor: Successor): ModelExecution => ({
+  ...execution,
+  steps: [...execution.steps, successor],
 });
 
 /** One extension for each successor that the transition leads to. */
-function extensionsBy(run: GrowingRun, transition: Transition): readonly Extension[] {
+function extensionsBy(execution: MutableExecution, transition: Transition): readonly Extension[] {
   const expected = transitionKey(transition);
-  return run.system
-    .successors(endOf(run))
+  return execution.system
+    .successors(lastStateOf(execution))
     .filter(({ transition: { kind } }) => kind === transition.kind)
     .filter((successor) => transitionKey(successor.transition) === expected)
-    .map((step) => ({ run, step }));
+    .map((step) => ({ run: execution, step }));
 }
 
-const boundAfter = (configuration: Configuration, { run, step: { target } }: Extension) =>
+const boundAfter = (
+  configuration: Configuration,
+  { run: execution, step: { target } }: Extension,
+) =>
   configuration.bounds.length === 0
     ? undefined
-    : exceededBound(configuration, target, run.system.view(target));
+    : exceededBound(configuration, target, execution.system.view(target));
 
 /**
  * Why a transition cannot be taken at the end of a run: a bound, or the transitions that are possible instead.
  * @param pruned an extension by the transition, if there is one that exceeds a bound
  */
-function obstacleTo(
+function explainObstacle(
   configuration: Configuration,
-  run: Run,
+  execution: ModelExecution,
   transition: Transition,
-  cut: Extension | undefined,
+  pruned: Extension | undefined,
 ): string {
-  const bound = cut && boundAfter(configuration, cut);
+  const bound = pruned && boundAfter(configuration, pruned);
   if (bound !== undefined) return `it would exceed the bound ${bound.name}=${bound.limit}`;
   const process = 'process' in transition ? transition.process : undefined;
-  const possible = run.system
-    .successors(endOf(run))
+  const possible = execution.system
+    .successors(lastStateOf(execution))
     .map((successor) => successor.transition)
     .filter((one) => process === undefined || ('process' in one && one.process === process));
-  const texts = [...new Set(possible.map(descriptionOf))];
-  return `${process ?? 'the model'} can do ${texts.length === 0 ? 'nothing' : `only this: ${texts.join('; ')}`}`;
+  const descriptions = [...new Set(possible.map(descriptionOf))];
+  return `${process ?? 'the model'} can do ${descriptions.length === 0 ? 'nothing' : `only this: ${descriptions.join('; ')}`}`;
 }

@@ -2,29 +2,34 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, TransitionSystem } from '../semantics/transition-system.ts';
-import { type Run, statesOf } from './run.ts';
+import { type ModelExecution, statesOf } from './run.ts';
 
 /**
  * Explains a liveness counterexample in whose cycle no time passes although timers are running: in a synchronous network a tick waits for
  * all messages, and the processes keep sending new ones. Returns an empty string for other executions.
  * @param loop the number of steps before the cycle
  */
-export function standingTime(configuration: Configuration, run: Run, loop: number): string {
+export function explainStalledTime(
+  configuration: Configuration,
+  execution: ModelExecution,
+  loop: number,
+): string {
   const { environment } = configuration;
-  const cycle = run.steps.slice(loop);
+  const cycle = execution.steps.slice(loop);
   if (!environment.synchronous || !cycle.some(({ transition }) => transition.kind === 'deliver'))
     return '';
-  const impatient = transitionSystemOf({
+  const asynchronous = transitionSystemOf({
     ...configuration,
     environment: { ...environment, synchronous: false },
   });
-  const states = statesOf(run).slice(loop, -1);
-  const waiting = states.filter((state) => !hasTick(run.system, state));
-  const isTimed = states.every((state) => hasTick(impatient, state));
+  const states = statesOf(execution).slice(loop, -1);
+  const waiting = states.filter((state) => !hasTick(execution.system, state));
+  const isTimed = states.every((state) => hasTick(asynchronous, state));
   if (!isTimed || waiting.length === 0 || cycle.some(({ transition }) => isTick(transition)))
     return '';
-  const are = waiting.length === states.length ? 'always in flight' : 'in flight infinitely often';
-  return `time never advances here, because messages are ${are} (${REMEDY})`;
+  const frequency =
+    waiting.length === states.length ? 'always in flight' : 'in flight infinitely often';
+  return `time never advances here, because messages are ${frequency} (${REMEDY})`;
 }
 
 const REMEDY =

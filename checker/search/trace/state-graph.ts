@@ -18,13 +18,13 @@ export interface StateGraph {
 }
 
 /** Larger graphs cannot be read, and Graphviz needs minutes to lay them out. */
-const MOST_STATES = 200;
+const MAX_STATES = 200;
 
 /**
  * The state graph of a configuration, by the plain semantics.
  * @throws UsageError if it has more than 200 states
  */
-export function stateGraphOf(configuration: Configuration): StateGraph {
+export function buildStateGraph(configuration: Configuration): StateGraph {
   const system = transitionSystemOf(configuration);
   const numbers = new Map<string, number>();
   const states: ModelState[] = [];
@@ -32,9 +32,9 @@ export function stateGraphOf(configuration: Configuration): StateGraph {
     const key = system.key(state);
     const known = numbers.get(key);
     if (known !== undefined) return known;
-    if (states.length === MOST_STATES)
+    if (states.length === MAX_STATES)
       throw new UsageError(
-        `a graph of more than ${MOST_STATES} states would be unreadable; choose a scope, or reduce the parameters and bounds with --set`,
+        `a graph of more than ${MAX_STATES} states would be unreadable; choose a scope, or reduce the parameters and bounds with --set`,
       );
     numbers.set(key, states.length);
     return states.push(state) - 1;

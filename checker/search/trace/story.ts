@@ -9,16 +9,16 @@ import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
-import { type Journey, journeysOf } from './journeys.ts';
+import { type MessageLifetime, messageLifetimes } from './journeys.ts';
 import { localChanges } from './local-changes.ts';
 import { membersOf } from './members.ts';
-import { processOf, timerChanges } from './process-form.ts';
-import { systemStep } from './system-step.ts';
+import { decodeProcess, timerChanges } from './process-form.ts';
+import { describeSystemStep } from './system-step.ts';
 import type { Trace, TraceStep } from './trace.ts';
-import { overruledText } from './wording.ts';
+import { describeOverruled } from './wording.ts';
 
 /** One step of a trace, prepared for display. */
-export interface Scene {
+export interface DisplayStep {
   /** The number of the step, from 1. */
   readonly number: number;
   /** In a state-machine model, this omits the member that the lane already names. */
@@ -34,21 +34,21 @@ export interface Scene {
   /** As in `TraceStep`. */
   readonly reads: string | undefined;
   /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which have their own column. */
-  readonly noted: readonly string[];
+  readonly historyChanges: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
   readonly isIdle: boolean;
   /** The rules for which the variant differs from the original model, with both results. */
   readonly overruled: readonly string[];
   /** The messages that the step sent or duplicated. */
-  readonly sends: readonly Journey[];
+  readonly sends: readonly MessageLifetime[];
   /** The message that the step removed from the network or duplicated. */
-  readonly received: Journey | undefined;
+  readonly received: MessageLifetime | undefined;
   /** In the trace of a refinement: the step of the abstract system. */
-  readonly abstract: AbstractScene | undefined;
+  readonly abstract: AbstractDisplayStep | undefined;
 }
 
 /** One step of the abstract system, prepared for display. */
-export interface AbstractScene {
+export interface AbstractDisplayStep {
   /** 'unmatched' means that no action of the abstract system allows the change of the mapped state. */
   readonly kind: 'stutters' | 'acts' | 'unmatched';
   readonly title: string;
@@ -56,39 +56,39 @@ export interface AbstractScene {
 }
 
 /** All changes of a step, and the decisions in which the variant differs from the model. */
-export const effectsOf = ({ changes, shared, noted, overruled }: Scene): readonly string[] => [
-  ...changes,
-  ...shared,
-  ...noted,
-  ...overruled,
-];
+export const effectsOf = ({
+  changes,
+  shared,
+  historyChanges: noted,
+  overruled,
+}: DisplayStep): readonly string[] => [...changes, ...shared, ...noted, ...overruled];
 
 /** The lanes of a trace: its processes, or the members of a plain system that act. */
 export const lanesOf = (trace: Trace): readonly string[] =>
   trace.processes.length > 0 ? trace.processes : membersOf(trace).names;
 
 /** The steps of a trace, each with its changes and its messages. */
-export function storyOf(trace: Trace): readonly Scene[] {
+export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const members = membersOf(trace);
-  const journeys = journeysOf(trace);
-  const abstracts = abstractScenes(trace);
-  const sentIn = List(journeys).groupBy(({ start }) => start);
+  const lifetimes = messageLifetimes(trace);
+  const abstracts = abstractDisplaySteps(trace);
+  const sentIn = List(lifetimes).groupBy(({ start }) => start);
   const takenIn = new Map(
-    journeys.flatMap((one) =>
-      [...one.doubledAt, one.end?.step].map((step) => [step, one] as const),
+    lifetimes.flatMap((one) =>
+      [...one.duplicatedAt, one.end?.step].map((step) => [step, one] as const),
     ),
   );
   let state: StateForm = trace.initial;
-  const scenes = trace.steps.map((step, index) => {
+  const displaySteps = trace.steps.map((step, index) => {
     const { transition, changed, overruled = [] } = step;
     const number = index + 1;
     const before = { ...state, ...step.meanwhile };
     state = { ...before, ...changed };
     const sends = sentIn.get(number)?.toArray() ?? [];
     const received = takenIn.get(number);
-    const what =
+    const effects =
       transition.kind === 'action'
-        ? systemStep(step, before, members)
+        ? describeSystemStep(step, before, members)
         : {
             transition: withChoice(step),
             lane: laneOf(transition),
@@ -97,22 +97,26 @@ export function storyOf(trace: Trace): readonly Scene[] {
           };
     return {
       number,
-      ...what,
+      ...effects,
       reads: step.reads,
       isByzantine:
-        'process' in transition && processOf(before[transition.process]).condition === 'byzantine',
+        'process' in transition &&
+        decodeProcess(before[transition.process]).condition === 'byzantine',
       noted:
-        trace.calls === undefined && transition.kind !== 'action' && what.changes.length === 0
+        trace.calls === undefined && transition.kind !== 'action' && effects.changes.length === 0
           ? historyChanges(before, changed)
           : [],
-      overruled: overruled.map((one) => overruledText(one, transition)),
+      overruled: overruled.map((one) => describeOverruled(one, transition)),
       sends,
       received,
       abstract: abstracts[index],
     };
   });
-  const idle = idleSteps(scenes, trace);
-  return scenes.map((scene) => ({ ...scene, isIdle: idle.has(scene.number) }));
+  const idle = idleSteps(displaySteps, trace);
+  return displaySteps.map((displayStep) => ({
+    ...displayStep,
+    isIdle: idle.has(displayStep.number),
+  }));
 }
 
 /** Appends the choice of a process's action to its name: `add b`. */
@@ -127,48 +131,67 @@ const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
 
 /** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
 function idleSteps(
-  scenes: readonly Omit<Scene, 'isIdle'>[],
+  displaySteps: readonly Omit<DisplayStep, 'isIdle'>[],
   { loop, calls }: Trace,
 ): ReadonlySet<number> {
   const idle = new Set<number>();
   if (loop !== undefined) return idle;
-  const ofCalls = new Set(calls?.calls.flatMap(({ from, to }) => [from, to]));
-  for (const { number, transition, changes, noted, overruled, sends, abstract } of scenes
-    .slice(0, -1)
-    .toReversed()) {
-    const isQuiet = [...changes, ...noted, ...overruled].length === 0 && !ofCalls.has(number);
-    const isLone = sends.every(({ end }) => end === undefined || idle.has(end.step));
+  const callSteps = new Set(calls?.calls.flatMap(({ from, to }) => [from, to]));
+  for (const {
+    number,
+    transition,
+    changes,
+    historyChanges: noted,
+    overruled,
+    sends,
+    abstract,
+  } of displaySteps.slice(0, -1).toReversed()) {
+    const isQuiet = [...changes, ...noted, ...overruled].length === 0 && !callSteps.has(number);
+    const sendsNothingEffective = sends.every(({ end }) => end === undefined || idle.has(end.step));
     const isUnseen = abstract === undefined || abstract.kind === 'stutters';
-    if (transition.kind === 'deliver' && isQuiet && isLone && isUnseen) idle.add(number);
+    if (transition.kind === 'deliver' && isQuiet && sendsNothingEffective && isUnseen)
+      idle.add(number);
   }
   return idle;
 }
 
 /** Whether a step receives a message without any effect. This may explain an infinite run. */
-export const isIgnored = ({ transition, changes, noted, overruled, sends }: Scene): boolean =>
+export const isIgnored = ({
+  transition,
+  changes,
+  historyChanges: noted,
+  overruled,
+  sends,
+}: DisplayStep): boolean =>
   transition.kind === 'deliver' &&
   [changes, noted, overruled, sends].every(({ length }) => length === 0);
 
 /** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
-export function neverArriving({ sends }: Scene): readonly string[] {
+export function describeUndelivered({ sends }: DisplayStep): readonly string[] {
   const kinds = new Set(sends.map(({ message }) => message.kind));
   return [...kinds].flatMap((kind) => {
-    const all = sends.filter(({ message }) => message.kind === kind);
-    return all.every(({ end, isCopy }) => end === undefined && !isCopy)
-      ? [`${kind} → ${all.map(({ to }) => to).join(', ')}: ${fateOf(all)}`]
+    const messages = sends.filter(({ message }) => message.kind === kind);
+    return messages.every(({ end, isCopy }) => end === undefined && !isCopy)
+      ? [
+          `${kind} → ${messages.map(({ to }) => to).join(', ')}: ${describeUndeliveredStatus(messages)}`,
+        ]
       : [];
   });
 }
 
-function fateOf(all: readonly Journey[]): string {
-  if (all.every(({ isForNextRound }) => isForNextRound)) return 'arrives in the next iteration';
-  const lostAt = new Set(all.map((one) => one.lostAt));
+function describeUndeliveredStatus(messages: readonly MessageLifetime[]): string {
+  if (messages.every(({ arrivesNextIteration: isForNextRound }) => isForNextRound))
+    return 'arrives in the next iteration';
+  const lostAt = new Set(messages.map((one) => one.lostAt));
   const [step] = lostAt;
   return lostAt.size === 1 && step !== undefined ? `lost in step ${step}` : 'still in flight';
 }
 
 /** The abstract system's part of each step; undefined in traces without a refinement. */
-function abstractScenes({ abstract, steps }: Trace): readonly (AbstractScene | undefined)[] {
+function abstractDisplaySteps({
+  abstract,
+  steps,
+}: Trace): readonly (AbstractDisplayStep | undefined)[] {
   let state: StateForm = abstract?.initial ?? {};
   return steps.map(({ abstract: step }) => {
     if (step === undefined) return undefined;
@@ -193,7 +216,7 @@ function changesOf(
   changed: StateForm,
   transition: Transition,
 ): readonly string[] {
-  const own = laneOf(transition);
+  const lane = laneOf(transition);
   const processes = new Map<string, readonly string[]>();
   for (const [slot, after] of Object.entries(changed)) {
     if (NOT_LOCAL.has(slot)) continue;
@@ -201,7 +224,7 @@ function changesOf(
       processes.set(line, [...(processes.get(line) ?? []), slot]);
   }
   return [...processes].map(([line, names]) =>
-    names.every((name) => name === own) ? line : `${names.join(', ')}: ${line}`,
+    names.every((name) => name === lane) ? line : `${names.join(', ')}: ${line}`,
   );
 }
 
@@ -213,7 +236,7 @@ function changesOfProcess(
   after: Json,
   transition: Transition,
 ): readonly string[] {
-  const [old, now] = [processOf(before), processOf(after)];
+  const [old, now] = [decodeProcess(before), decodeProcess(after)];
   const local = (transition.kind === 'crash' ? differences : localChanges)(old.local, now.local);
   // A mutable role may change what its view omits, and such a step must not be omitted as having no effect.
   if (

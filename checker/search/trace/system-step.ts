@@ -2,7 +2,7 @@ import { differences } from '../../language/values/differences.ts';
 import { formatForm } from '../../language/values/format.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
-import { type Members, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
+import { type ActingMembers, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
 /** A step of a plain system, prepared for display. */
@@ -19,28 +19,38 @@ interface SystemStep {
  * Prepares a step of a state-machine model for display: the member that takes it, and its changes to the member's own state, to the state
  * of other members, and to shared fields.
  */
-export function systemStep(
+export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,
   before: StateForm,
-  members: Members,
+  members: ActingMembers,
 ): SystemStep {
   const after = { ...before, ...changed };
-  const again = rewritten.map((field) => `${field} stays ${formatForm(before[field] ?? null)}`);
+  const unchangedWrites = rewritten.map(
+    (field) => `${field} stays ${formatForm(before[field] ?? null)}`,
+  );
   const lane = memberIn(transition, members);
   if (lane === undefined)
-    return { lane, transition, changes: [...differences(before, after), ...again], shared: [] };
+    return {
+      lane,
+      transition,
+      changes: [...differences(before, after), ...unchangedWrites],
+      shared: [],
+    };
   const changesOf = (name: string) =>
     localChanges(ownFields(before, name, members), ownFields(after, name, members));
   const others = members.names.filter((name) => name !== lane);
-  const isTold = transition.kind === 'action' && transition.words !== undefined;
+  const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   return {
     lane,
     transition: withoutMember(transition, lane),
     changes: [
-      ...(isTold ? [] : changesOf(lane)),
+      ...(hasDescription ? [] : changesOf(lane)),
       ...others.flatMap((name) => changesOf(name).map((line) => `${name}: ${line}`)),
     ],
-    shared: [...differences(sharedFields(before, members), sharedFields(after, members)), ...again],
+    shared: [
+      ...differences(sharedFields(before, members), sharedFields(after, members)),
+      ...unchangedWrites,
+    ],
   };
 }
 

@@ -26,14 +26,21 @@ import type { StateView } from '../semantics/state-view.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { variedStarts } from './beginning.ts';
+import { varyingInitialSlots } from './beginning.ts';
 import { framesOf } from './frames.ts';
-import { type DeadEnd, endOf, follow, pastOf, type Run, startsOf } from './run.ts';
+import {
+  type DeadEnd,
+  followTransitions,
+  initialExecutions,
+  lastStateOf,
+  type ModelExecution,
+  pastOf,
+} from './run.ts';
 import { readableOrder } from './step-order.ts';
-import type { OverruledForm, Path, Trace, TraceStep } from './trace.ts';
+import type { OverruledForm, SearchPath, Trace, TraceStep } from './trace.ts';
 
 /** The property that a path violates, or is a witness of. */
-export interface Finding {
+export interface TraceConclusion {
   readonly name: string;
   readonly kind: Property<Subject>['kind'];
   /** Why the property is violated, or what the witness satisfies. */
@@ -48,45 +55,55 @@ export interface Finding {
 }
 
 /** The placeholder for a trace that is about no property, such as one that the explorer saved. */
-export const NO_PROPERTY: Finding = { name: '', kind: 'invariant', reason: '' };
+export const NO_PROPERTY: TraceConclusion = { name: '', kind: 'invariant', reason: '' };
 
 /**
  * The trace of a path that an engine found, by replaying it with the plain semantics. Its steps come in the order that reads best.
  * @throws ModelError with the step that the model cannot take
  */
-export function traceOf(configuration: Configuration, path: Path, finding: Finding): Trace {
-  const run = runsOf(configuration, path)[0]!;
-  const trace = traceOfRun(configuration, run, { ...finding, loop: path.loop });
+export function traceOf(
+  configuration: Configuration,
+  path: SearchPath,
+  conclusion: TraceConclusion,
+): Trace {
+  const execution = replayPath(configuration, path)[0]!;
+  const trace = traceOfExecution(configuration, execution, { ...conclusion, loop: path.loop });
   // The column of calls follows the order in time, and the explanation of fairness follows the order of the cycle.
   if (path.loop !== undefined || trace.calls !== undefined) return trace;
-  const reordered = inOrder(configuration, run, readableOrder(trace.steps, path.prefix));
-  return reordered === undefined ? trace : traceOfRun(configuration, reordered, finding);
+  const reordered = reorder(configuration, execution, readableOrder(trace.steps, path.prefix));
+  return reordered === undefined ? trace : traceOfExecution(configuration, reordered, conclusion);
 }
 
 /**
  * Replays an execution with its steps in another order, in which the last step is still last.
  * @returns undefined if the model does not reach the same state before the last step
  */
-function inOrder(
+function reorder(
   configuration: Configuration,
-  { steps, ...start }: Run,
+  { steps, ...start }: ModelExecution,
   order: readonly number[],
-): Run | undefined {
+): ModelExecution | undefined {
   if (order.every((step, at) => step === at)) return undefined;
   const transitions = order.map((at) => steps[at]!.transition);
-  const isSame = (run: Run, at: number) =>
-    at < steps.length - 2 || run.system.key(endOf(run)) === run.system.key(steps[at]!.target);
-  const runs = follow(configuration, [{ ...start, steps: [] }], transitions, isSame);
-  return 'obstacle' in runs ? undefined : runs[0];
+  const isSame = (execution: ModelExecution, at: number) =>
+    at < steps.length - 2 ||
+    execution.system.key(lastStateOf(execution)) === execution.system.key(steps[at]!.target);
+  const executions = followTransitions(
+    configuration,
+    [{ ...start, steps: [] }],
+    transitions,
+    isSame,
+  );
+  return 'obstacle' in executions ? undefined : executions[0];
 }
 
 /** The empty executions that start in the initial states of some paths. There may be many initial states, so each is compared only once. */
 export function startsOfPaths(
   configuration: Configuration,
-  paths: readonly Path[],
-): readonly Run[] {
+  paths: readonly SearchPath[],
+): readonly ModelExecution[] {
   const wanted = new Set(paths.map(({ initial }) => stringifyForm(initial)));
-  return startsOf(configuration).filter(({ system, start }) =>
+  return initialExecutions(configuration).filter(({ system, start }) =>
     wanted.has(stringifyForm(system.form(start))),
   );
 }
@@ -96,46 +113,52 @@ export function startsOfPaths(
  * @param possible empty executions, including those that start in the initial state of the path
  * @throws ModelError with the step that the model cannot take
  */
-export function runsOf(
+export function replayPath(
   configuration: Configuration,
-  path: Path,
-  possible: readonly Run[] = startsOfPaths(configuration, [path]),
-): readonly Run[] {
+  path: SearchPath,
+  possible: readonly ModelExecution[] = startsOfPaths(configuration, [path]),
+): readonly ModelExecution[] {
   const { initial, steps } = path;
   const starts = possible.filter(({ system, start }) => isSameForm(system.form(start), initial));
   if (starts.length === 0)
     throw new ModelError(
       `${configuration.spec}: a trace starts in a state that is not an initial state.`,
     );
-  const runs = follow(
+  const executions = followTransitions(
     configuration,
     starts,
     steps.map(({ transition }) => transition),
-    (run, index) => isSameForm(run.system.form(endOf(run)), steps[index]?.state),
+    (execution, index) =>
+      isSameForm(execution.system.form(lastStateOf(execution)), steps[index]?.state),
   );
-  if ('obstacle' in runs) throw unconfirmed(configuration, runs, steps[runs.number - 1]);
-  return runs;
+  if ('obstacle' in executions)
+    throw replayError(configuration, executions, steps[executions.number - 1]);
+  return executions;
 }
 
 const isSameForm = (one: StateForm, other: StateForm | undefined): boolean =>
   other !== undefined && areEqualForms(one, other);
 
 /** The trace of a run. */
-export function traceOfRun(configuration: Configuration, run: Run, finding: Finding): Trace {
-  const { name, kind, loop, rises, fairness } = finding;
-  const { system, start, steps } = run;
+export function traceOfExecution(
+  configuration: Configuration,
+  execution: ModelExecution,
+  conclusion: TraceConclusion,
+): Trace {
+  const { name, kind, loop, rises, fairness } = conclusion;
+  const { system, start, steps } = execution;
   const refinement = refinementOf(configuration, name);
-  const calls = isWitness(kind) ? undefined : callsOf(configuration, name, run);
-  const frames = framesOf(configuration, run);
-  const starts = variedStarts(system);
+  const calls = isWitness(kind) ? undefined : callsOf(configuration, name, execution);
+  const frames = framesOf(configuration, execution);
+  const starts = varyingInitialSlots(system);
   const property = configuration.properties.find((one) => one.name === name);
   const viewAt = (at: number) => system.view(steps.at(at)?.target ?? start);
   const reads =
-    property && finding.reason !== ''
+    property && conclusion.reason !== ''
       ? readsOf(property, { state: viewAt(-1), before: viewAt(-2), step: steps.at(-1)?.step })
       : [];
   return {
-    ...headingOf(configuration, finding, reads),
+    ...headingOf(configuration, conclusion, reads),
     ...(calls && { calls }),
     initial: system.form(start),
     ...(starts.length > 0 && { starts }),
@@ -145,7 +168,7 @@ export function traceOfRun(configuration: Configuration, run: Run, finding: Find
         initial: abstractForm(refinement, system.view(start)),
       },
     }),
-    steps: steps.map((_, index) => traceStep(run, index, refinement)),
+    steps: steps.map((_, index) => traceStep(execution, index, refinement)),
     ...(frames && { frames }),
     ...(loop !== undefined && { loop }),
     ...(rises && { rises }),
@@ -156,7 +179,7 @@ export function traceOfRun(configuration: Configuration, run: Run, finding: Find
 /** The members of a trace that do not depend on its steps. */
 export function headingOf(
   { spec, variant, parameters, replaced, model, labels = {} }: Configuration,
-  { name, kind, reason, stack = [], isPruned }: Finding,
+  { name, kind, reason, stack = [], isPruned }: TraceConclusion,
   reads: readonly string[] = [],
 ): Omit<Trace, 'initial' | 'steps'> {
   const label = Object.hasOwn(labels, name) ? labels[name] : undefined;
@@ -184,9 +207,13 @@ const predicateOf = ({ properties }: Configuration, name: string): Predicate | u
   properties.find((one) => one.name === name)?.predicate;
 
 /** The calls in a run; undefined if the property is not about the calls of a shared object. */
-function callsOf(configuration: Configuration, name: string, run: Run): CallsForm | undefined {
+function callsOf(
+  configuration: Configuration,
+  name: string,
+  execution: ModelExecution,
+): CallsForm | undefined {
   const predicate = predicateOf(configuration, name);
-  return predicate?.over === 'state' ? predicate.calls?.(pastOf(run)) : undefined;
+  return predicate?.over === 'state' ? predicate.calls?.(pastOf(execution)) : undefined;
 }
 
 /** The refinement of a property by its name, or of the property about its fairness; undefined for other properties. */
@@ -200,15 +227,19 @@ export function refinementOf(configuration: Configuration, name: string): Refine
 }
 
 /** The step of a trace for the step of a run with that index, from 0. */
-export function traceStep(run: Run, index: number, refinement: Refinement | undefined): TraceStep {
+export function traceStep(
+  execution: ModelExecution,
+  index: number,
+  refinement: Refinement | undefined,
+): TraceStep {
   checkDeadline();
-  const { system, start, steps } = run;
+  const { system, start, steps } = execution;
   const { transition, target, sent = [], taken, choice, written, reads, overruled } = steps[index]!;
   const before = steps[index - 1]?.target ?? start;
-  const isEnd = transition.kind === 'crash' || transition.kind === 'restart';
-  const rewritten = written === undefined ? [] : writtenAgain(written, system.form(before));
+  const endsConnections = transition.kind === 'crash' || transition.kind === 'restart';
+  const rewritten = written === undefined ? [] : rewrittenFields(written, system.form(before));
   const { network: _, ...changed } = changedSlots(system.form(before), system.form(target));
-  const lost = isEnd ? goneBetween(system.view(before), system.view(target)) : [];
+  const lost = endsConnections ? removedMessages(system.view(before), system.view(target)) : [];
   return {
     transition,
     ...(choice !== undefined && { choice: canonicalForm(choice) }),
@@ -216,13 +247,13 @@ export function traceStep(run: Run, index: number, refinement: Refinement | unde
     ...(rewritten.length > 0 && { rewritten }),
     ...(reads !== undefined && { reads }),
     sent: sent.map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
-    ...(taken && { sentAt: firstWith(taken, run, index) }),
+    ...(taken && { sentAt: findSendingStep(taken, execution, index) }),
     ...(lost.length > 0 && {
       lost: lost.map((one) => ({
         from: String(one.from),
         to: String(one.to),
         message: formOfMessage(one.message),
-        sentAt: firstWith(one, run, index),
+        sentAt: findSendingStep(one, execution, index),
       })),
     }),
     ...(overruled && { overruled: overruledForms(overruled) }),
@@ -233,7 +264,7 @@ export function traceStep(run: Run, index: number, refinement: Refinement | unde
 }
 
 /** Computes `rewritten` of `TraceStep`. An action that returns the whole state with one change is not considered to write the rest. */
-function writtenAgain(written: object, before: StateForm): readonly string[] {
+function rewrittenFields(written: object, before: StateForm): readonly string[] {
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
@@ -245,14 +276,18 @@ function writtenAgain(written: object, before: StateForm): readonly string[] {
 }
 
 /** The messages in flight in one state and not in the next. */
-const goneBetween = (before: StateView, after: StateView): readonly Envelope[] =>
+const removedMessages = (before: StateView, after: StateView): readonly Envelope[] =>
   before.inFlight.filter((one) => !after.inFlight.includes(one));
 
 /**
  * The number of the step that sent a message, which leads to the first state that contains it; 0 if it was in flight initially.
  * @param last the number of the last state that contains it
  */
-function firstWith(message: Envelope, { system, start, steps }: Run, last: number): number {
+function findSendingStep(
+  message: Envelope,
+  { system, start, steps }: ModelExecution,
+  last: number,
+): number {
   const isIn = (state: ModelState) => system.view(state).inFlight.includes(message);
   // The states that contain a message are consecutive. Most messages are recent, so the search gallops backwards before it bisects.
   let [first, stride] = [last, 1];
@@ -267,13 +302,13 @@ function firstWith(message: Envelope, { system, start, steps }: Run, last: numbe
 /** The overruled decisions without repetitions. Short arguments of a rule are added to its name. */
 function overruledForms(all: NonNullable<Successor['overruled']>): readonly OverruledForm[] {
   const forms = all.map(({ rule, input, answer, replacement }) => {
-    const given = input.map((one) => formOfAnything(one));
+    const argumentForms = input.map((one) => formOfAnything(one));
     const isShort =
-      given.length > 0 &&
+      argumentForms.length > 0 &&
       input.every((one) => one !== undefined) &&
-      given.every((form) => shapeOf(form).is === 'atom');
+      argumentForms.every((form) => shapeOf(form).is === 'atom');
     return {
-      rule: isShort ? `${rule}(${given.map(formatForm).join(', ')})` : rule,
+      rule: isShort ? `${rule}(${argumentForms.map(formatForm).join(', ')})` : rule,
       answer: formOfAnything(answer),
       instead: formOfAnything(replacement),
     };
@@ -281,10 +316,10 @@ function overruledForms(all: NonNullable<Successor['overruled']>): readonly Over
   return uniqueBy(forms, (form) => stringifyForm(form));
 }
 
-function unconfirmed(
+function replayError(
   { spec }: Configuration,
   { number, choices, obstacle }: DeadEnd,
-  found: Path['steps'][number] | undefined,
+  found: SearchPath['steps'][number] | undefined,
 ): ModelError {
   const step = found === undefined ? '' : ` (${descriptionOf(found.transition)})`;
   const [choice] = choices;
@@ -294,7 +329,7 @@ function unconfirmed(
       : `the model now produces a different state than it did during the search.\n${[
           `  from: ${formatForm(choice.system.form(choice.steps.at(-2)?.target ?? choice.start))}`,
           `  found: ${formatForm(found.state)}`,
-          `  now: ${formatForm(choice.system.form(endOf(choice)))}`,
+          `  now: ${formatForm(choice.system.form(lastStateOf(choice)))}`,
         ].join('\n')}`;
   return new ModelError(
     `${spec}: step ${number}${step} of a trace could not be replayed: ${why}\n${IMPURE_OR_BUG}`,

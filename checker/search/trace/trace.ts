@@ -9,13 +9,13 @@ import type { AbstractStep } from '../semantics/abstract-step.ts';
 import type { MessageForm, StateForm, Transition } from '../semantics/transition.ts';
 
 /** A message sent in a step. */
-export interface Sent {
+export interface SentMessage {
   readonly to: string;
   readonly message: MessageForm;
 }
 
 /** A message that was in flight when a connection ended. */
-export interface Lost extends Sent {
+export interface LostMessage extends SentMessage {
   readonly from: string;
   /** As in `TraceStep`. */
   readonly sentAt: number;
@@ -45,11 +45,11 @@ export interface TraceStep {
   readonly rewritten?: readonly string[];
   /** The field of a plain system that the action reads without changing it, if it says so: the fake that async code queries. */
   readonly reads?: string;
-  readonly sent: readonly Sent[];
+  readonly sent: readonly SentMessage[];
   /** If the step takes a message from the network, the number of the step that sent it; 0 if it was in flight initially. */
   readonly sentAt?: number;
   /** The messages that a crash or restart takes from the network, since their connections end. */
-  readonly lost?: readonly Lost[];
+  readonly lost?: readonly LostMessage[];
   /** The decisions in which the variant differs from the model. */
   readonly overruled?: readonly OverruledForm[];
   /** In the trace of a refinement: the step of the abstract system. */
@@ -60,7 +60,7 @@ export interface TraceStep {
 }
 
 /** The state after a step that matters, for the storyboard of a long trace. */
-export interface Frame {
+export interface StoryboardFrame {
   /** The number of the step. */
   readonly step: number;
   /** The milestone that it reaches: `server-1 becomes leader`. */
@@ -114,7 +114,7 @@ export interface Trace {
   readonly focus?: readonly string[];
   readonly steps: readonly TraceStep[];
   /** Present if its spec has a storyboard, and empty if the trace is short. */
-  readonly frames?: readonly Frame[];
+  readonly frames?: readonly StoryboardFrame[];
   /** For an infinite execution, the number of steps before its cycle. If no steps follow, the execution stays in its last state forever. */
   readonly loop?: number;
   /** For an infinite execution, the families whose rising numbers are all higher after each cycle, and by how much. */
@@ -124,7 +124,7 @@ export interface Trace {
 }
 
 /** A path as an engine returns it: an initial state, and each transition with the state after it. */
-export interface Path {
+export interface SearchPath {
   readonly initial: StateForm;
   /** As in `Trace`. */
   readonly loop?: number;

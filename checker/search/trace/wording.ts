@@ -5,28 +5,28 @@ import { formatForm, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageForm, Transition } from '../semantics/transition.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
-import { processOf } from './process-form.ts';
+import { decodeProcess } from './process-form.ts';
 import type { OverruledForm, Trace, TraceStep } from './trace.ts';
 
 /** A reason without the chart that may follow it after an empty line. */
-export const inShort = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
+export const reasonSummary = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
 
 /** The tokens of a trace's reason, which may name processes, fields and values. */
-export const wordsOfReason = ({ property }: Trace): ReadonlySet<string> =>
-  new Set(inShort(property.reason).split(/[^\w-]+/));
+export const reasonTokens = ({ property }: Trace): ReadonlySet<string> =>
+  new Set(reasonSummary(property.reason).split(/[^\w-]+/));
 
 /** The length of a run: `5 steps`; of an infinite run `5 steps, then 4 steps forever` or `5 steps, then stops`. */
-export function lengthText(steps: number, loop: number | undefined): string {
-  if (loop === undefined) return inSteps(steps);
+export function describeLength(steps: number, loop: number | undefined): string {
+  if (loop === undefined) return formatStepCount(steps);
   return loop === steps
-    ? `${inSteps(steps)}, then stops`
-    : `${loop === 0 ? '' : `${inSteps(loop)}, then `}${inSteps(steps - loop)} forever`;
+    ? `${formatStepCount(steps)}, then stops`
+    : `${loop === 0 ? '' : `${formatStepCount(loop)}, then `}${formatStepCount(steps - loop)} forever`;
 }
 
-const inSteps = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
+const formatStepCount = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 
 /** How an infinite run continues after its last step; undefined for a finite run. */
-export function endText({
+export function describeEnding({
   steps: { length },
   loop,
   rises,
@@ -34,22 +34,22 @@ export function endText({
   if (loop === undefined) return undefined;
   if (loop === length) return 'may stay in this state forever';
   const back = `back to ${loop === 0 ? 'the initial state' : `the state after step ${loop}`}`;
-  return `${back}${risesText(rises)}, forever`;
+  return `${back}${describeRises(rises)}, forever`;
 }
 
 /** The numbers that are higher after each cycle: `, with every term 1 higher`. */
-const risesText = (rises: Trace['rises'] = {}): string =>
+const describeRises = (rises: Trace['rises'] = {}): string =>
   Object.entries(rises)
     .map(([family, by], at) => `${at === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
     .join('');
 
 /** Why an infinite run is fair, in a sentence; undefined for other traces. */
-export function fairnessText(trace: Trace): string | undefined {
+export function describeFairness(trace: Trace): string | undefined {
   const { fairness, initial, steps, processes } = trace;
   if (fairness === undefined) return undefined;
   const end = { ...initial };
   for (const { changed } of steps) Object.assign(end, changed);
-  const down = processes.filter((name) => processOf(end[name]).condition === 'down');
+  const down = processes.filter((name) => decodeProcess(end[name]).condition === 'down');
   const stays =
     down.length === 0 ? '' : `${joinNames(down)} ${down.length === 1 ? 'stays' : 'stay'} down. `;
   return fairness.length === 0
@@ -65,19 +65,19 @@ export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly
  * Describes how a variant differs: `mayCommit returns true instead of false`, or for a crash `votedFor server-1 is lost, but should be
  * durable`.
  */
-export function overruledText(
-  { rule, answer, instead: replacement }: OverruledForm,
+export function describeOverruled(
+  { rule, answer: original, instead: replacement }: OverruledForm,
   { kind }: Pick<Transition, 'kind'>,
 ): string {
-  const [old, now] = [answer, replacement].map(formatForm);
-  const isLong = Math.max(old!.length, now!.length) > LONGEST_ANSWER;
+  const [old, now] = [original, replacement].map(formatForm);
+  const isLong = Math.max(old!.length, now!.length) > MAX_RESULT_LENGTH;
   if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
   return isLong
-    ? `${rule} returns a different value: ${differences(answer, replacement).join(', ')}`
+    ? `${rule} returns a different value: ${differences(original, replacement).join(', ')}`
     : `${rule} returns ${now} instead of ${old}`;
 }
 
-const LONGEST_ANSWER = 30;
+const MAX_RESULT_LENGTH = 30;
 
 /** The fields of a message besides its kind, without the contents of long ones. */
 export const briefFields = ({ kind: _, ...fields }: MessageForm): string =>
@@ -85,12 +85,12 @@ export const briefFields = ({ kind: _, ...fields }: MessageForm): string =>
     .filter(([name]) => !isHiddenField(name))
     .map(([name, value]) => {
       const text = formatForm(value);
-      if (text.length <= LONGEST_FIELD) return `${name} ${text}`;
+      if (text.length <= MAX_FIELD_LENGTH) return `${name} ${text}`;
       return `${name} ${isObject(value) ? '{…}' : '[…]'}`;
     })
     .join(', ');
 
-const LONGEST_FIELD = 50;
+const MAX_FIELD_LENGTH = 50;
 
 /** A message in a line, without the contents of long fields. */
 export const briefMessage = (message: MessageForm): string =>

@@ -7,8 +7,13 @@ import type { StateView } from '../../search/semantics/state-view.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { actionOf } from '../../search/semantics/transition-text.ts';
-import { lastMoment } from '../../search/trace/replay.ts';
-import { after, endOf, type Run, startsOf } from '../../search/trace/run.ts';
+import { finalInput } from '../../search/trace/replay.ts';
+import {
+  initialExecutions,
+  lastStateOf,
+  type ModelExecution,
+  withStep,
+} from '../../search/trace/run.ts';
 import type { Goals } from './goals.ts';
 
 /** A spec in one scope, with only its witnesses as properties, and what its runs are to cover. */
@@ -22,19 +27,19 @@ export interface Scope {
 export interface Way {
   readonly goal: string;
   readonly steps: number;
-  readonly run: () => Run;
+  readonly run: () => ModelExecution;
 }
 
 /** The last change of each field of each process. */
 type Last = Readonly<Record<string, string>>;
 
 /** All goals and witnesses that a run reaches, each once. */
-export function goalsIn(scope: Scope, run: Run): readonly string[] {
+export function goalsIn(scope: Scope, run: ModelExecution): readonly string[] {
   const reached: string[] = [];
   let last: Last = {};
   for (const [index, step] of run.steps.entries()) {
     const before = { ...run, steps: run.steps.slice(0, index) };
-    const moment = lastMoment(after(before, step));
+    const moment = finalInput(withStep(before, step));
     const next = goalsOf(scope, before, step, last);
     const witnesses = scope.configuration.properties.filter(
       (property) => reasonOf(property, moment) !== undefined,
@@ -53,18 +58,18 @@ export function waysToPairs(scope: Scope): readonly Way[] {
   const { configuration } = scope;
   const ways = new Map<string, Way>();
   const seen = new Set<string>();
-  const queue: { readonly run: Run; readonly last: Last }[] = startsOf(configuration).map(
-    (run) => ({ run, last: {} }),
-  );
+  const queue: { readonly run: ModelExecution; readonly last: Last }[] = initialExecutions(
+    configuration,
+  ).map((run) => ({ run, last: {} }));
   // The loop also visits what it adds to the queue: a breadth-first search.
   for (const { run: before, last: old } of queue) {
     if (seen.size >= MOST_STATES) break;
     for (const step of nextSteps(configuration, before)) {
-      const run = after(before, step);
+      const run = withStep(before, step);
       const { pairs, last } = goalsOf(scope, before, step, old);
       for (const goal of pairs)
         if (!ways.has(goal)) ways.set(goal, { goal, steps: run.steps.length, run: () => run });
-      const key = run.system.key(endOf(run)) + JSON.stringify(last);
+      const key = run.system.key(lastStateOf(run)) + JSON.stringify(last);
       if (seen.has(key)) continue;
       seen.add(key);
       queue.push({ run, last });
@@ -74,10 +79,10 @@ export function waysToPairs(scope: Scope): readonly Way[] {
 }
 
 /** The steps that can follow a run within the bounds. While a timer is due, nothing else happens, as with real timers. */
-export function nextSteps(configuration: Configuration, run: Run): readonly Successor[] {
+export function nextSteps(configuration: Configuration, run: ModelExecution): readonly Successor[] {
   const { system } = run;
   const possible = system
-    .successors(endOf(run))
+    .successors(lastStateOf(run))
     .filter(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
@@ -86,8 +91,13 @@ export function nextSteps(configuration: Configuration, run: Run): readonly Succ
 }
 
 /** What a step after a run reaches. @param last the last changes before it */
-export function goalsOf({ protocol, goals }: Scope, before: Run, step: Successor, last: Last) {
-  const reached = goals.of(takenIn(protocol, step, before.system.view(endOf(before))));
+export function goalsOf(
+  { protocol, goals }: Scope,
+  before: ModelExecution,
+  step: Successor,
+  last: Last,
+) {
+  const reached = goals.of(takenIn(protocol, step, before.system.view(lastStateOf(before))));
   const pairs: string[] = [];
   const next = { ...last };
   for (const [field, change] of goals.changesIn(reached)) {

@@ -6,9 +6,9 @@ import { checkConfiguration } from '../../search/check.ts';
 import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
-import { after, type Run, statesOf } from '../../search/trace/run.ts';
+import { type ModelExecution, statesOf, withStep } from '../../search/trace/run.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { runsOf, traceOfRun } from '../../search/trace/trace-of.ts';
+import { replayPath, traceOfExecution } from '../../search/trace/trace-of.ts';
 import { goalsIn, nextSteps, type Scope, type Way, waysToPairs } from './change-pairs.ts';
 import { Goals, type Parts } from './goals.ts';
 
@@ -31,7 +31,7 @@ export interface CoverOptions {
 
 /** A run of a model, and the goals that it adds to the runs before it. */
 export interface CoveringRun extends Scope {
-  readonly run: Run;
+  readonly run: ModelExecution;
   /** The first is the one that the run is for. */
   readonly covers: readonly [string, ...string[]];
 }
@@ -111,7 +111,7 @@ export async function waysToGoals(
   return found.map(([goal, path]) => ({
     goal,
     steps: path.steps.length,
-    run: () => runsOf(configuration, path)[0]!,
+    run: () => replayPath(configuration, path)[0]!,
   }));
 }
 
@@ -122,7 +122,7 @@ const MOST_ADDED = 20;
  * Continues a run until no message is in flight and no timer is running, so that all consequences show. Messages arrive in the order of
  * sending, and time passes when there are none.
  */
-export function toRest(configuration: Configuration, start: Run): Run {
+export function toRest(configuration: Configuration, start: ModelExecution): ModelExecution {
   let run = start;
   while (run.steps.length < start.steps.length + MOST_ADDED) {
     const states = statesOf(run);
@@ -134,7 +134,7 @@ export function toRest(configuration: Configuration, start: Run): Run {
       .filter(({ transition: { kind } }) => ['timer', 'deliver', 'discard', 'tick'].includes(kind))
       .sort((one, other) => sentAt(one) - sentAt(other));
     if (next === undefined) return run;
-    run = after(run, next);
+    run = withStep(run, next);
   }
   return run;
 }
@@ -144,7 +144,7 @@ export const traceOfCovering = (
   { configuration, run, covers }: CoveringRun,
   steps = run.steps.length,
 ): Trace =>
-  traceOfRun(
+  traceOfExecution(
     configuration,
     { ...run, steps: run.steps.slice(0, steps) },
     { name: covers[0], kind: 'reachable', reason: covers.join('\n') },

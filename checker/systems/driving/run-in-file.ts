@@ -3,7 +3,7 @@ import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
-import { runsOfTrace } from '../../search/trace/replay.ts';
+import { executionsOfTrace } from '../../search/trace/replay.ts';
 import { type CoveringRun, scopeOf } from './covering-runs.ts';
 
 /**
@@ -20,7 +20,7 @@ export function runInFile(spec: Spec, file: string): CoveringRun {
     throw new UsageError(`runsToDrive: ${file} is a trace of ${trace.spec}, not of ${spec.name}.`);
   const { variant, parameters: set, property } = trace;
   const configuration = configure(spec, { variant: variant ?? undefined, set });
-  const runs = runsOfTrace(trace, configuration);
+  const runs = executionsOfTrace(trace, configuration);
   if ('verdict' in runs)
     throw new UsageError(
       `runsToDrive: the trace in ${file} no longer matches the model: ${runs.differences.join(' ')} Check the model again to regenerate the file.`,

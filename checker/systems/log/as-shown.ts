@@ -1,6 +1,6 @@
 import type { Envelope } from '../../language/model/subject.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { mismatches } from '../../search/trace/mismatch.ts';
+import { findMismatches } from '../../search/trace/mismatch.ts';
 
 /**
  * A message that the log shows otherwise than the model sends it, with the values of the log as far as they are plain. So its receiver can be
@@ -8,7 +8,7 @@ import { mismatches } from '../../search/trace/mismatch.ts';
  * @param form what the log shows of a message
  */
 export function asShown(sent: Envelope, shown: Json, form: (one: Envelope) => Json): Envelope {
-  const distance = (one: Envelope) => mismatches(shown, form(one), '').length;
+  const distance = (one: Envelope) => findMismatches(shown, form(one), '').length;
   const values: readonly unknown[] = [true, false, ...Object.values(Object(shown))];
   let nearest = sent;
   for (const [name, own] of Object.entries(sent.message)) {

@@ -2,7 +2,7 @@ import type { Envelope } from '../../language/model/subject.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { nameOfAction } from '../../search/semantics/transition-text.ts';
-import { mismatches } from '../../search/trace/mismatch.ts';
+import { findMismatches } from '../../search/trace/mismatch.ts';
 import { asShown } from './as-shown.ts';
 import { type Candidates, Comparison, listOf, type Mismatch } from './comparison.ts';
 import { Flights, type Sent } from './flights.ts';
@@ -134,7 +134,7 @@ export class Follower {
     const values: readonly unknown[] = Object.values(Object(form));
     return (one) =>
       (values.includes(this.#projection.form(one.to)) ? 0 : 100) +
-      mismatches(form, this.#projection.message(one) ?? null, '').length;
+      findMismatches(form, this.#projection.message(one) ?? null, '').length;
   }
 
   /** The name of the step that a line shows, though it differs. */

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Box, Line, Point } from '../../../checker/output/render/picture.ts';
 import { spaceTimeChart } from '../../../checker/output/render/space-time.ts';
 import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
-import { storyOf } from '../../../checker/search/trace/story.ts';
+import { displayStepsOf } from '../../../checker/search/trace/story.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { traceToDot } from './trace-to-dot.ts';
 import {
@@ -126,7 +126,7 @@ describe('for random traces', () => {
           text.flatMap(({ lines }) => lines[0]?.match(/^(\d+)\. /)?.[1] ?? []),
         );
         expect(numbers.map(Number).toSorted((a, b) => a - b)).toEqual(
-          storyOf(trace).flatMap(({ isIdle, number }) => (isIdle ? [] : [number])),
+          displayStepsOf(trace).flatMap(({ isIdle, number }) => (isIdle ? [] : [number])),
         );
       }),
       { numRuns: 30 },

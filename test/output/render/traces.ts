@@ -1,7 +1,7 @@
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { type Finding, traceOfRun } from '../../../checker/search/trace/trace-of.ts';
+import { type TraceConclusion, traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { singleCopyRegisterSpec } from '../../bench/models/single-copy-register.ts';
 import { leasesSpec } from '../../search/semantics/leases.ts';
 import { countersSpec } from '../../search/trace/counters.ts';
@@ -48,7 +48,7 @@ const way: readonly Transition[] = [
 const faulty = configure(lockSpec, { set: { loss: 1, duplication: 1, crash: 1, restart: 1 } });
 
 /** Every fault once, and a message that is never received. */
-export const everyFault: Trace = traceOfRun(faulty, along(faulty, way), {
+export const everyFault: Trace = traceOfExecution(faulty, along(faulty, way), {
   name: 'two clients are never inside at once',
   kind: 'invariant',
   reason: 'it is not said why',
@@ -69,7 +69,7 @@ const [one, other, server] = [
 ] as const;
 
 /** A run of leases with every transition of the environment. */
-export const everyEnvironment: Trace = traceOfRun(
+export const everyEnvironment: Trace = traceOfExecution(
   hostile,
   along(hostile, [
     { kind: 'act', ...one, action: 'ask' },
@@ -98,12 +98,12 @@ export const everyEnvironment: Trace = traceOfRun(
   },
 );
 
-const anything: Finding = { name: 'anything', kind: 'reachable', reason: 'it is true' };
+const anything: TraceConclusion = { name: 'anything', kind: 'reachable', reason: 'it is true' };
 
 /** A long random trace of gossip. @param draws the random numbers that choose the steps */
 export function gossipTrace(nodes: number, network: string, draws: readonly number[]): Trace {
   const configuration = configure(gossipSpec, { set: { nodes, network } });
-  return traceOfRun(configuration, walk(configuration, draws), anything);
+  return traceOfExecution(configuration, walk(configuration, draws), anything);
 }
 
 const LINEARIZABLE = 'the register is linearizable';
@@ -139,7 +139,7 @@ const wayToManyCalls: readonly Transition[] = [
 ];
 
 /** Six calls, five of which have a place in a linearization. */
-export const manyCalls: Trace = traceOfRun(copies, along(copies, wayToManyCalls), {
+export const manyCalls: Trace = traceOfExecution(copies, along(copies, wayToManyCalls), {
   name: LINEARIZABLE,
   kind: 'invariant',
   reason: 'one of its calls fits no order',

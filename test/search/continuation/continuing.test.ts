@@ -19,8 +19,13 @@ import type { ParameterisedProperty } from '../../../checker/language/property/p
 import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
-import { after, endOf, pathOf, startsOf } from '../../../checker/search/trace/run.ts';
-import type { Path } from '../../../checker/search/trace/trace.ts';
+import {
+  initialExecutions,
+  lastStateOf,
+  pathOf,
+  withStep,
+} from '../../../checker/search/trace/run.ts';
+import type { SearchPath } from '../../../checker/search/trace/trace.ts';
 import { searching } from '../../reference/agreement.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../reference/random-systems.ts';
@@ -41,9 +46,10 @@ type Road = SubjectOf<typeof road>;
 type RoadProperty = Property<Road> | ParameterisedProperty<Road, unknown>;
 
 /** The path that always takes the first step. */
-function firstSteps(configuration: Configuration, length: number): Path {
-  let run = startsOf(configuration)[0]!;
-  while (run.steps.length < length) run = after(run, run.system.successors(endOf(run))[0]!);
+function firstSteps(configuration: Configuration, length: number): SearchPath {
+  let run = initialExecutions(configuration)[0]!;
+  while (run.steps.length < length)
+    run = withStep(run, run.system.successors(lastStateOf(run))[0]!);
   return pathOf(run);
 }
 

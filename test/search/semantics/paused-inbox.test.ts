@@ -11,7 +11,11 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
-import { endOf, follow, startsOf } from '../../../checker/search/trace/run.ts';
+import {
+  followTransitions,
+  initialExecutions,
+  lastStateOf,
+} from '../../../checker/search/trace/run.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
 import { findTrace } from '../trace/search.ts';
 
@@ -73,9 +77,14 @@ function waiting(...last: readonly Transition[]): number {
     { kind: 'pause', process: 'client' },
     ...last,
   ];
-  const runs = follow(configuration, startsOf(configuration), transitions, () => true);
+  const runs = followTransitions(
+    configuration,
+    initialExecutions(configuration),
+    transitions,
+    () => true,
+  );
   if ('obstacle' in runs) throw new Error(runs.obstacle);
-  return runs[0]!.system.view(endOf(runs[0]!)).inFlight.length;
+  return runs[0]!.system.view(lastStateOf(runs[0]!)).inFlight.length;
 }
 
 test('a tick takes what a partition keeps from them', async () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { behaviour, forEach, reachable, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { columnsOf, stepsByImportance } from '../../../checker/search/trace/frames-to-draw.ts';
-import { storyOf } from '../../../checker/search/trace/story.ts';
+import { displayStepsOf } from '../../../checker/search/trace/story.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { everyFault } from '../../output/render/traces.ts';
 import { findTrace } from './search.ts';
@@ -36,7 +36,7 @@ const properties = [
 ];
 
 const ranked = (trace: Trace) =>
-  stepsByImportance(trace, storyOf(trace), columnsOf(trace)).map(({ number }) => number);
+  stepsByImportance(trace, displayStepsOf(trace), columnsOf(trace)).map(({ number }) => number);
 
 test('the columns of a state machine are what the property reads, then what changes', () => {
   const trace = findTrace(configure(spec(ferry, { about, properties })), 'bob has made five trips');

@@ -6,9 +6,9 @@ import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.t
 import { traceToShiViz } from '../../../checker/output/render/formats/shiviz.ts';
 import { traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { follow, type Run } from '../../../checker/search/trace/run.ts';
+import { followTransitions, type ModelExecution } from '../../../checker/search/trace/run.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceOfRun } from '../../../checker/search/trace/trace-of.ts';
+import { traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { traceToDot } from '../../output/render/trace-to-dot.ts';
 import { along } from './walk.ts';
 
@@ -54,7 +54,7 @@ const rally: Spec = spec(
 const configuration = configure(rally);
 
 /** A run in which the ball is returned some times. */
-const rallyOf = (length: number): Run =>
+const rallyOf = (length: number): ModelExecution =>
   along(
     configuration,
     Array.from({ length }, (_, index) => ({
@@ -78,7 +78,7 @@ test('the work for a trace is in proportion to its length', () => {
       views++;
       return run.system.view(state);
     };
-    traceOfRun(configuration, { ...run, system: { ...run.system, view } }, finding);
+    traceOfExecution(configuration, { ...run, system: { ...run.system, view } }, finding);
     return views;
   });
   expect(growth).toBeLessThan(2.1);
@@ -89,7 +89,7 @@ const writers = { traceToText, traceToJson, traceToDot, traceToItf, traceToMerma
 test.each(Object.entries(writers))('and that of %s', (_, write) => {
   const growth = growthOf((length) => {
     let reads = 0;
-    const trace: Trace = traceOfRun(configuration, rallyOf(length), finding);
+    const trace: Trace = traceOfExecution(configuration, rallyOf(length), finding);
     const steps = trace.steps.map(
       (one) =>
         new Proxy(one, {
@@ -109,10 +109,15 @@ test('a replay extends one array of steps instead of copying it for each step', 
   const { system, start, steps } = rallyOf(50);
   const arrays = new Set<unknown>();
   const transitions = steps.map(({ transition }) => transition);
-  const runs = follow(configuration, [{ system, start, steps: [] }], transitions, (run, index) => {
-    arrays.add(run.steps);
-    return run.steps.length === index + 1;
-  });
+  const runs = followTransitions(
+    configuration,
+    [{ system, start, steps: [] }],
+    transitions,
+    (run, index) => {
+      arrays.add(run.steps);
+      return run.steps.length === index + 1;
+    },
+  );
   expect(runs).toMatchObject([{ steps: { length: 50 } }]);
   expect(arrays.size).toBe(1);
 });

@@ -6,7 +6,7 @@ import { traceFromJson, traceToJson } from '../../../checker/output/render/trace
 import type { StateForm } from '../../../checker/search/semantics/transition.ts';
 import { type ReplayResult, replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace, TraceStep } from '../../../checker/search/trace/trace.ts';
-import { traceOfRun } from '../../../checker/search/trace/trace-of.ts';
+import { traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { leasesSpec } from '../semantics/leases.ts';
 import { symmetricSpec } from '../semantics/tiny.ts';
 import { countersSpec } from './counters.ts';
@@ -55,7 +55,7 @@ describe('confirmed', () => {
     });
     fc.assert(
       fc.property(fc.array(fc.nat(10_000), { maxLength: 30 }), (draws) => {
-        const trace = traceOfRun(configuration, walk(configuration, draws), {
+        const trace = traceOfExecution(configuration, walk(configuration, draws), {
           ...anything,
           name: 'a client has the lease',
         });
@@ -73,7 +73,7 @@ describe('confirmed', () => {
     const configuration = configure(gossipSpec, { set: { nodes: 3, network } });
     fc.assert(
       fc.property(fc.array(fc.nat(10_000), { maxLength: 30 }), (draws) => {
-        const trace = traceOfRun(configuration, walk(configuration, draws), anything);
+        const trace = traceOfExecution(configuration, walk(configuration, draws), anything);
         const read = traceFromJson(traceToJson(trace));
         const reason = expect.stringMatching(/^the condition is true with node-1/);
         const property = { ...trace.property, reason };
@@ -259,7 +259,7 @@ describe('an altered heading or end differs', () => {
   test('too many messages in flight, too much in a process', () => {
     const way = [{ kind: 'act', process: 'node-1', action: 'write' }] as const;
     const run = along(configure(gossipSpec, { set: { nodes: 3 } }), way);
-    const trace = traceOfRun(configure(gossipSpec), run, anything);
+    const trace = traceOfExecution(configure(gossipSpec), run, anything);
     const within = (bounds: SpecSettings) =>
       found(trace, configure(gossipSpec, { set: { nodes: 3, ...bounds } }));
     expect(within({ inFlight: 1 })).toMatch(/at 1\n.* it would exceed the bound inFlight=1$/);
@@ -276,7 +276,7 @@ describe('an altered heading or end differs', () => {
       { kind: 'deliver', ...hears },
       { kind: 'deliver', ...hears },
     ] as const;
-    const trace = traceOfRun(received, along(received, way), anything);
+    const trace = traceOfExecution(received, along(received, way), anything);
     const kept: Configuration = {
       ...received,
       environment: { ...received.environment, ignored: 'kept' },

@@ -1,9 +1,9 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { ReferenceSearch } from '../../../checker/search/engine/reference/search.ts';
 import { reasonOf } from '../../../checker/search/semantics/evaluate-predicate.ts';
-import { lastMoment } from '../../../checker/search/trace/replay.ts';
+import { finalInput } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceOfRun } from '../../../checker/search/trace/trace-of.ts';
+import { traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 
 /** The trace to the nearest state that shows a property violated or reached, by the reference engine. */
 export function findTrace(configuration: Configuration, name: string): Trace {
@@ -14,6 +14,6 @@ export function findTrace(configuration: Configuration, name: string): Trace {
   for (const _ of search.run()) if (search.found.size > 0) break;
   const run = search.found.get(0);
   if (run === undefined) throw new RangeError(`${name}: nothing shows it`);
-  const reason = reasonOf(property, lastMoment(run)) ?? '';
-  return traceOfRun(configuration, run, { name, kind: property.kind, reason });
+  const reason = reasonOf(property, finalInput(run)) ?? '';
+  return traceOfExecution(configuration, run, { name, kind: property.kind, reason });
 }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
 import { pathOf } from '../../../checker/search/trace/run.ts';
-import type { Path } from '../../../checker/search/trace/trace.ts';
-import { runsOf, traceOf, traceOfRun } from '../../../checker/search/trace/trace-of.ts';
+import type { SearchPath } from '../../../checker/search/trace/trace.ts';
+import { replayPath, traceOf, traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { gossipSpec } from './gossip.ts';
 import { lockSpec } from './lock-server.ts';
 import { ping, pingsSpec } from './pings.ts';
@@ -11,7 +11,7 @@ import { along, walk } from './walk.ts';
 
 const finding = { name: 'somebody is inside', kind: 'reachable', reason: 'x' } as const;
 
-const pathAlong = (...way: Parameters<typeof along>): Path => pathOf(along(...way));
+const pathAlong = (...way: Parameters<typeof along>): SearchPath => pathOf(along(...way));
 
 const ask: Transition = { kind: 'act', process: 'client-1', action: 'ask' };
 const acquire = { process: 'server', from: 'client-1', message: { kind: 'acquire' } } as const;
@@ -86,8 +86,8 @@ test('if equal forms hide the order of a channel, later steps determine it', () 
 test('a path is followed by the run that it came from', () => {
   const configuration = configure(gossipSpec, { set: { nodes: 3 } });
   const run = walk(configuration, [9, 4, 7, 1, 8, 3, 12, 5, 5, 16, 2]);
-  const [followed] = runsOf(configuration, pathOf(run));
-  expect(followed && traceOfRun(configuration, followed, finding)).toEqual(
-    traceOfRun(configuration, run, finding),
+  const [followed] = replayPath(configuration, pathOf(run));
+  expect(followed && traceOfExecution(configuration, followed, finding)).toEqual(
+    traceOfExecution(configuration, run, finding),
   );
 });

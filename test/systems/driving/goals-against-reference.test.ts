@@ -2,7 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Spec } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { after, endOf, type Run, startsOf } from '../../../checker/search/trace/run.ts';
+import {
+  initialExecutions,
+  lastStateOf,
+  type ModelExecution,
+  withStep,
+} from '../../../checker/search/trace/run.ts';
 import { goalsOf, nextSteps, type Scope } from '../../../checker/systems/driving/change-pairs.ts';
 import { scopeOf, waysToGoals } from '../../../checker/systems/driving/covering-runs.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
@@ -14,20 +19,20 @@ const MOST_STATES = 200;
 /** The length of a shortest run to each goal, by a search on plain values; undefined if there are too many states. */
 function distances(scope: Scope): ReadonlyMap<string, number> | undefined {
   const found = new Map<string, number>();
-  const queue: Run[] = [];
+  const queue: ModelExecution[] = [];
   const seen = new Set<string>();
-  const add = (run: Run) => {
-    const key = run.system.key(endOf(run));
+  const add = (run: ModelExecution) => {
+    const key = run.system.key(lastStateOf(run));
     if (!seen.has(key)) queue.push(run);
     seen.add(key);
   };
-  for (const start of startsOf(scope.configuration)) add(start);
+  for (const start of initialExecutions(scope.configuration)) add(start);
   for (const run of queue) {
     if (seen.size > MOST_STATES) return undefined;
     for (const step of nextSteps(scope.configuration, run)) {
       for (const goal of goalsOf(scope, run, step, {}).goals)
         if (!found.has(goal)) found.set(goal, run.steps.length + 1);
-      add(after(run, step));
+      add(withStep(run, step));
     }
   }
   return new Map([...found].filter(([goal]) => scope.goals.isGoal(goal)));

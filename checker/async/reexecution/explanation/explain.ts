@@ -1,5 +1,5 @@
 import { atMost, keyedRows, rowChanges, tableOf } from '../../../output/render/statements/rows.ts';
-import type { Path, Trace } from '../../../search/trace/trace.ts';
+import type { SearchPath, Trace } from '../../../search/trace/trace.ts';
 import type { Evidence } from '../search/evaluation.ts';
 import type { Line } from '../step-log.ts';
 import { marksOf } from './marks.ts';
@@ -10,7 +10,7 @@ const LONGEST_REASON = 100;
 
 /** What the trace of an execution with real servers has beyond its path, which has a step for each line. */
 export function explain(
-  { initial, steps }: Path,
+  { initial, steps }: SearchPath,
   lines: readonly Line[],
   keys: NonNullable<Trace['primaryKeys']>,
   { reason, brief, tables = [] }: Evidence,

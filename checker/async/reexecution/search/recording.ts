@@ -2,7 +2,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import { changedSlots } from '../../../search/semantics/abstract-step.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
-import type { Path, Trace, TraceStep } from '../../../search/trace/trace.ts';
+import type { SearchPath, Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { headingOf } from '../../../search/trace/trace-of.ts';
 import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.ts';
 import { detailsOf } from '../../servers/views.ts';
@@ -84,7 +84,7 @@ export function resultOf(
   return { name, kind, status, reason, path, trace, ...(stack?.length && { stack }) };
 }
 
-function pathOf({ initial, lines }: Pick<Recording, 'initial' | 'lines'>): Path {
+function pathOf({ initial, lines }: Pick<Recording, 'initial' | 'lines'>): SearchPath {
   let state = initial;
   const steps = lines.map(({ lane, text, state: after = state }) => {
     state = after;

@@ -3,8 +3,8 @@ import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
 import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { storyOf } from '../../../search/trace/story.ts';
-import { endText, fairnessText, inShort } from '../../../search/trace/wording.ts';
+import { displayStepsOf } from '../../../search/trace/story.ts';
+import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/wording.ts';
 import { variantTexts, verdictLine } from '../../render/heading.ts';
 import { headingOf } from '../../render/storyboard-picture.ts';
 import type { Found, PageData } from '../page-data.ts';
@@ -149,18 +149,18 @@ function Pane({
 function Verdict({ trace }: View): JSX.Element | null {
   const { property } = trace;
   if (property.reason === '') return null;
-  const text = [inShort(property.reason), endText(trace) ?? []].flat().join('; ');
+  const text = [reasonSummary(property.reason), describeEnding(trace) ?? []].flat().join('; ');
   return (
     <p class={`message ${property.shows === 'witness' ? 'reached' : 'violated'}`}>
       <b>{verdictLine(trace)}</b> · {text}
-      <small>{[...variantTexts(trace), fairnessText(trace) ?? []].flat().join(' ')}</small>
+      <small>{[...variantTexts(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
     </p>
   );
 }
 
 /** The steps of a long walk that matter, as the storyboard of its spec names them. */
 function Milestones({ trace, walk, go }: View): JSX.Element {
-  const story = storyOf(trace);
+  const story = displayStepsOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
       {(trace.frames ?? []).map((frame) => (

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { inShort } from '../../../search/trace/wording.ts';
+import { reasonSummary } from '../../../search/trace/wording.ts';
 import type { Judgement } from '../position.ts';
 import type { View } from './view.ts';
 
@@ -35,7 +35,7 @@ export function Judgements({ position, canFind, find }: View): JSX.Element {
               ) : (
                 name
               )}
-              {reason !== undefined && <small>{inShort(reason)}</small>}
+              {reason !== undefined && <small>{reasonSummary(reason)}</small>}
             </li>
           ))}
         </ul>

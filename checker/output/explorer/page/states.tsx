@@ -5,7 +5,7 @@ import { isObject, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/journeys.ts';
-import { processOf } from '../../../search/trace/process-form.ts';
+import { decodeProcess } from '../../../search/trace/process-form.ts';
 import type { Position } from '../position.ts';
 
 /** Values by their names. */
@@ -140,7 +140,7 @@ function fieldsOf(form: Json): Fields {
 }
 
 function fieldsOfProcess(form: Json | undefined): Fields {
-  const { condition, local, timers, ahead, clock } = processOf(form);
+  const { condition, local, timers, ahead, clock } = decodeProcess(form);
   return new Map([
     ...(condition === undefined ? [] : [['is', condition] as const]),
     ...fieldsOf(local),

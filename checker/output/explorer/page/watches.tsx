@@ -7,7 +7,7 @@ import { Cloner } from '../../../language/values/clones.ts';
 import { formatForm } from '../../../language/values/format.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
-import { endOf } from '../../../search/trace/run.ts';
+import { lastStateOf } from '../../../search/trace/run.ts';
 import type { Position } from '../position.ts';
 import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';
@@ -58,7 +58,7 @@ export function Watches({ way, walk, go }: View): JSX.Element {
 
 /** The variables of an expression: what a property sees, but of a copy, so that the expression cannot change the trace. */
 function scopeAt({ run }: Position): object {
-  const { view, world } = run.system.view(run.system.copy(endOf(run), new Cloner()));
+  const { view, world } = run.system.view(run.system.copy(lastStateOf(run), new Cloner()));
   return { ...Object(view), state: view, ...(world ? { world, id: ProcessId.known } : {}) };
 }
 

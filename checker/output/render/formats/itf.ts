@@ -1,9 +1,9 @@
 import type { Json } from '../../../language/values/canonical.ts';
 import { isObject, type JsonObject, shapeOf } from '../../../language/values/shape.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
-import { type Journey, journeysOf } from '../../../search/trace/journeys.ts';
+import { type MessageLifetime, messageLifetimes } from '../../../search/trace/journeys.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
-import { endText } from '../../../search/trace/wording.ts';
+import { describeEnding } from '../../../search/trace/wording.ts';
 import { headline, verdictLine } from '../heading.ts';
 import { prettyJson } from '../pretty-json.ts';
 
@@ -22,7 +22,7 @@ export function traceToItf(trace: Trace): string {
       'format-description': 'https://apalache-mc.org/docs/adr/015adr-trace.html',
       source: headline(trace),
       status: trace.property.shows,
-      description: [verdictLine(trace), trace.property.reason, endText(trace) ?? []]
+      description: [verdictLine(trace), trace.property.reason, describeEnding(trace) ?? []]
         .flat()
         .join('\n'),
     },
@@ -40,8 +40,8 @@ export function traceToItf(trace: Trace): string {
 /** Every state of a trace, whole, with the messages in flight. */
 function statesOf(trace: Trace): readonly JsonObject[] {
   // In the order of their start.
-  const journeys = [...journeysOf(trace)].reverse();
-  let inFlight: readonly Journey[] = [];
+  const journeys = [...messageLifetimes(trace)].reverse();
+  let inFlight: readonly MessageLifetime[] = [];
   const inFlightAfter = (step: number): Json => {
     const next = [...inFlight];
     while (journeys.at(-1)?.start === step) next.push(...journeys.splice(-1));

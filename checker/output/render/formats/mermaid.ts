@@ -1,9 +1,14 @@
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { briefDescriptionOf, formatMessage } from '../../../search/semantics/transition-text.ts';
-import { beginningsOf } from '../../../search/trace/beginning.ts';
-import { effectsOf, lanesOf, type Scene, storyOf } from '../../../search/trace/story.ts';
+import { describeInitialState } from '../../../search/trace/beginning.ts';
+import {
+  type DisplayStep,
+  displayStepsOf,
+  effectsOf,
+  lanesOf,
+} from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { endText, inShort } from '../../../search/trace/wording.ts';
+import { describeEnding, reasonSummary } from '../../../search/trace/wording.ts';
 import { headline, verdictLine } from '../heading.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 
@@ -21,22 +26,24 @@ export function traceToMermaid(trace: Trace): string {
   const everywhere = lanes.length === 1 ? 'p0' : `p0,p${lanes.length - 1}`;
   const placeOf = (process: string | undefined) =>
     process === undefined ? everywhere : `p${lanes.indexOf(process)}`;
-  const drawn = storyOf(withKeyedRows(trace)).map((scene) => linesOf(scene, placeOf).join('\n'));
+  const drawn = displayStepsOf(withKeyedRows(trace)).map((scene) =>
+    linesOf(scene, placeOf).join('\n'),
+  );
   const start = firstShown(drawn);
   const again = drawn.slice(Math.max(start, loop));
-  const end = endText(trace);
+  const end = describeEnding(trace);
   return [
     'sequenceDiagram',
     ...lanes.map((name, lane) => `  participant p${lane} as ${escaped(name)}`),
     note(everywhere, [headline(trace)]),
-    ...beginningsOf(trace).map(({ process, text }) =>
+    ...describeInitialState(trace).map(({ process, text }) =>
       note(placeOf(process), [`begins with ${text}`]),
     ),
     ...(start > 0 ? [note(everywhere, [`steps 1 to ${start} are omitted`])] : []),
     ...drawn.slice(start, loop),
     ...(again.length > 0 ? ['  loop forever', ...again, '  end'] : []),
     ...(end === undefined ? [] : [note(everywhere, [end])]),
-    note(everywhere, [verdictLine(trace), ...inShort(trace.property.reason).split('\n')]),
+    note(everywhere, [verdictLine(trace), ...reasonSummary(trace.property.reason).split('\n')]),
     '',
   ].join('\n');
 }
@@ -53,7 +60,7 @@ function firstShown(steps: readonly string[]): number {
 
 /** A step: its message if it has one, and what it changed. */
 function linesOf(
-  scene: Scene,
+  scene: DisplayStep,
   placeOf: (process: string | undefined) => string,
 ): readonly string[] {
   const { number, transition, lane } = scene;

@@ -1,7 +1,7 @@
 import { CODES, type FindingCode } from '../../../language/findings/codes.ts';
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
-import { effectsOf, storyOf } from '../../../search/trace/story.ts';
+import { displayStepsOf, effectsOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 import type { Place, Places } from './places.ts';
@@ -97,7 +97,7 @@ const warningResults = ({ name, warnings = [], isStrict }: Suite): readonly obje
 const codeFlowOf = (trace: Trace, places: Places): object => ({
   threadFlows: [
     {
-      locations: storyOf(withKeyedRows(trace))
+      locations: displayStepsOf(withKeyedRows(trace))
         .slice(-MOST_STEPS)
         .map((scene) => {
           const { number } = scene;

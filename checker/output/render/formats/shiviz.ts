@@ -1,7 +1,7 @@
 import { mergeWith } from 'immutable';
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { describeEvent } from '../../../search/semantics/transition-text.ts';
-import { effectsOf, type Scene, storyOf } from '../../../search/trace/story.ts';
+import { type DisplayStep, displayStepsOf, effectsOf } from '../../../search/trace/story.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 
 /** The regular expression by which ShiViz reads an event: its text, its host and its vector clock. */
@@ -18,7 +18,7 @@ type Clock = Readonly<Record<string, number>>;
 export function traceToShiViz(trace: Trace): string {
   const clocks: Clock[] = [];
   const now = new Map<string, Clock>();
-  const events = storyOf(trace).map((scene) => {
+  const events = displayStepsOf(trace).map((scene) => {
     const host = hostOf(trace, scene);
     const isShared = trace.processes.length === 0;
     const sent = (isShared ? clocks.at(-1) : clocks[(scene.received?.start ?? 0) - 1]) ?? {};
@@ -30,7 +30,7 @@ export function traceToShiViz(trace: Trace): string {
   return `${EVENT}\n\n${events.join('')}`;
 }
 
-function hostOf({ processes, spec }: Trace, { transition, lane }: Scene): string {
+function hostOf({ processes, spec }: Trace, { transition, lane }: DisplayStep): string {
   const isOnTheWay = transition.kind === 'loss' || transition.kind === 'duplication';
   const whole = processes.length === 0 ? spec : 'network';
   // A blank ends the name.
@@ -46,7 +46,7 @@ const merged = (one: Clock, other: Clock): Clock =>
   mergeWith((old, now) => Math.max(Number(old), Number(now)), one, other);
 
 /** A step on one line. */
-function textOf(scene: Scene): string {
+function textOf(scene: DisplayStep): string {
   const { number, transition } = scene;
   const effects = effectsOf(scene).join(', ');
   return escapeInvisible(

@@ -7,7 +7,7 @@ import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { markAsWrapper } from '../../../language/values/wrappers.ts';
 import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
-import type { Run } from '../../trace/run.ts';
+import type { ModelExecution } from '../../trace/run.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
 
 /** The ids of the probes that ran in a search, as plain data. */
@@ -56,7 +56,7 @@ export class CoverageRecorder {
    * Evaluates the step invariants on steps that change nothing, which a search skips. In a correct model no step leaves a final state, so
    * `!isFinal(before) || after === before` reaches its conclusion only there, although it is not vacuous.
    */
-  stutter(samples: readonly Run[]): void {
+  stutter(samples: readonly ModelExecution[]): void {
     if (this.#stepInvariants.length === 0) return;
     for (const { system, steps } of samples)
       for (const { target, step } of steps) {

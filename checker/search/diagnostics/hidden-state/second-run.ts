@@ -13,9 +13,9 @@ import {
   sampleResults,
 } from '../../semantics/result-sampling.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
-import { endOf, statesOf } from '../../trace/run.ts';
-import type { Path } from '../../trace/trace.ts';
-import { runsOf } from '../../trace/trace-of.ts';
+import { lastStateOf, statesOf } from '../../trace/run.ts';
+import type { SearchPath } from '../../trace/trace.ts';
+import { replayPath } from '../../trace/trace-of.ts';
 import { cachedRead } from './cached-reads.ts';
 
 /**
@@ -89,7 +89,7 @@ export function knowSecondRun(load: () => Promise<SecondRun>): void {
  */
 export async function compareWithFreshCopies(
   configuration: Configuration,
-  samples: readonly Path[],
+  samples: readonly SearchPath[],
   deadline: Deadline,
 ): Promise<void> {
   if (reload === undefined) return;
@@ -102,10 +102,13 @@ export async function compareWithFreshCopies(
 }
 
 /** The last states of some paths, then those before the last one of the first path. */
-function deepStates(configuration: Configuration, paths: readonly Path[]): readonly ModelState[] {
-  const runs = paths.map((path) => runsOf(configuration, path)[0]!);
+function deepStates(
+  configuration: Configuration,
+  paths: readonly SearchPath[],
+): readonly ModelState[] {
+  const runs = paths.map((path) => replayPath(configuration, path)[0]!);
   const before = runs.slice(0, 1).flatMap((run) => statesOf(run).toReversed().slice(1));
-  return [...runs.map(endOf), ...before].slice(0, STATES);
+  return [...runs.map(lastStateOf), ...before].slice(0, STATES);
 }
 
 /** @throws ModelError with the first result that differs */

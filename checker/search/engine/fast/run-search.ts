@@ -2,7 +2,7 @@ import { FunctionFailed } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { actionNames } from '../../semantics/action-names.ts';
-import type { Path } from '../../trace/trace.ts';
+import type { SearchPath } from '../../trace/trace.ts';
 import type { Decision, Exploration } from '../engine.ts';
 import { betweenEvents } from '../limits/between-events.ts';
 import { runWithin } from '../limits/run-within.ts';
@@ -196,11 +196,11 @@ const MAX_FIRST_PATH = 1024;
 const MAX_SAMPLE_ALTERNATIVES = 2 ** 15;
 
 /** The paths to a sample of states that is spread evenly over the search, starting with the last state. */
-function samplesOf(search: Search): readonly Path[] {
+function samplesOf(search: Search): readonly SearchPath[] {
   // Checking the samples needs memory, and running out of it would lose the whole report.
   if (search.stopped === 'memory') return [];
   const { size } = search;
-  const paths: Path[] = [];
+  const paths: SearchPath[] = [];
   let alternatives = 0;
   for (
     let left = MAX_SAMPLE_STEPS, at = size - 1;

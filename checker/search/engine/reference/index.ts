@@ -7,8 +7,8 @@ import { refuseImpurity } from '../../diagnostics/hidden-state/purity.ts';
 import { actionNames } from '../../semantics/action-names.ts';
 import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
-import { endOf, pathOf } from '../../trace/run.ts';
-import { runsOf } from '../../trace/trace-of.ts';
+import { lastStateOf, pathOf } from '../../trace/run.ts';
+import { replayPath } from '../../trace/trace-of.ts';
 import type { Decision, Engine, Exploration } from '../engine.ts';
 import { isEnoughFor } from '../limits/is-enough.ts';
 import { runWithin } from '../limits/run-within.ts';
@@ -46,7 +46,7 @@ export const referenceEngine: Engine = {
     };
     const { prefix } = options;
     function* turns() {
-      const run = search.run(prefix && runsOf(configuration, prefix).map(endOf));
+      const run = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
       while (!noted(place, () => run.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');

@@ -11,10 +11,10 @@ import {
 import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelState, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
-import { type Arrival, type Run, runTo } from '../../trace/run.ts';
+import { executionTo, type ModelExecution, type ReachedState } from '../../trace/run.ts';
 import type { Stop } from '../result.ts';
 
-interface Node extends Arrival {
+interface Node extends ReachedState {
   readonly key: string;
 }
 
@@ -45,7 +45,7 @@ export class ReferenceSearch {
   /** See `Exploration`. */
   readonly sent = new Receivers();
   /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
-  readonly found = new Map<number, Run>();
+  readonly found = new Map<number, ModelExecution>();
   /** The total length of the canonical keys of all states, in characters. */
   keyLengths = 0;
   #stopped: Stop | undefined;
@@ -90,8 +90,8 @@ export class ReferenceSearch {
   }
 
   /** The execution that leads to the state being expanded. */
-  get current(): Run | undefined {
-    return this.#current && runTo(this.#system, this.#current);
+  get current(): ModelExecution | undefined {
+    return this.#current && executionTo(this.#system, this.#current);
   }
 
   /**
@@ -164,7 +164,7 @@ export class ReferenceSearch {
         () => `property "${property.name}"`,
         () => reasonOf(property, moment),
       );
-      if (reason !== undefined) this.found.set(number, runTo(this.#system, node));
+      if (reason !== undefined) this.found.set(number, executionTo(this.#system, node));
     }
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { traceToShiViz } from '../../../../checker/output/render/formats/shiviz.ts';
-import { journeysOf } from '../../../../checker/search/trace/journeys.ts';
+import { messageLifetimes } from '../../../../checker/search/trace/journeys.ts';
 import { committed, golden } from './committed.ts';
 
 const everyEnvironment = golden('every-environment');
@@ -62,7 +62,7 @@ test('the clocks of every committed counterexample are vector clocks', () => {
       return clock[host] !== counts[host] || !isBefore(clock, counts);
     });
     expect(wrong, path).toEqual([]);
-    const backward = journeysOf(trace).filter(
+    const backward = messageLifetimes(trace).filter(
       ({ start, end }) =>
         start > 0 &&
         end !== undefined &&

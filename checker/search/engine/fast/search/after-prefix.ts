@@ -3,7 +3,7 @@ import { areEqualForms } from '../../../../language/values/canonical.ts';
 import { uniqueBy } from '../../../../language/values/sort-by-key.ts';
 import type { StateForm } from '../../../semantics/transition.ts';
 import { descriptionOf, transitionKey } from '../../../semantics/transition-text.ts';
-import type { Path } from '../../../trace/trace.ts';
+import type { SearchPath } from '../../../trace/trace.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { separateExpander } from './expander.ts';
@@ -12,7 +12,10 @@ import { separateExpander } from './expander.ts';
  * The same model with the end of a prefix as its initial state. There are several ends only if they look the same in a trace.
  * @throws ModelError if the model does not take the steps that it took in the reference semantics
  */
-export function afterPrefix(compiled: CompiledModel, { initial, steps }: Path): CompiledModel {
+export function afterPrefix(
+  compiled: CompiledModel,
+  { initial, steps }: SearchPath,
+): CompiledModel {
   const expander = separateExpander(compiled);
   const withForm = (form: StateForm, candidates: readonly Int32Array[]) =>
     uniqueBy(candidates, (state) => state.join()).filter((state) => {

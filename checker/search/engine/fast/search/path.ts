@@ -2,7 +2,7 @@ import { stringifyForm } from '../../../../language/values/canonical.ts';
 import type { Lasso } from '../../../liveness/decide.ts';
 import { type Graph, risesIn } from '../../../liveness/graph.ts';
 import type { Transition } from '../../../semantics/transition.ts';
-import type { Path } from '../../../trace/trace.ts';
+import type { SearchPath } from '../../../trace/trace.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { Successor } from '../steps/steps.ts';
 import type { Expander, Step } from './expander.ts';
@@ -17,7 +17,7 @@ export interface Walk {
 
 /** The counterexample of a liveness property. */
 export interface LassoPath {
-  readonly path: Path & { readonly loop: number };
+  readonly path: SearchPath & { readonly loop: number };
   /** The beginning of the path, up to the source of the lasso. Any other walk to that state would serve as well. */
   readonly approach: Walk;
 }
@@ -35,7 +35,7 @@ export function walkOf(search: Search, { property, indexPath, step }: Found): Wa
   return { ...walk, steps: [...walk.steps, last] };
 }
 
-export const pathAlong = (search: Search, indexPath: IndexPath): Path =>
+export const pathAlong = (search: Search, indexPath: IndexPath): SearchPath =>
   formOfWalk(search.compiled, walkAlong(search, indexPath));
 
 /** The total number of steps among which a path chooses its own. */
@@ -76,7 +76,7 @@ export function lassoPathOf(
   return { path: { ...path, loop: steps.length + stem.length }, approach: { start, steps } };
 }
 
-export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Path => ({
+export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): SearchPath => ({
   initial: compiled.formOf(start),
   steps: steps.flatMap(({ label, state }) => {
     const transition = compiled.labels.transitionOf(label);

@@ -1,7 +1,7 @@
 import { ModelError } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isWitness } from '../../../semantics/evaluate-predicate.ts';
-import type { Path } from '../../../trace/trace.ts';
+import type { SearchPath } from '../../../trace/trace.ts';
 import { Deadline } from '../../limits/deadline.ts';
 import { isOutOfMemory } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
@@ -55,24 +55,24 @@ export class ShortPaths {
   }
 
   /** The path to a violation or a witness. */
-  toDecision(property: number, walk: Walk): Path {
+  toDecision(property: number, walk: Walk): SearchPath {
     const effort = this.#minor.includes(property) ? SHARED_EFFORT / this.#minor.length : EFFORT;
     return this.#shortened(walk, (graph) => deciding(graph, property), effort);
   }
 
   /** A path to the exception that is thrown at the end of a walk. */
-  toFailure(walk: Walk): Path {
+  toFailure(walk: Walk): SearchPath {
     return this.#shortened(walk, (graph) => failingAs(graph, endOf(walk)), EFFORT);
   }
 
   /** The same lasso with a short approach. */
-  ofLasso({ path, approach }: LassoPath): Path {
+  ofLasso({ path, approach }: LassoPath): SearchPath {
     const short = this.#shortened(approach, () => reaching(endOf(approach)), EFFORT);
     const steps = short.steps.concat(path.steps.slice(approach.steps.length));
     return { ...short, steps, loop: path.loop - (short.removed ?? 0) };
   }
 
-  #shortened(walk: Walk, goalIn: (graph: LazyGraph) => Goal, effort: number): Path {
+  #shortened(walk: Walk, goalIn: (graph: LazyGraph) => Goal, effort: number): SearchPath {
     const { compiled } = this.#search;
     let short = walk;
     if (this.#isEnabled && walk.steps.length > 0)
