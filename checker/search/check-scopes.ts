@@ -6,8 +6,8 @@ import { betweenEvents } from './engine/limits/between-events.ts';
 import { Deadline } from './engine/limits/deadline.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
+import { traceOf } from './trace/build-trace.ts';
 import type { Trace } from './trace/trace.ts';
-import { traceOf } from './trace/trace-of.ts';
 import { outlineOf } from './trace-outline.ts';
 
 /** The combined result of the scopes of a spec or variant. */

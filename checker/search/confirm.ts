@@ -15,12 +15,12 @@ import {
   reasonOf,
   witnessingProcesses,
 } from './semantics/evaluate-predicate.ts';
+import { replayPath } from './trace/build-trace.ts';
+import { type ModelExecution, statesOf } from './trace/execution.ts';
 import { exceptionAt, NO_EXCEPTION } from './trace/failure.ts';
 import { confirmLasso } from './trace/lasso.ts';
 import { finalInput } from './trace/replay.ts';
-import { type ModelExecution, statesOf } from './trace/run.ts';
 import type { SearchPath } from './trace/trace.ts';
-import { replayPath } from './trace/trace-of.ts';
 
 /**
  * The result of each declared property, followed by the exception that ended the search, if there was one. A path that the deadline leaves no

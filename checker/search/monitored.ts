@@ -9,8 +9,8 @@ import { betweenEvents } from './engine/limits/between-events.ts';
 import { secondsFromNow } from './engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
-import { lastStateOf } from './trace/run.ts';
-import { replayPath } from './trace/trace-of.ts';
+import { replayPath } from './trace/build-trace.ts';
+import { lastStateOf } from './trace/execution.ts';
 
 /** What the monitor of a model adds to the result of a search. */
 export interface Monitored {

@@ -1,7 +1,7 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import { changedSlots } from './semantics/abstract-step.ts';
+import { headingOf, type TraceConclusion } from './trace/build-trace.ts';
 import type { SearchPath, Trace } from './trace/trace.ts';
-import { headingOf, type TraceConclusion } from './trace/trace-of.ts';
 
 /**
  * The trace of a path for which there is no time to run the model. It has the transitions and the changes of state, but not the messages that

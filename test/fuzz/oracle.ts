@@ -12,11 +12,11 @@ import type {
   ModelState,
   TransitionSystem,
 } from '../../checker/search/semantics/transition-system.ts';
+import { replayPath } from '../../checker/search/trace/build-trace.ts';
+import { lastStateOf, type ModelExecution } from '../../checker/search/trace/execution.ts';
 import { confirmLasso } from '../../checker/search/trace/lasso.ts';
 import { finalInput } from '../../checker/search/trace/replay.ts';
-import { lastStateOf, type ModelExecution } from '../../checker/search/trace/run.ts';
 import type { SearchPath } from '../../checker/search/trace/trace.ts';
-import { replayPath } from '../../checker/search/trace/trace-of.ts';
 import { lowered } from '../reference/explorer.ts';
 import { expectedOf } from '../reference/liveness.ts';
 import { orbitsOf } from '../reference/orbits.ts';

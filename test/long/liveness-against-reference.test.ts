@@ -11,8 +11,8 @@ import type {
 import { type Configuration, configure } from '../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../checker/language/spec/spec.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
+import { traceOf } from '../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
-import { traceOf } from '../../checker/search/trace/trace-of.ts';
 import { searching } from '../reference/agreement.ts';
 import { statusesOf } from '../reference/liveness.ts';
 import { protocolSpecOf, protocolTables } from '../reference/random-protocols.ts';

@@ -13,7 +13,7 @@ import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { betweenEvents } from '../../search/engine/limits/between-events.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
-import { isLegacyAsyncTrace } from '../../search/trace/earlier-async-trace.ts';
+import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../outside/io.ts';
 import { type ExitCode, faultOf } from './exit-code.ts';

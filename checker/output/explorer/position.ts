@@ -8,11 +8,11 @@ import { findViolation, isWitness, reasonOf } from '../../search/semantics/evalu
 import type { StateForm } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf, formatMessage } from '../../search/semantics/transition-text.ts';
+import { traceOfExecution } from '../../search/trace/build-trace.ts';
+import { displayStepsOf } from '../../search/trace/display-steps.ts';
+import { lastStateOf, type ModelExecution, withStep } from '../../search/trace/execution.ts';
 import { NO_EXCEPTION, taskFailureAt } from '../../search/trace/failure.ts';
 import { finalInput } from '../../search/trace/replay.ts';
-import { lastStateOf, type ModelExecution, withStep } from '../../search/trace/run.ts';
-import { displayStepsOf } from '../../search/trace/story.ts';
-import { traceOfExecution } from '../../search/trace/trace-of.ts';
 import { gathered } from './sending.ts';
 
 /** A transition that is possible in a state. */

@@ -3,7 +3,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
-import { initialExecutions } from '../../search/trace/run.ts';
+import { initialExecutions } from '../../search/trace/execution.ts';
 import { Position } from './position.ts';
 import type { Walk } from './walk.ts';
 

@@ -1,6 +1,6 @@
 import { stringifyForm } from '../../language/values/canonical.ts';
 import type { MessageForm } from '../../search/semantics/transition.ts';
-import type { MessageLifetime } from '../../search/trace/journeys.ts';
+import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 
 /** A message with all processes to which one step sends it. */
 export interface Sending {

@@ -1,10 +1,10 @@
-import { confirmLasso } from '../../search/trace/lasso.ts';
-import type { Trace } from '../../search/trace/trace.ts';
 import {
   NO_PROPERTY,
   type TraceConclusion,
   traceOfExecution,
-} from '../../search/trace/trace-of.ts';
+} from '../../search/trace/build-trace.ts';
+import { confirmLasso } from '../../search/trace/lasso.ts';
+import type { Trace } from '../../search/trace/trace.ts';
 import type { Position } from './position.ts';
 import type { ReplayedWalk } from './replayed-walk.ts';
 import type { Walk } from './walk.ts';

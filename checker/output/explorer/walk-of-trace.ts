@@ -2,14 +2,14 @@ import stringify from 'json-stable-stringify';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import { transitionKey } from '../../search/semantics/transition-text.ts';
+import { traceStep } from '../../search/trace/build-trace.ts';
 import {
   followTransitions,
   initialExecutions,
   type ModelExecution,
   statesOf,
-} from '../../search/trace/run.ts';
+} from '../../search/trace/execution.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
-import { traceStep } from '../../search/trace/trace-of.ts';
 import type { Walk } from './walk.ts';
 
 /** The walk that takes the steps of a trace; undefined if the model cannot take them. */

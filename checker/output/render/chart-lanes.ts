@@ -2,12 +2,12 @@ import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
 import type { StateForm } from '../../search/semantics/transition.ts';
-import { describeInitialState } from '../../search/trace/beginning.ts';
+import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
+import { describeInitialState } from '../../search/trace/initial-state.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
+import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-form.ts';
-import { type DisplayStep, lanesOf } from '../../search/trace/story.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { reasonTokens } from '../../search/trace/wording.ts';
 import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
 

@@ -1,4 +1,4 @@
-import type { DisplayStep } from '../../search/trace/story.ts';
+import type { DisplayStep } from '../../search/trace/display-steps.ts';
 import { abstractLook, CHANGE, READ, SHARED, stepLook, TITLE } from './chart-style.ts';
 import { type Flight, type Side, sideIn, sideOut } from './flight.ts';
 import { type BoxLook, INSET, outerHeight } from './picture.ts';

@@ -1,6 +1,6 @@
 import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
-import type { AbstractDisplayStep } from '../../search/trace/story.ts';
+import type { AbstractDisplayStep } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { BoxLook, Line } from './picture.ts';
 import type { TextStyle } from './text.ts';

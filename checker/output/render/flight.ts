@@ -1,5 +1,5 @@
-import type { MessageLifetime } from '../../search/trace/journeys.ts';
-import type { DisplayStep } from '../../search/trace/story.ts';
+import type { DisplayStep } from '../../search/trace/display-steps.ts';
+import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 
 /**
  * One arrow of a chart: a message from the step that sent it to the step that took it. Where the network duplicates the

@@ -2,9 +2,9 @@ import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.
 import { FAULTS } from '../../language/spec/faults.ts';
 import { headingSettings } from '../../language/spec/heading-settings.ts';
 import { joinNames } from '../../language/values/format.ts';
-import type { DisplayStep } from '../../search/trace/story.ts';
+import type { DisplayStep } from '../../search/trace/display-steps.ts';
+import { brokenRules, describeLength } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { brokenRules, describeLength } from '../../search/trace/wording.ts';
 import { faultBudgets } from '../report/fault-budgets.ts';
 
 /** The spec, its variant and the length of the trace: `raft, variant votes-twice: 9 steps`. */

@@ -1,5 +1,5 @@
+import { describeEnding } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { describeEnding } from '../../search/trace/wording.ts';
 import { FOR_EVER, LOOP_TEXT, REGION } from './chart-style.ts';
 import { type Box, boxAt, type Line, PADDING, type Picture, type Point } from './picture.ts';
 import { heightOf, paragraph, widthOfAll } from './text.ts';

@@ -1,4 +1,4 @@
-import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/story.ts';
+import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { callsColumn } from './calls-column.ts';
 import { arrowsOf } from './chart-arrows.ts';

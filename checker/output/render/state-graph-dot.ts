@@ -4,7 +4,7 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isList } from '../../language/values/shape.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
-import { messagesIn } from '../../search/trace/journeys.ts';
+import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
 import { escaped } from './picture-dot.ts';
 

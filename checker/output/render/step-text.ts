@@ -1,6 +1,10 @@
 import { describeEvent } from '../../search/semantics/transition-text.ts';
-import { type DisplayStep, describeUndelivered, isIgnored } from '../../search/trace/story.ts';
-import { briefFields } from '../../search/trace/wording.ts';
+import {
+  type DisplayStep,
+  describeUndelivered,
+  isIgnored,
+} from '../../search/trace/display-steps.ts';
+import { briefFields } from '../../search/trace/phrases.ts';
 import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-style.ts';
 import type { Flight } from './flight.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';

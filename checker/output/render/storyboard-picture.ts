@@ -1,5 +1,5 @@
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
-import { type DisplayStep, displayStepsOf } from '../../search/trace/story.ts';
+import { type DisplayStep, displayStepsOf } from '../../search/trace/display-steps.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
 import {
   BADGE,

@@ -6,10 +6,14 @@ import {
   changesIn,
   columnsOf,
   stepsByImportance,
-} from '../../search/trace/frames-to-draw.ts';
-import { type DisplayStep, describeUndelivered, displayStepsOf } from '../../search/trace/story.ts';
+} from '../../search/trace/default-storyboard.ts';
+import {
+  type DisplayStep,
+  describeUndelivered,
+  displayStepsOf,
+} from '../../search/trace/display-steps.ts';
+import { describeEnding } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { describeEnding } from '../../search/trace/wording.ts';
 import { clip } from '../report/layout.ts';
 import {
   CHANGE,

@@ -1,6 +1,6 @@
-import { displayStepsOf } from '../../search/trace/story.ts';
+import { displayStepsOf } from '../../search/trace/display-steps.ts';
+import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { describeFairness, reasonSummary } from '../../search/trace/wording.ts';
 import {
   FAIRNESS,
   FRAME_DECISION,

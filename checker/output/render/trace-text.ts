@@ -2,17 +2,17 @@ import { formatFrame } from '../../language/findings/source-location.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatRecordFields } from '../../language/values/format.ts';
 import { describeEvent } from '../../search/semantics/transition-text.ts';
-import { describeInitialState } from '../../search/trace/beginning.ts';
-import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/frames-to-draw.ts';
+import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/default-storyboard.ts';
 import {
   type DisplayStep,
   describeUndelivered,
   displayStepsOf,
   isIgnored,
   lanesOf,
-} from '../../search/trace/story.ts';
+} from '../../search/trace/display-steps.ts';
+import { describeInitialState } from '../../search/trace/initial-state.ts';
+import { briefMessage, describeEnding, describeFairness } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { briefMessage, describeEnding, describeFairness } from '../../search/trace/wording.ts';
 import { hanging } from '../report/layout.ts';
 import { headline, omittedText, variantTexts, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';

@@ -9,7 +9,7 @@ import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { wordsOfCuts } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
-import { describeLength, reasonSummary } from '../../search/trace/wording.ts';
+import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Colours } from './colours.ts';
 import { count, counted } from './numbers.ts';
 import {

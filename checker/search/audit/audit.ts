@@ -10,7 +10,7 @@ import type { Audit, PropertyResult } from '../engine/result.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { type ModelExecution, pathOf } from '../trace/run.ts';
+import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { AuditedGraph, type Missed, type Node, WORK_OF_TRANSITION } from './audited-graph.ts';
 import { walkAnyNetwork } from './covering-walks.ts';
 

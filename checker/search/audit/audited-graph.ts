@@ -10,7 +10,7 @@ import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { isWitness, type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
-import { executionTo, type ModelExecution, type ReachedState } from '../trace/run.ts';
+import { executionTo, type ModelExecution, type ReachedState } from '../trace/execution.ts';
 
 /** The work of a transition is this plus the length of its target's canonical key, which predicts its time well. */
 export const WORK_OF_TRANSITION = 200;

@@ -5,7 +5,7 @@ import { checkDeadline } from '../engine/limits/deadline.ts';
 import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
 import type { ProtocolState } from '../semantics/protocol-state.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
-import { statesOf } from '../trace/run.ts';
+import { statesOf } from '../trace/execution.ts';
 import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
 
 /**

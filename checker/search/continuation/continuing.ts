@@ -7,10 +7,10 @@ import { Deadline } from '../engine/limits/deadline.ts';
 import { isEnoughFor } from '../engine/limits/is-enough.ts';
 import { secondsFromNow } from '../engine/limits/stopwatch.ts';
 import type { SearchOptions } from '../engine/result.ts';
+import { replayPath } from '../trace/build-trace.ts';
+import { statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
-import { statesOf } from '../trace/run.ts';
 import type { SearchPath } from '../trace/trace.ts';
-import { replayPath } from '../trace/trace-of.ts';
 import { decidedByPrefix } from './decided-by-prefix.ts';
 import { obligationAfter } from './open-obligations.ts';
 

@@ -6,8 +6,8 @@ import type { Exploration } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { isDeadlock } from '../semantics/configured-system.ts';
 import { casesOf, isWitness, type PredicateInput } from '../semantics/evaluate-predicate.ts';
+import { type ModelExecution, statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
-import { type ModelExecution, statesOf } from '../trace/run.ts';
 import type { SearchPath } from '../trace/trace.ts';
 
 /** What the steps of a prefix show by themselves. */

@@ -5,14 +5,14 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { betweenEvents } from '../engine/limits/between-events.ts';
 import { noted } from '../engine/limits/running-call.ts';
 import { needsStates } from '../semantics/configured-system.ts';
-import { findMatches, isLegacyAsyncTrace } from '../trace/earlier-async-trace.ts';
+import { type ModelExecution, pathOf } from '../trace/execution.ts';
+import { findMatches, isLegacyAsyncTrace } from '../trace/legacy-async-trace.ts';
 import {
   executionsOfTrace,
   type ReplayDifference,
   replayTrace,
   visibleDifference,
 } from '../trace/replay.ts';
-import { type ModelExecution, pathOf } from '../trace/run.ts';
 import type { SearchPath, Trace } from '../trace/trace.ts';
 
 type Choices = Pick<Selection, 'variant' | 'scope' | 'set'>;

@@ -7,9 +7,9 @@ import { casesOf } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 import type { Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { executionTo, type ReachedState } from '../trace/run.ts';
+import { type TraceConclusion, traceOfExecution } from '../trace/build-trace.ts';
+import { executionTo, type ReachedState } from '../trace/execution.ts';
 import type { Trace } from '../trace/trace.ts';
-import { type TraceConclusion, traceOfExecution } from '../trace/trace-of.ts';
 
 /** The reference semantics is slow. After this many transitions the search continues depth-first, and after twice as many it gives up. */
 const EFFORT = 20_000;

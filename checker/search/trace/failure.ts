@@ -7,7 +7,7 @@ import { type Predicate, type Property, predicatesOf } from '../../language/prop
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
-import { lastStateOf, type ModelExecution } from './run.ts';
+import { lastStateOf, type ModelExecution } from './execution.ts';
 
 /** The name of the property that every model is checked for. */
 export const NO_EXCEPTION = 'no function throws an exception';

@@ -6,11 +6,11 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { risingSpans, shiftRising } from '../../language/values/rising-spans.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
-import { checkFairness } from './fair-run.ts';
-import { explainFormulaViolation } from './formula-on-run.ts';
-import { explainLivenessViolation } from './liveness-on-run.ts';
-import { lastStateOf, type ModelExecution, statesOf } from './run.ts';
-import { explainStalledTime } from './standing-time.ts';
+import { checkFairness } from './check-fairness.ts';
+import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
+import { explainFormulaViolation } from './formula-on-lasso.ts';
+import { explainLivenessViolation } from './liveness-on-lasso.ts';
+import { explainStalledTime } from './stalled-time.ts';
 
 /** A confirmed counterexample of a liveness property. */
 interface ConfirmedLasso {

@@ -10,10 +10,7 @@ import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { findMatches, isLegacyAsyncTrace } from './earlier-async-trace.ts';
-import { exceptionAt, NO_EXCEPTION, taskFailureAt } from './failure.ts';
-import { confirmLasso } from './lasso.ts';
-import { fewestMismatches, findMismatches, type TraceMismatch } from './mismatch.ts';
+import { NO_PROPERTY, refinementOf, traceOfExecution, traceStep } from './build-trace.ts';
 import {
   type DeadEnd,
   followTransitions,
@@ -21,9 +18,12 @@ import {
   lastStateOf,
   type ModelExecution,
   pastOf,
-} from './run.ts';
+} from './execution.ts';
+import { exceptionAt, NO_EXCEPTION, taskFailureAt } from './failure.ts';
+import { confirmLasso } from './lasso.ts';
+import { findMatches, isLegacyAsyncTrace } from './legacy-async-trace.ts';
+import { fewestMismatches, findMismatches, type TraceMismatch } from './mismatch.ts';
 import type { Trace, TraceStep } from './trace.ts';
-import { NO_PROPERTY, refinementOf, traceOfExecution, traceStep } from './trace-of.ts';
 
 /** The result of a replay. A confirmed result carries the trace as rebuilt from the model, with up-to-date explanations. */
 export type ReplayResult = Confirmation | ReplayDifference;

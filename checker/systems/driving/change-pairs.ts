@@ -7,13 +7,13 @@ import type { StateView } from '../../search/semantics/state-view.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { actionOf } from '../../search/semantics/transition-text.ts';
-import { finalInput } from '../../search/trace/replay.ts';
 import {
   initialExecutions,
   lastStateOf,
   type ModelExecution,
   withStep,
-} from '../../search/trace/run.ts';
+} from '../../search/trace/execution.ts';
+import { finalInput } from '../../search/trace/replay.ts';
 import type { Goals } from './goals.ts';
 
 /** A spec in one scope, with only its witnesses as properties, and what its runs are to cover. */

@@ -6,9 +6,9 @@ import { checkConfiguration } from '../../search/check.ts';
 import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
-import { type ModelExecution, statesOf, withStep } from '../../search/trace/run.ts';
+import { replayPath, traceOfExecution } from '../../search/trace/build-trace.ts';
+import { type ModelExecution, statesOf, withStep } from '../../search/trace/execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { replayPath, traceOfExecution } from '../../search/trace/trace-of.ts';
 import { goalsIn, nextSteps, type Scope, type Way, waysToPairs } from './change-pairs.ts';
 import { Goals, type Parts } from './goals.ts';
 

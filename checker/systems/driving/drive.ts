@@ -7,7 +7,7 @@ import type { StateView } from '../../search/semantics/state-view.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
-import { statesOf } from '../../search/trace/run.ts';
+import { statesOf } from '../../search/trace/execution.ts';
 import { type CoveringRun, traceOfCovering } from './covering-runs.ts';
 import type { Driver, RoleDriver } from './driver.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Box, Line, Point } from '../../../checker/output/render/picture.ts';
 import { spaceTimeChart } from '../../../checker/output/render/space-time.ts';
 import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
-import { displayStepsOf } from '../../../checker/search/trace/story.ts';
+import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { traceToDot } from './trace-to-dot.ts';
 import {

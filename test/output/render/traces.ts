@@ -1,7 +1,10 @@
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
+import {
+  type TraceConclusion,
+  traceOfExecution,
+} from '../../../checker/search/trace/build-trace.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { type TraceConclusion, traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { singleCopyRegisterSpec } from '../../bench/models/single-copy-register.ts';
 import { leasesSpec } from '../../search/semantics/leases.ts';
 import { countersSpec } from '../../search/trace/counters.ts';

@@ -24,7 +24,7 @@ import {
   lastStateOf,
   pathOf,
   withStep,
-} from '../../../checker/search/trace/run.ts';
+} from '../../../checker/search/trace/execution.ts';
 import type { SearchPath } from '../../../checker/search/trace/trace.ts';
 import { searching } from '../../reference/agreement.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';

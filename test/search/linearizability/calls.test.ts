@@ -13,8 +13,8 @@ import {
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
+import { traceOf } from '../../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
-import { traceOf } from '../../../checker/search/trace/trace-of.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
 
 type Message =

@@ -17,9 +17,9 @@ import { traceFromJson, traceToJson } from '../../../checker/output/render/trace
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { PropertyResult } from '../../../checker/search/engine/result.ts';
+import { traceOf } from '../../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceOf } from '../../../checker/search/trace/trace-of.ts';
 import { raftSpec } from '../../../specs/raft.ts';
 import { traceToDot } from '../../output/render/trace-to-dot.ts';
 import { searching } from '../../reference/agreement.ts';

@@ -15,8 +15,8 @@ import type { ProtocolSubject } from '../../../checker/language/model/subject.ts
 import type { Property } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
+import { traceOf } from '../../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
-import { traceOf } from '../../../checker/search/trace/trace-of.ts';
 import { searching } from '../../reference/agreement.ts';
 
 type Round = Rising<'round'>;

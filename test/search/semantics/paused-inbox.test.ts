@@ -10,12 +10,12 @@ import {
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
-import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import {
   followTransitions,
   initialExecutions,
   lastStateOf,
-} from '../../../checker/search/trace/run.ts';
+} from '../../../checker/search/trace/execution.ts';
+import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import { expectAgreementOf, searching } from '../../reference/agreement.ts';
 import { findTrace } from '../trace/search.ts';
 

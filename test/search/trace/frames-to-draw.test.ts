@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { behaviour, forEach, reachable, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { columnsOf, stepsByImportance } from '../../../checker/search/trace/frames-to-draw.ts';
-import { displayStepsOf } from '../../../checker/search/trace/story.ts';
+import { columnsOf, stepsByImportance } from '../../../checker/search/trace/default-storyboard.ts';
+import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { everyFault } from '../../output/render/traces.ts';
 import { findTrace } from './search.ts';

@@ -6,9 +6,9 @@ import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.t
 import { traceToShiViz } from '../../../checker/output/render/formats/shiviz.ts';
 import { traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
-import { followTransitions, type ModelExecution } from '../../../checker/search/trace/run.ts';
+import { traceOfExecution } from '../../../checker/search/trace/build-trace.ts';
+import { followTransitions, type ModelExecution } from '../../../checker/search/trace/execution.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { traceToDot } from '../../output/render/trace-to-dot.ts';
 import { along } from './walk.ts';
 

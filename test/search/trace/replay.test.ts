@@ -4,9 +4,9 @@ import { type Configuration, configure } from '../../../checker/language/spec/co
 import type { SpecSettings } from '../../../checker/language/spec/variant.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import type { StateForm } from '../../../checker/search/semantics/transition.ts';
+import { traceOfExecution } from '../../../checker/search/trace/build-trace.ts';
 import { type ReplayResult, replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace, TraceStep } from '../../../checker/search/trace/trace.ts';
-import { traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { leasesSpec } from '../semantics/leases.ts';
 import { symmetricSpec } from '../semantics/tiny.ts';
 import { countersSpec } from './counters.ts';

@@ -1,9 +1,9 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { ReferenceSearch } from '../../../checker/search/engine/reference/search.ts';
 import { reasonOf } from '../../../checker/search/semantics/evaluate-predicate.ts';
+import { traceOfExecution } from '../../../checker/search/trace/build-trace.ts';
 import { finalInput } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 
 /** The trace to the nearest state that shows a property violated or reached, by the reference engine. */
 export function findTrace(configuration: Configuration, name: string): Trace {

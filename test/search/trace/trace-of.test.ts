@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import type { Transition } from '../../../checker/search/semantics/transition.ts';
-import { pathOf } from '../../../checker/search/trace/run.ts';
+import {
+  replayPath,
+  traceOf,
+  traceOfExecution,
+} from '../../../checker/search/trace/build-trace.ts';
+import { pathOf } from '../../../checker/search/trace/execution.ts';
 import type { SearchPath } from '../../../checker/search/trace/trace.ts';
-import { replayPath, traceOf, traceOfExecution } from '../../../checker/search/trace/trace-of.ts';
 import { gossipSpec } from './gossip.ts';
 import { lockSpec } from './lock-server.ts';
 import { ping, pingsSpec } from './pings.ts';

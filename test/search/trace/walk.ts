@@ -7,7 +7,7 @@ import {
   lastStateOf,
   type ModelExecution,
   withStep,
-} from '../../../checker/search/trace/run.ts';
+} from '../../../checker/search/trace/execution.ts';
 
 /** A random run with at most one step for each number in `draws`, which chooses the transition. */
 export function walk(configuration: Configuration, draws: readonly number[]): ModelExecution {

@@ -7,7 +7,7 @@ import {
   lastStateOf,
   type ModelExecution,
   withStep,
-} from '../../../checker/search/trace/run.ts';
+} from '../../../checker/search/trace/execution.ts';
 import { goalsOf, nextSteps, type Scope } from '../../../checker/systems/driving/change-pairs.ts';
 import { scopeOf, waysToGoals } from '../../../checker/systems/driving/covering-runs.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';

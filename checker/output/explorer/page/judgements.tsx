@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { reasonSummary } from '../../../search/trace/wording.ts';
+import { reasonSummary } from '../../../search/trace/phrases.ts';
 import type { Judgement } from '../position.ts';
 import type { View } from './view.ts';
 

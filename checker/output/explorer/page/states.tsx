@@ -4,7 +4,7 @@ import { formatForm } from '../../../language/values/format.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
-import { messagesIn } from '../../../search/trace/journeys.ts';
+import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
 import { decodeProcess } from '../../../search/trace/process-form.ts';
 import type { Position } from '../position.ts';
 

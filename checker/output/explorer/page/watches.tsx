@@ -7,7 +7,7 @@ import { Cloner } from '../../../language/values/clones.ts';
 import { formatForm } from '../../../language/values/format.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
-import { lastStateOf } from '../../../search/trace/run.ts';
+import { lastStateOf } from '../../../search/trace/execution.ts';
 import type { Position } from '../position.ts';
 import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';

@@ -1,9 +1,9 @@
 import type { Json } from '../../../language/values/canonical.ts';
 import { isObject, type JsonObject, shapeOf } from '../../../language/values/shape.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
-import { type MessageLifetime, messageLifetimes } from '../../../search/trace/journeys.ts';
+import { type MessageLifetime, messageLifetimes } from '../../../search/trace/message-lifetimes.ts';
+import { describeEnding } from '../../../search/trace/phrases.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
-import { describeEnding } from '../../../search/trace/wording.ts';
 import { headline, verdictLine } from '../heading.ts';
 import { prettyJson } from '../pretty-json.ts';
 

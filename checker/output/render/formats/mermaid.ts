@@ -1,14 +1,14 @@
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { briefDescriptionOf, formatMessage } from '../../../search/semantics/transition-text.ts';
-import { describeInitialState } from '../../../search/trace/beginning.ts';
 import {
   type DisplayStep,
   displayStepsOf,
   effectsOf,
   lanesOf,
-} from '../../../search/trace/story.ts';
+} from '../../../search/trace/display-steps.ts';
+import { describeInitialState } from '../../../search/trace/initial-state.ts';
+import { describeEnding, reasonSummary } from '../../../search/trace/phrases.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { describeEnding, reasonSummary } from '../../../search/trace/wording.ts';
 import { headline, verdictLine } from '../heading.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 

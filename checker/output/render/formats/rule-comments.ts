@@ -1,5 +1,5 @@
+import { brokenRules } from '../../../search/trace/phrases.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { brokenRules } from '../../../search/trace/wording.ts';
 import { type Read, sourcesOf } from './places.ts';
 
 /**

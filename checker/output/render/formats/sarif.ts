@@ -1,7 +1,7 @@
 import { CODES, type FindingCode } from '../../../language/findings/codes.ts';
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
-import { displayStepsOf, effectsOf } from '../../../search/trace/story.ts';
+import { displayStepsOf, effectsOf } from '../../../search/trace/display-steps.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 import type { Place, Places } from './places.ts';

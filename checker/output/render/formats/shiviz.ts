@@ -1,7 +1,11 @@
 import { mergeWith } from 'immutable';
 import { escapeInvisible } from '../../../language/values/escape.ts';
 import { describeEvent } from '../../../search/semantics/transition-text.ts';
-import { type DisplayStep, displayStepsOf, effectsOf } from '../../../search/trace/story.ts';
+import {
+  type DisplayStep,
+  displayStepsOf,
+  effectsOf,
+} from '../../../search/trace/display-steps.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 
 /** The regular expression by which ShiViz reads an event: its text, its host and its vector clock. */

@@ -7,7 +7,7 @@ import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { markAsWrapper } from '../../../language/values/wrappers.ts';
 import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
-import type { ModelExecution } from '../../trace/run.ts';
+import type { ModelExecution } from '../../trace/execution.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
 
 /** The ids of the probes that ran in a search, as plain data. */

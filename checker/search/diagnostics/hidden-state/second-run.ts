@@ -13,9 +13,9 @@ import {
   sampleResults,
 } from '../../semantics/result-sampling.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
-import { lastStateOf, statesOf } from '../../trace/run.ts';
+import { replayPath } from '../../trace/build-trace.ts';
+import { lastStateOf, statesOf } from '../../trace/execution.ts';
 import type { SearchPath } from '../../trace/trace.ts';
-import { replayPath } from '../../trace/trace-of.ts';
 import { cachedRead } from './cached-reads.ts';
 
 /**

@@ -11,7 +11,7 @@ import {
 import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelState, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
-import { executionTo, type ModelExecution, type ReachedState } from '../../trace/run.ts';
+import { executionTo, type ModelExecution, type ReachedState } from '../../trace/execution.ts';
 import type { Stop } from '../result.ts';
 
 interface Node extends ReachedState {

@@ -2,7 +2,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, TransitionSystem } from '../semantics/transition-system.ts';
-import { type ModelExecution, statesOf } from './run.ts';
+import { type ModelExecution, statesOf } from './execution.ts';
 
 /**
  * Explains a liveness counterexample in whose cycle no time passes although timers are running: in a synchronous network a tick waits for

@@ -10,8 +10,8 @@ import {
   toStoryboardParts,
 } from '../../language/spec/storyboard.ts';
 import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
+import { type ModelExecution, statesOf } from './execution.ts';
 import { isLong, selectKeySteps } from './key-steps.ts';
-import { type ModelExecution, statesOf } from './run.ts';
 import type { StoryboardFrame } from './trace.ts';
 
 /** The storyboard of a run; empty if it is short, and undefined if its spec has none. */

@@ -12,7 +12,7 @@ import {
 } from '../../language/property/formula.ts';
 import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
-import { describePosition, describeSince } from './liveness-on-run.ts';
+import { describePosition, describeSince } from './liveness-on-lasso.ts';
 
 /** An infinite execution: a prefix followed by a cycle. */
 interface LassoView {

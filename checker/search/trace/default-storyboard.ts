@@ -7,9 +7,9 @@ import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateForm } from '../semantics/transition.ts';
+import type { DisplayStep } from './display-steps.ts';
 import { membersOf, ownFields, sharedFields } from './members.ts';
 import { decodeProcess } from './process-form.ts';
-import type { DisplayStep } from './story.ts';
 import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */

@@ -4,7 +4,7 @@ import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { varyingFields } from '../../language/values/differences.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
-import { messageLifetimes } from './journeys.ts';
+import { messageLifetimes } from './message-lifetimes.ts';
 import { decodeProcess, describeTimers } from './process-form.ts';
 import type { Trace } from './trace.ts';
 

@@ -26,8 +26,6 @@ import type { StateView } from '../semantics/state-view.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { varyingInitialSlots } from './beginning.ts';
-import { framesOf } from './frames.ts';
 import {
   type DeadEnd,
   followTransitions,
@@ -35,8 +33,10 @@ import {
   lastStateOf,
   type ModelExecution,
   pastOf,
-} from './run.ts';
+} from './execution.ts';
+import { varyingInitialSlots } from './initial-state.ts';
 import { readableOrder } from './step-order.ts';
+import { framesOf } from './storyboard-frames.ts';
 import type { OverruledForm, SearchPath, Trace, TraceStep } from './trace.ts';
 
 /** The property that a path violates, or is a witness of. */

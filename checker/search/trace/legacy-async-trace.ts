@@ -6,7 +6,7 @@ import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { initialExecutions, lastStateOf, type ModelExecution, withStep } from './run.ts';
+import { initialExecutions, lastStateOf, type ModelExecution, withStep } from './execution.ts';
 import type { Trace } from './trace.ts';
 
 /**

@@ -12,7 +12,7 @@ import { risingSpans } from '../../language/values/rising-spans.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
-import { lastStateOf, type ModelExecution, statesOf } from './run.ts';
+import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
 
 /** Whether an infinite run satisfies one term of a fairness assumption. */
 interface FairnessCheck {

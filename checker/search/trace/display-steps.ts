@@ -9,13 +9,13 @@ import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
-import { type MessageLifetime, messageLifetimes } from './journeys.ts';
 import { localChanges } from './local-changes.ts';
 import { membersOf } from './members.ts';
+import { type MessageLifetime, messageLifetimes } from './message-lifetimes.ts';
+import { describeOverruled } from './phrases.ts';
 import { decodeProcess, timerChanges } from './process-form.ts';
 import { describeSystemStep } from './system-step.ts';
 import type { Trace, TraceStep } from './trace.ts';
-import { describeOverruled } from './wording.ts';
 
 /** One step of a trace, prepared for display. */
 export interface DisplayStep {
