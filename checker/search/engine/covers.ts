@@ -1,3 +1,8 @@
+/**
+ * Lets a caller name coverage items for each transition, so that a search returns a shortest path to every item. These paths serve as test
+ * cases for an implementation of the protocol.
+ */
+
 import type { Message } from '../../language/model/effects.ts';
 
 /** The aspects of a transition that matter for coverage. */

@@ -1,3 +1,5 @@
+/** The interface between a check and the two engines that search a state space: what an engine receives, and what it returns. */
+
 import type { FunctionFailed } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -48,11 +50,11 @@ export interface SearchedState {
   form(): StateForm;
   /** The targets of its transitions that are within the bounds; undefined if the engine cannot represent them. */
   successors(): readonly SearchedState[] | undefined;
-  /** Whether the search is known to have visited neither the state nor its representative. Asking marks the state as visited. */
+  /** Whether the search is known to have visited neither the state nor its representative. A call marks the state as visited. */
   isLost(): boolean;
 }
 
-/** What a search found out about a property. */
+/** The result of a search for one property. */
 export type Decision =
   /** The path leads to a violation or a witness. For a liveness property, it has a `loop`. */
   | { readonly kind: 'found'; readonly path: SearchPath }

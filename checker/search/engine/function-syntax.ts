@@ -1,3 +1,7 @@
+/**
+ * Parses the source text of a function in a model, so that the checker can analyse which variables it uses and whether it has side effects.
+ */
+
 import { parse } from 'acorn';
 import { analyze, type ScopeManager } from 'eslint-scope';
 import type { Node, Program } from 'estree';
@@ -10,7 +14,7 @@ export interface FunctionSyntax {
   readonly freeNames: readonly string[];
 }
 
-/** By source text, since a closure is a new function each time it is created. */
+/** The cache is keyed by source text, since a closure is a new function each time it is created. */
 const parsed = new Map<string, FunctionSyntax | undefined>();
 
 /** Parses a function. Returns undefined if it has no source: it is native, bound or a proxy. */

@@ -1,3 +1,5 @@
+/** Converts whole states to JSON and back, so that a trace can be sent to another process or stored in a file. */
+
 import { ModelError } from '../../language/errors.ts';
 import { exactForm, type Json } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -22,7 +24,7 @@ export function stateFrom(data: Json): ModelState {
   const untyped = JSON.parse(JSON.stringify(data), (key, value) =>
     key === '#record' ? 'Record' : value,
   );
-  // `dataOf` wrote this form from a state.
+  // `serialiseState` wrote this form from a state.
   return toStateValue(form.read(untyped) as ModelState);
 }
 

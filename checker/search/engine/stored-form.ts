@@ -1,3 +1,8 @@
+/**
+ * Serialises the values of a model (Immutable.js collections, Records and process ids) as JSON and restores them with their types, so that
+ * states and messages can be stored or sent to another process.
+ */
+
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
@@ -23,7 +28,7 @@ const BUILDERS: Readonly<globalThis.Record<string, (parts: readonly unknown[]) =
     Rising.at(String(family), Number(number)),
 };
 
-/** Serialises states and messages as JSON with `exactForm`, and deserialises them. */
+/** A serialiser for one model. It must know the model's processes and Record types. */
 export class StoredForm {
   readonly #idOf: (name: string) => ProcessId;
   /** One instance of each known Record type, which serves as a template. */

@@ -1,3 +1,5 @@
+/** The search strategies, which determine the order in which states are expanded, and the heuristics that configure a guided search. */
+
 import type { StrategyName } from '../../language/spec/variant.ts';
 
 /** The indices of the states that have been found but not expanded. A plain array serves as a stack. */
@@ -9,8 +11,8 @@ export interface OpenStates {
 }
 
 /**
- * A kind of feature by which a guided search judges how rare a state is: the shape of one process, the contents of two processes, or the order
- * pattern of one field across all processes.
+ * A kind of feature by which a guided search measures how rare a state is: the shape of one process, the contents of two processes, or the
+ * order pattern of one field across all processes.
  */
 export type FeatureKind = 'processes' | 'pairs' | 'columns';
 

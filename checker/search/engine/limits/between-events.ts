@@ -2,8 +2,8 @@
 const { setImmediate: soon } = globalThis;
 
 /**
- * Runs a function in its own macrotask. Inside a promise job, the async code that a model starts could not settle before the function
- * returns. Anything that the function awaits runs in a later task.
+ * Runs a function in its own macrotask. The engine calls model code this way because, inside a promise job, the async code that a model
+ * starts could not settle before the function returns. Anything that the function awaits runs in a later task.
  */
 export const betweenEvents = <Result>(run: () => Result | Promise<Result>): Promise<Result> =>
   new Promise((resolve, reject) => {

@@ -1,3 +1,5 @@
+/** Enforces the time limit and Ctrl-C during long synchronous work, which no timer or event can interrupt. Loops poll `checkDeadline`. */
+
 import { DeadlinePassed } from '../../../language/errors.ts';
 import { betweenEvents } from './between-events.ts';
 import { isInterrupted, noteControl } from './running-call.ts';

@@ -1,3 +1,8 @@
+/**
+ * Drives a search in short time slices. Between slices it reports progress, and stops the search at its time or memory limit or on Ctrl-C,
+ * so that a search that is too large ends with a report instead of a crash.
+ */
+
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { resourceLimits } from 'node:worker_threads';
 import { DiskFull } from '../../../language/errors.ts';
@@ -56,7 +61,9 @@ export interface Stoppable extends Pick<Progress, 'states' | 'transitions' | 'de
   stop(reason: Stop): void;
 }
 
-/** Runs a search until it finishes, reaches a limit or is interrupted. `turns` should yield often, and must end soon after `search.stop`. */
+/**
+ * Runs a search until it finishes, reaches a limit or is interrupted. `slices` should yield often, and must end soon after `search.stop`.
+ */
 export async function runWithin(
   { limits, signal, onProgress }: Pick<SearchOptions, 'limits' | 'signal' | 'onProgress'>,
   search: Stoppable,

@@ -1,3 +1,8 @@
+/**
+ * Publishes in shared memory which model function is running and what the checker is doing. A watchdog thread reads this, so that it can
+ * name a function that never returns, and it reports Ctrl-C through the same memory.
+ */
+
 import {
   ACTIVITY,
   CALLS,
@@ -14,8 +19,8 @@ let onNewPlace: (place: string) => void = () => {};
 const numbers = new Map<string, number>();
 
 /**
- * Publishes the running model function in shared memory, so that another thread can name a function that never returns.
- * @param newPlace receives the name of each function before its first call; names are numbered from 1
+ * Starts publishing to the array that the watchdog reads.
+ * @param listener receives the name of each function before its first call; names are numbered from 1
  */
 export function noteCalls(array: Int32Array<SharedArrayBuffer>, newPlace: typeof onNewPlace): void {
   shared = array;

@@ -1,4 +1,4 @@
-/** Returns a stopwatch that starts now. */
+/** Starts a stopwatch for the time limit of a search. The returned function gives the elapsed seconds. */
 export function secondsFromNow(): () => number {
   const started = performance.now();
   return () => (performance.now() - started) / 1000;

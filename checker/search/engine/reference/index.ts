@@ -1,3 +1,5 @@
+/** The reference engine (`--engine reference`): a slow, simple model checker against which the optimised engine is tested. */
+
 import { FunctionFailed, ModelError } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';

@@ -1,3 +1,5 @@
+/** A plain breadth-first search over the reference semantics, without any optimisation. It is the oracle for the fast engine's results. */
+
 import { callNamed } from '../../../language/errors.ts';
 import type { Envelope } from '../../../language/model/subject.ts';
 import type { SafetyKind } from '../../../language/property/property.ts';
@@ -30,7 +32,7 @@ export const DECIDED_BY: Readonly<Partial<Record<string, DecidedBy>>> = {
   'deadlock-free': 'deadlock',
 } satisfies Record<SafetyKind, DecidedBy>;
 
-/** Explores the bounded state space breadth-first, in the slow and obvious way. It checks state and step properties, but not liveness. */
+/** Explores the bounded state space. It checks state and step properties, but not liveness. */
 export class ReferenceSearch {
   states = 0;
   transitions = 0;
@@ -96,7 +98,7 @@ export class ReferenceSearch {
 
   /**
    * Yields before expanding each state, so that the caller can stop the search there.
-   * @param midway the states to start from, if not the initial ones
+   * @param starts the states to start from, if not the initial ones
    */
   *run(midway?: readonly ModelState[]): Generator<void, void, void> {
     let level = (midway ?? this.#system.initial)
