@@ -1,8 +1,8 @@
 import { UsageError } from '../language/errors.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { diagnose } from './diagnostics/diagnose.ts';
-import { combinedResult, violates } from './engine/combined-result.ts';
-import { betweenEvents } from './engine/limits/between-events.ts';
+import { combineResults, violates } from './engine/combined-result.ts';
+import { runInMacrotask } from './engine/limits/between-events.ts';
 import { Deadline } from './engine/limits/deadline.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
@@ -54,14 +54,14 @@ export async function combineScopeResults(
   keepGoing = false,
   deadline = new Deadline(),
 ): Promise<ScopedResult> {
-  const combined = combinedResult(results, configurations[0]?.violates, keepGoing);
+  const combined = combineResults(results, configurations[0]?.violates, keepGoing);
   const result = diagnose(configurations, results, ofChosenScope(configurations, combined));
   const traceOfProperty = (property: PropertyResult) => {
     const scope = property.scope ?? result.scope;
     const configuration = configurations.find((one) => one.scope === scope);
     return property.trace ?? (configuration && traceFor(configuration, property, deadline));
   };
-  const traces = await betweenEvents(
+  const traces = await runInMacrotask(
     () => new Map(result.properties.map((one) => [one, traceOfProperty(one)])),
   );
   return { result, traceOf: (property) => traces.get(property) };

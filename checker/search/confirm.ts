@@ -4,9 +4,9 @@ import { isLiveness, type Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { CloneCache } from '../language/values/clones.ts';
 import { refuseImpurity } from './diagnostics/hidden-state/purity.ts';
-import type { Decision, Exploration } from './engine/engine.ts';
+import type { Exploration, PropertyDecision } from './engine/engine.ts';
 import type { Deadline } from './engine/limits/deadline.ts';
-import { nowIn } from './engine/limits/running-call.ts';
+import { setActivity } from './engine/limits/running-call.ts';
 import type { PropertyResult } from './engine/result.ts';
 import {
   formatViolatingState,
@@ -31,7 +31,7 @@ export function replay(
   { decisions, failure }: Exploration,
   deadline: Deadline,
 ): readonly PropertyResult[] {
-  nowIn('replaying the traces');
+  setActivity('replaying the traces');
   const resultOf = (property: Property<Subject>, at: number) => {
     const decision = decisions[at]!;
     if (decision.kind !== 'found') return withoutPath(property, decision);
@@ -55,7 +55,7 @@ export function replay(
 
 function withoutPath(
   { name, kind }: Property<Subject>,
-  decision: Exclude<Decision, { kind: 'found' }>,
+  decision: Exclude<PropertyDecision, { kind: 'found' }>,
 ): PropertyResult {
   if (decision.kind === 'undecided') {
     const { kind: _, ...why } = decision;

@@ -1,6 +1,6 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { Evidence } from './diagnostics/evidence.ts';
-import type { Figures, PropertyResult, SearchOptions } from './engine/result.ts';
+import type { PropertyResult, SearchOptions, SearchStatistics } from './engine/result.ts';
 
 /** The search that a model brings with it because its states are not values, as with code that runs against a real database. */
 export interface Executor {
@@ -10,8 +10,11 @@ export interface Executor {
 
 /** What an executor has found. Its `states` are executions. */
 export interface Executed
-  extends Pick<Figures, 'complete' | 'stopped' | 'states' | 'transitions' | 'depth' | 'actions'>,
-    Required<Pick<Figures, 'reexecution'>>,
+  extends Pick<
+      SearchStatistics,
+      'complete' | 'stopped' | 'states' | 'transitions' | 'depth' | 'actions'
+    >,
+    Required<Pick<SearchStatistics, 'reexecution'>>,
     Evidence {
   readonly properties: readonly PropertyResult[];
   /** The number of moves that each bound pruned, by its name. */

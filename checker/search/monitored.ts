@@ -5,8 +5,8 @@ import type { Subject } from '../language/model/subject.ts';
 import { isLiveness, type Property, predicatesOf } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { Engine, Exploration } from './engine/engine.ts';
-import { betweenEvents } from './engine/limits/between-events.ts';
-import { secondsFromNow } from './engine/limits/stopwatch.ts';
+import { runInMacrotask } from './engine/limits/between-events.ts';
+import { startStopwatch } from './engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
 import { replayPath } from './trace/build-trace.ts';
@@ -45,7 +45,7 @@ export async function exploreMonitored(
   if (declared.length === 0) return explore(true);
   // A folder on disk belongs to one search.
   if (options.disk !== undefined || options.keepGoing) return explore(false);
-  const elapsed = secondsFromNow();
+  const elapsed = startStopwatch();
   const first = await explore(true);
   if (!first[1].isMarked) return first;
   const { states = Infinity, seconds } = options.limits;
@@ -95,7 +95,7 @@ async function exploreOnce(
     .slice(properties.length)
     .flatMap((decision) => (decision.kind === 'found' ? decision.path : []))
     .toSorted((one, other) => one.steps.length - other.steps.length);
-  const monitored = await betweenEvents((): Monitored => {
+  const monitored = await runInMacrotask((): Monitored => {
     const violations = (isViolated && !complete ? [] : paths).flatMap((path): PropertyResult[] => {
       // The state is one of the monitor's own model.
       const reason = monitor.violationIn(lastStateOf(replayPath(configuration, path)[0]!) as never);

@@ -4,7 +4,7 @@ import { inEveryOrder, invariant, spec } from '../../checker/index.ts';
 import { NO_HANG } from '../../checker/language/model/monitor.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
-import { wordsOfCuts } from '../../checker/search/engine/combined-result.ts';
+import { describePruningBounds } from '../../checker/search/engine/combined-result.ts';
 import { runs } from '../reference/runs.ts';
 
 // Snapshots and re-execution share only the virtual runtime, so each is the oracle of the other.
@@ -214,7 +214,7 @@ async function resultOf(all: readonly Process[], set: Settings, executor: 'live'
   // A task that waits for the lock of a crashed one must not end the search.
   const options = { strategy: 'bfs', seed: 1, audit: false, keepGoing: true, limits } as const;
   const result = await checkConfiguration(configure(noting, { set }), options);
-  if (set['interruptions'] !== undefined) expect(wordsOfCuts(result)).toEqual([]);
+  if (set['interruptions'] !== undefined) expect(describePruningBounds(result)).toEqual([]);
   const findings = result.findings?.map(({ code, subject }) => `${code}: ${subject}`) ?? [];
   // A task that hangs is a violation if the code is re-executed, and otherwise a warning.
   const hangs =

@@ -1,6 +1,6 @@
 import type { Subject } from '../../checker/language/model/subject.ts';
 import { isLiveness, type Property } from '../../checker/language/property/property.ts';
-import type { Decision, Exploration } from '../../checker/search/engine/engine.ts';
+import type { Exploration, PropertyDecision } from '../../checker/search/engine/engine.ts';
 import { isWitness } from '../../checker/search/semantics/evaluate-predicate.ts';
 import type { Oracle } from './oracle.ts';
 import type { Trial } from './trial.ts';
@@ -74,7 +74,7 @@ function wrongCounts(
 function wrongDecision(
   { options }: Trial,
   property: Property<Subject>,
-  decision: Decision,
+  decision: PropertyDecision,
   isComplete: boolean,
   oracle: Oracle,
 ): string | undefined {

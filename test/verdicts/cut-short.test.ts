@@ -11,7 +11,7 @@ import {
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
-import type { Progress } from '../../checker/search/engine/result.ts';
+import type { SearchProgress } from '../../checker/search/engine/result.ts';
 import { folder, interruptAt, programOf, started } from '../commands/cli/started.ts';
 import { searching } from '../reference/agreement.ts';
 
@@ -28,7 +28,7 @@ const countingSpec: Spec = spec(counting, {
 
 /** Cuts a search short only once it has passed the violation, which on a busy machine may be after its first report of progress. */
 const pastViolation = (cutShort: () => void) => ({
-  onProgress: ({ depth }: Progress) => void (depth > 6 && cutShort()),
+  onProgress: ({ depth }: SearchProgress) => void (depth > 6 && cutShort()),
 });
 
 const TERABYTE = 2 ** 40;

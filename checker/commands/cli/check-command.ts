@@ -15,7 +15,7 @@ import { duration } from '../../output/report/numbers.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
-import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
+import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -55,7 +55,7 @@ export async function runCheck(
   tools: Tools,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const seconds = secondsFromNow();
+  const seconds = startStopwatch();
   const done: Finished[] = [];
   const faults: CheckError[] = [];
   const fail = (fault: CheckError) => {
@@ -142,7 +142,7 @@ async function checkAndReport(
   const left = () => (time ?? 0) - seconds();
   const check =
     time === undefined ? tools.runSearch : stoppingIfHopeless(tools.runSearch, time, left);
-  const own = secondsFromNow();
+  const own = startStopwatch();
   const searched = await stoppable(io, (signal) =>
     searchScopes(
       configurations,
@@ -215,7 +215,7 @@ async function spendRest(
   const version = `${program} ${holds}`;
   const kept = keep ? new KeptSearches(keep, answer.result, version, io.files) : undefined;
   const line = new ProgressLine(io.err);
-  const used = secondsFromNow();
+  const used = startStopwatch();
   const activity = scopes.unfinished.length === 0 ? 'larger searches' : 'guided search';
   const onProgress = () =>
     line.show(() => `${spec.name}, ${activity}  ${duration(Math.max(0, left()))} left`, used());

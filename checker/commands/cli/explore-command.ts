@@ -11,7 +11,7 @@ import { modulesOf } from '../../output/explorer/report-page.ts';
 import { sourcesOf } from '../../output/explorer/sources.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
@@ -61,11 +61,11 @@ export async function runExplore(
 
 async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
   const isTrace = request.spec.endsWith('.json');
-  const start = await betweenEvents(() => (isTrace ? traceStart : chosenStart)(request, all, io));
+  const start = await runInMacrotask(() => (isTrace ? traceStart : chosenStart)(request, all, io));
   if (specNamed(all.specs, start.spec).model.isReexecuted)
     throw needsStates(start.spec, 'The explorer');
   const { specs } = specsFor(all, isTrace ? start.spec : request.spec);
-  const sources = await betweenEvents(() => sourcesOf(specs, io.files.read));
+  const sources = await runInMacrotask(() => sourcesOf(specs, io.files.read));
   const data = { start, found: [], sources };
   return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
 }
@@ -122,7 +122,7 @@ async function find(
       ),
     );
     const trace = result.properties.map(traceOf).find((found) => found !== undefined);
-    const found = trace && (await betweenEvents(() => walkOfTrace(configuration, trace)));
+    const found = trace && (await runInMacrotask(() => walkOfTrace(configuration, trace)));
     if (found !== undefined) return { found };
     if (!result.complete)
       return { none: `The search reached its limits without finding such a state: ${shows}` };

@@ -23,9 +23,9 @@ import {
   wideningNotes,
   wideningReport,
 } from '../../output/report/widening.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
 import { Deadline } from '../../search/engine/limits/deadline.ts';
-import { nowIn } from '../../search/engine/limits/running-call.ts';
+import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { type Pruned, prunedExecution } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -132,7 +132,7 @@ export async function finished(
   tools: Tools,
 ): Promise<Finished> {
   const { io } = tools;
-  nowIn('writing the report');
+  setActivity('writing the report');
   const property = failureToShow(timed) ?? shown(timed, request.show);
   const others = request.keepGoing
     ? timed.result.properties.filter((one) => one !== property && one.status === 'violated')
@@ -166,7 +166,7 @@ export async function finished(
     ...withRuleComments(one, spec.file, io.files.read),
     ...(spec.file !== undefined && !spec.file.startsWith('specs/') && { module: spec.file }),
   }));
-  nowIn(undefined);
+  setActivity(undefined);
   return { spec, configurations, answer, traces, code: exitCodeOf(answer) };
 }
 
@@ -189,7 +189,7 @@ async function prunedOf(
     return undefined;
   return stoppable(io, (signal) => {
     const deadline = new Deadline((limits.seconds ?? Infinity) - result.seconds, signal);
-    return betweenEvents(
+    return runInMacrotask(
       () => deadline.attempt(() => prunedExecution(configuration, property)).result,
     );
   });

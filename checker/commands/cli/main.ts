@@ -4,8 +4,8 @@ import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/es
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
-import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
 import type { Io } from '../outside/io.ts';
 import { SearchPool } from '../processes/search-pool.ts';
@@ -92,7 +92,7 @@ async function withQueue<Result>(
   command: (tools: Tools) => Promise<Result>,
 ): Promise<Result> {
   const line = new ProgressLine(io.err);
-  const seconds = secondsFromNow();
+  const seconds = startStopwatch();
   const onChange = (counts: Counts) => {
     // A single search shows its own progress.
     if (counts.submitted > 1 || !counts.isBegun) line.show(() => queueLine(counts), seconds());
@@ -139,9 +139,9 @@ async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<
     case 'replay':
       return runReplay(request.file, specs, io);
     case 'log':
-      return betweenEvents(() => runLog(request, all, io));
+      return runInMacrotask(() => runLog(request, all, io));
     case 'runs':
-      await betweenEvents(() => writeRuns(specNamed(specs, request.spec), request, io));
+      await runInMacrotask(() => writeRuns(specNamed(specs, request.spec), request, io));
       return EXIT.ok;
     case 'history':
       return runHistory(request, all, io);

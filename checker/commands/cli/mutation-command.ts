@@ -17,7 +17,7 @@ import {
 import { duration } from '../../output/report/numbers.ts';
 import { failureToShow, missingWitnesses } from '../../output/report/outcome.ts';
 import { explainVerdict } from '../../output/report/verdict.ts';
-import { secondsFromNow } from '../../search/engine/limits/stopwatch.ts';
+import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { widen } from '../../search/widening/widen.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
@@ -53,7 +53,7 @@ export async function runMutation(
   const { io } = tools;
   const paint = createColours(io.out.isTerminal);
   const { specs: chosen, faults: notLoaded } = specsFor(all, request.spec);
-  const seconds = secondsFromNow();
+  const seconds = startStopwatch();
   const rows: Row[] = [];
   const faults: CheckError[] = [];
   const fail = (fault: CheckError) => {
@@ -108,7 +108,7 @@ async function widenRows(
   const { engine, strategy, seed, symmetry } = request;
   const paint = createColours(io.out.isTerminal);
   const line = new ProgressLine(io.err);
-  const used = secondsFromNow();
+  const used = startStopwatch();
   const limits = limitsOf(request, io);
   io.out.write(largerScopeHeading(paint));
   for (const [at, { spec, ablation, scopes }] of rows.entries()) {

@@ -1,7 +1,7 @@
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
 import { count, counted, duration, perSecond } from '../../output/report/numbers.ts';
-import type { DiskProgress, Progress } from '../../search/engine/result.ts';
+import type { DiskProgress, SearchProgress } from '../../search/engine/result.ts';
 import type { Output } from '../outside/io.ts';
 import type { Counts } from '../queue/submit.ts';
 
@@ -45,14 +45,14 @@ export class ProgressLine {
 export class ProgressDisplay {
   readonly #line: ProgressLine;
   readonly #prefix: string;
-  #window: readonly Progress[] = [];
+  #window: readonly SearchProgress[] = [];
 
   constructor(output: Output, prefix = '') {
     this.#line = new ProgressLine(output);
     this.#prefix = prefix;
   }
 
-  show(now: Progress): void {
+  show(now: SearchProgress): void {
     this.#window = [...this.#window.filter(({ seconds }) => now.seconds - seconds <= WINDOW), now];
     this.#line.show(() => `${this.#prefix}${progressLine(now, this.#window[0])}`, now.seconds);
   }
@@ -78,8 +78,8 @@ function diskText({ megabytes, share, secondsLeft, isRestoring }: DiskProgress):
 }
 
 /** The progress in one line, with the rate since `first`; with the rate from the start if `first` is `now`. */
-function progressLine(now: Progress, first: Progress | undefined): string {
-  if (now.isJudging)
+function progressLine(now: SearchProgress, first: SearchProgress | undefined): string {
+  if (now.isCheckingLiveness)
     return `Checking liveness on the ${counted(now.states, 'state')} found so far. Press Ctrl-C to skip this.`;
   const last = first === now ? undefined : first;
   // In a search on disk the number of states can fall, when duplicates are removed.

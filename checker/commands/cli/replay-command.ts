@@ -7,7 +7,7 @@ import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
 import { executorOf } from '../../search/executor.ts';
 import { replaySchedule, type ScheduleReplay } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
@@ -29,7 +29,7 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
   });
   const executor = executorOf(configuration);
   const replayed: ScheduleReplay = await (executor === undefined
-    ? betweenEvents(() => replayTrace(written, configuration))
+    ? runInMacrotask(() => replayTrace(written, configuration))
     : stoppable(io, (signal) => replaySchedule(written, configuration, executor, signal)));
   const trace =
     replayed.verdict === 'confirmed'

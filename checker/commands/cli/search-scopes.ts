@@ -10,9 +10,13 @@ import {
 import { type CheckReport, failureToShow, isFailed } from '../../output/report/outcome.ts';
 import type { checkConfiguration } from '../../search/check.ts';
 import { checkScopes, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
-import { noted } from '../../search/engine/limits/running-call.ts';
-import { NEEDLESS, type SearchLimits, type SearchOptions } from '../../search/engine/result.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { runAttributed } from '../../search/engine/limits/running-call.ts';
+import {
+  RESULT_NOT_NEEDED,
+  type SearchLimits,
+  type SearchOptions,
+} from '../../search/engine/result.ts';
 import { executorOf } from '../../search/executor.ts';
 import { searchInRounds } from '../../search/guided/rounds.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
@@ -120,7 +124,7 @@ export async function searchScopes(
     keepGoing,
     signal,
   );
-  done.abort(NEEDLESS);
+  done.abort(RESULT_NOT_NEEDED);
   const hasDeclaredSettings = configurations.every((one) => one.hasDeclaredSettings);
   return {
     ...found,
@@ -180,7 +184,9 @@ export const limitsOf = ({ queue, limits }: SearchFlags, { megabytes }: Io): Sea
 
 /** Calls `configureScopes`, and records the definition of the model as the running call. */
 export const configuredScopes: typeof configureScopes = (spec, ...chosen) =>
-  noted(`${spec.name}: the definition of the model`, () => configureScopes(spec, ...chosen));
+  runAttributed(`${spec.name}: the definition of the model`, () =>
+    configureScopes(spec, ...chosen),
+  );
 
 /** Adds the name of the spec to the message of a `ModelError`. Returns other errors unchanged. */
 const withSpec = (spec: string, error: unknown): unknown =>
@@ -241,7 +247,7 @@ export async function failsAnyway(
 const replaysIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>
   configuration !== undefined &&
   trace !== undefined &&
-  (await betweenEvents(() => replayTrace(trace, configuration))).verdict === 'confirmed';
+  (await runInMacrotask(() => replayTrace(trace, configuration))).verdict === 'confirmed';
 
 /**
  * Whether a variant replaces rules, and none of them gave another answer in a step of its counterexample. Where a run cannot go on, the rule

@@ -36,7 +36,7 @@ import {
   startingPointOf,
 } from '../../search/continuation/starting-point.ts';
 import type { Diagnostic } from '../../search/diagnostics/diagnostic.ts';
-import { wordsOfCuts } from '../../search/engine/combined-result.ts';
+import { describePruningBounds } from '../../search/engine/combined-result.ts';
 import {
   type Audit,
   ENGINES,
@@ -253,7 +253,7 @@ function checkedOf(
     unreached: configurations.every((one) => one.hasDeclaredSettings)
       ? result.properties.flatMap(({ name, status }) => (status === 'unreachable' ? name : []))
       : [],
-    only: wordsOfCuts(result),
+    only: describePruningBounds(result),
     diagnostics: result.diagnostics ?? [],
     notes: notesOf(result),
     ...(shown &&

@@ -2,7 +2,11 @@ import { setMaxListeners } from 'node:events';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { checkConfiguration } from '../../search/check.ts';
-import { type CheckResult, NEEDLESS, type SearchOptions } from '../../search/engine/result.ts';
+import {
+  type CheckResult,
+  RESULT_NOT_NEEDED,
+  type SearchOptions,
+} from '../../search/engine/result.ts';
 import { executorOf } from '../../search/executor.ts';
 import { resultOf, type SearchResponse } from '../queue/job.ts';
 import { SearchProcesses } from './search-processes.ts';
@@ -17,7 +21,7 @@ const SHARE = 1 / 4;
 /** The least memory for one child process, in megabytes. */
 const LEAST_MEMORY = 512;
 
-const isNeedless = ({ signal }: SearchOptions): boolean => signal?.reason === NEEDLESS;
+const isNeedless = ({ signal }: SearchOptions): boolean => signal?.reason === RESULT_NOT_NEEDED;
 
 /** A search that has not begun. */
 interface Waiting {

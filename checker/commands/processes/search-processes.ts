@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { NEEDLESS, type Progress } from '../../search/engine/result.ts';
+import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from '../queue/job.ts';
 
 /** The length of the error output that is kept, in characters. */
@@ -28,7 +28,7 @@ interface Program {
 /** A message from `loading/child.mjs`: an `Answer` as JSON, or the progress of the search. */
 interface Reply {
   readonly answer?: string;
-  readonly progress?: Progress;
+  readonly progress?: SearchProgress;
 }
 
 /**
@@ -56,14 +56,15 @@ export class SearchProcesses {
     script: string,
     question: SearchRequest,
     signal?: AbortSignal,
-    onProgress: (progress: Progress) => void = () => {},
+    onProgress: (progress: SearchProgress) => void = () => {},
   ): Promise<string> {
     if (this.#isOver) throw new Error(KILLED);
     const at = this.#idle.findIndex((one) => one.script === script && one.isRunning);
     const [known] = at < 0 ? [] : this.#idle.splice(at, 1);
     if (known === undefined) this.#idle.shift()?.end();
     const searcher = known ?? new SearchProcess(script, this.#onOutput);
-    const stop = () => (signal?.reason === NEEDLESS ? searcher.end() : searcher.interrupt());
+    const stop = () =>
+      signal?.reason === RESULT_NOT_NEEDED ? searcher.end() : searcher.interrupt();
     signal?.addEventListener('abort', stop);
     this.#busy.add(searcher);
     let isFit = false;
@@ -118,7 +119,7 @@ class SearchProcess {
   }
 
   /** Runs a search. Its answer is a failure if the process ends by itself, also while it loads the program. */
-  answer(question: SearchRequest, onProgress: (progress: Progress) => void): Promise<string> {
+  answer(question: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
     return new Promise((resolve, reject) => {
       const onEnd = (code: number | null) => {
         if (code === null || code === INTERRUPTED) return reject(new Error(KILLED));

@@ -3,7 +3,7 @@ import { LimitReached, ModelError, messageWithStack, UsageError } from '../../la
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { checkConfiguration } from '../../search/check.ts';
-import type { Progress } from '../../search/engine/result.ts';
+import type { SearchProgress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from '../queue/job.ts';
 
 /** The part of a command's `Io` that searches need. */
@@ -34,7 +34,7 @@ async function answerTo(
   const controller = new AbortController();
   const done = tools.onInterrupt(() => controller.abort());
   let lastReport = 0;
-  const onProgress = (progress: Progress) => {
+  const onProgress = (progress: SearchProgress) => {
     if (progress.seconds < lastReport + 1) return;
     lastReport = progress.seconds;
     parentPort?.postMessage({ progress });

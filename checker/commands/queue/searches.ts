@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { NEEDLESS, type Progress } from '../../search/engine/result.ts';
+import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
 import { ranOutOfMemory, type SearchProcesses } from '../processes/search-processes.ts';
 import {
   keyOfProgram,
@@ -49,7 +49,7 @@ export class Searches {
    * @returns an `Answer` as JSON; empty if the command that submitted the search has ended
    * @throws Error if the process of the search was killed
    */
-  async answerTo(job: SearchJob, onProgress: (progress: Progress) => void): Promise<string> {
+  async answerTo(job: SearchJob, onProgress: (progress: SearchProgress) => void): Promise<string> {
     const { version, question } = job;
     if (version !== this.#version) return refusal(version, this.#version);
     const { megabytes = Infinity } = question.options.limits;
@@ -66,12 +66,12 @@ export class Searches {
   async #search(
     { run, program }: SearchJob,
     question: SearchRequest,
-    onProgress: (progress: Progress) => void,
+    onProgress: (progress: SearchProgress) => void,
   ): Promise<string> {
     const script = (await this.#isWaiting(run)) ? await this.#scriptOf(program) : null;
     if (script === null) return '';
     const abandoned = new AbortController();
-    const look = async () => (await this.#isWaiting(run)) || abandoned.abort(NEEDLESS);
+    const look = async () => (await this.#isWaiting(run)) || abandoned.abort(RESULT_NOT_NEEDED);
     // The worker reports errors of the server.
     const timer = setInterval(() => look().catch(() => {}), INTERVAL);
     try {

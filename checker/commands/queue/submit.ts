@@ -5,7 +5,12 @@ import type { Queue, QueueEvents } from 'bullmq';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { checkConfiguration } from '../../search/check.ts';
-import type { CheckResult, Progress, SearchOptions, Stop } from '../../search/engine/result.ts';
+import type {
+  CheckResult,
+  SearchOptions,
+  SearchProgress,
+  Stop,
+} from '../../search/engine/result.ts';
 import { ownVersion } from '../outside/version.ts';
 import { type Connection, connect } from './connection.ts';
 import {
@@ -116,7 +121,7 @@ export class Submission {
     this.#events.on('failed', ({ jobId }) => this.#finish(jobId, undefined));
     this.#events.on('progress', ({ jobId, data }) => {
       // Only workers of this version send it. Many searches at once would each show their own.
-      if (this.#submitted === 1) this.#open.get(jobId)?.onProgress?.(data as Progress);
+      if (this.#submitted === 1) this.#open.get(jobId)?.onProgress?.(data as SearchProgress);
     });
   }
 

@@ -3,7 +3,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import type { ComparedFile } from '../../output/report/regression.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
 import { isSameSchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -28,7 +28,7 @@ export async function compared(
     try {
       const made = await text();
       // A trace is replayed, which may run async code.
-      const state = await betweenEvents(() => stateAfter(path, made, update, files, hasMeaning));
+      const state = await runInMacrotask(() => stateAfter(path, made, update, files, hasMeaning));
       results.push({ path, ...state });
     } catch (error) {
       results.push({ path, state: 'failed', failure: firstLineOf(error) });

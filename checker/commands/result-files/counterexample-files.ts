@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
-import { nowIn } from '../../search/engine/limits/running-call.ts';
+import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 
@@ -146,7 +146,7 @@ const ENDINGS = ['json', 'dot', 'svg'];
 export async function save(all: readonly TextFile[], files: Files): Promise<readonly SavedFile[]> {
   const saved: SavedFile[] = [];
   for (const { path, text } of all) {
-    nowIn(`writing ${path}`);
+    setActivity(`writing ${path}`);
     try {
       files.write(path, await text());
       saved.push({ path });
@@ -154,7 +154,7 @@ export async function save(all: readonly TextFile[], files: Files): Promise<read
       saved.push({ path, failure: firstLineOf(error) });
     }
   }
-  nowIn(undefined);
+  setActivity(undefined);
   return saved;
 }
 

@@ -1,6 +1,6 @@
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { betweenEvents } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
 import type { Read } from '../render/formats/places.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
@@ -33,7 +33,7 @@ export async function reportPage(
   if (first === undefined) return textPage(faults.map((fault) => fault.spec).join(', '), text);
   const { spec, answer } = first;
   const { result } = answer;
-  const found = await betweenEvents(() => checks.flatMap(walksOf));
+  const found = await runInMacrotask(() => checks.flatMap(walksOf));
   const walkTo = (property: string | undefined) => found.find(({ shows }) => shows === property);
   const left = faults.length === 0 ? [] : [`${faults.length} not checked`];
   const nothing = beginningOf({ ...result, scope: undefined });
@@ -41,7 +41,7 @@ export async function reportPage(
   return pageOf(await bundle(modulesOf(specs)), {
     start: walkTo(failureToShow(answer)?.name) ?? walkTo(spec.normalRun) ?? nothing,
     found,
-    sources: await betweenEvents(() => sourcesOf(specs, read)),
+    sources: await runInMacrotask(() => sourcesOf(specs, read)),
     report: {
       headline: [
         VERDICT_LABELS[verdictOf(answer)],

@@ -4,7 +4,7 @@ import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
 import { joinNames } from '../../language/values/format.ts';
-import { ordinaryAmong } from '../../search/engine/combined-result.ts';
+import { ordinarySearches } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
@@ -17,7 +17,7 @@ import { searchesOf } from './scopes-section.ts';
 export function searchSummary(report: CheckReport, areScopesListed: boolean): readonly string[] {
   const { result, kind, choices, hasFaults = kind === 'protocol' } = report;
   const all = searchesOf(result);
-  const searches = ordinaryAmong(all);
+  const searches = ordinarySearches(all);
   const valuesOf = (name: string) => [
     ...new Set(searches.flatMap(({ parameters }) => parameters[name] ?? [])),
   ];

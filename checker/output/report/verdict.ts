@@ -6,7 +6,7 @@ import { formatFrame } from '../../language/findings/source-location.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
-import { wordsOfCuts } from '../../search/engine/combined-result.ts';
+import { describePruningBounds } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
@@ -179,7 +179,7 @@ function faultAdvice({ parameters, reexecution, scopes = [] }: CheckResult): rea
 
 /** A sentence on what remains within the model's own bounds, if they pruned anything. */
 function modelBoundsText(result: CheckResult): string {
-  const descriptions = wordsOfCuts(result);
+  const descriptions = describePruningBounds(result);
   return descriptions.length === 0 ? '' : ` The search covered ${joinNames(descriptions)}.`;
 }
 

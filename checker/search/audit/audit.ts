@@ -5,7 +5,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { refuseImpurityIn } from '../confirm.ts';
 import type { Exploration } from '../engine/engine.ts';
-import { noted, nowIn } from '../engine/limits/running-call.ts';
+import { runAttributed, setActivity } from '../engine/limits/running-call.ts';
 import type { Audit, PropertyResult } from '../engine/result.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
@@ -40,7 +40,7 @@ export function auditSearch(
   samples: readonly ModelExecution[],
   unreached: readonly Property<Subject>[] = [],
 ): AuditResult {
-  nowIn('auditing the search');
+  setActivity('auditing the search');
   const { spec, properties } = configuration;
   const { decisions } = exploration;
   const open = properties.filter(
@@ -49,7 +49,7 @@ export function auditSearch(
   const isPass = properties.every(
     ({ kind }, at) => isWitness(kind) || decisions[at]?.kind !== 'found',
   );
-  return noted(`${spec}: a function of the model or a property`, () => {
+  return runAttributed(`${spec}: a function of the model or a property`, () => {
     const system = transitionSystemOf(configuration);
     const graph = new AuditedGraph(configuration, system, [...open, ...unreached]);
     // A breadth-first search goes first, because it finds the shorter counterexample.

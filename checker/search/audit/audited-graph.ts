@@ -135,7 +135,7 @@ export class AuditedGraph {
     const searched = counterparts?.find(this.#system.form(to.state), position);
     if (counterparts !== undefined && searched === undefined)
       this.#disagree(to, 'a transition that the engine lacks');
-    if (searched?.isLost()) this.#disagree(to, 'a state that the engine has not visited');
+    if (searched?.wasMissed()) this.#disagree(to, 'a state that the engine has not visited');
     const node = { ...to, searched };
     this.nodes.set(key, node);
     return node;

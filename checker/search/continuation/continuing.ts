@@ -1,11 +1,16 @@
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { type Decision, type Engine, type Exploration, unexplored } from '../engine/engine.ts';
-import { betweenEvents } from '../engine/limits/between-events.ts';
+import {
+  type Engine,
+  type Exploration,
+  emptyExploration,
+  type PropertyDecision,
+} from '../engine/engine.ts';
+import { runInMacrotask } from '../engine/limits/between-events.ts';
 import { Deadline } from '../engine/limits/deadline.ts';
-import { isEnoughFor } from '../engine/limits/is-enough.ts';
-import { secondsFromNow } from '../engine/limits/stopwatch.ts';
+import { stopConditionFor } from '../engine/limits/is-enough.ts';
+import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { SearchOptions } from '../engine/result.ts';
 import { replayPath } from '../trace/build-trace.ts';
 import { statesOf } from '../trace/execution.ts';
@@ -32,17 +37,19 @@ async function exploreAfter(
   options: SearchOptions,
 ): Promise<Exploration> {
   const { limits, signal } = options;
-  const elapsed = secondsFromNow();
+  const elapsed = startStopwatch();
   const deadline = new Deadline(limits.seconds, signal);
-  const attempt = await betweenEvents(() => deadline.attempt(() => examine(configuration, prefix)));
-  if (attempt.cutoff !== undefined) return unexplored(configuration, attempt.cutoff);
+  const attempt = await runInMacrotask(() =>
+    deadline.attempt(() => examine(configuration, prefix)),
+  );
+  if (attempt.cutoff !== undefined) return emptyExploration(configuration, attempt.cutoff);
   const { paths, failure, obligations } = attempt.result;
-  const ofPrefix = (at: number): Decision | undefined => {
+  const ofPrefix = (at: number): PropertyDecision | undefined => {
     const path = paths.get(at);
     return path && { kind: 'found', path: { ...path, prefix: path.steps.length } };
   };
-  if (failure !== undefined || isEnoughFor(configuration, options)([...paths.keys()])) {
-    const nothing = unexplored(configuration, undefined);
+  if (failure !== undefined || stopConditionFor(configuration, options)([...paths.keys()])) {
+    const nothing = emptyExploration(configuration, undefined);
     const decisions = nothing.decisions.map((undecided, at) => ofPrefix(at) ?? undecided);
     return { ...nothing, decisions, ...(failure && { failure }) };
   }
@@ -55,7 +62,7 @@ async function exploreAfter(
     { ...options, limits: { ...limits, ...time } },
   );
   const whole = withPrefix(prefix, found);
-  const decisions = await betweenEvents(() =>
+  const decisions = await runInMacrotask(() =>
     configuration.properties.map((property, at) => {
       const own = whole.decisions.filter((_, index) => properties[index]!.of === at);
       return ofPrefix(at) ?? decisionOn(configuration, property, own);
@@ -90,8 +97,8 @@ const FORMULA =
 function decisionOn(
   configuration: Configuration,
   property: Property<Subject>,
-  decisions: readonly Decision[],
-): Decision {
+  decisions: readonly PropertyDecision[],
+): PropertyDecision {
   const found = decisions.find((one) => one.kind === 'found');
   if (property.kind !== 'formula')
     return found ?? decisions.find(({ kind }) => kind === 'undecided') ?? { kind: 'undecided' };

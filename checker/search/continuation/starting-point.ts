@@ -2,8 +2,8 @@ import { UsageError } from '../../language/errors.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { betweenEvents } from '../engine/limits/between-events.ts';
-import { noted } from '../engine/limits/running-call.ts';
+import { runInMacrotask } from '../engine/limits/between-events.ts';
+import { runAttributed } from '../engine/limits/running-call.ts';
 import { needsStates } from '../semantics/configured-system.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { findMatches, isLegacyAsyncTrace } from '../trace/legacy-async-trace.ts';
@@ -36,8 +36,8 @@ export const startingPointOf = (
   chosen: Choices,
   source: string,
 ): Promise<StartingPoint> =>
-  betweenEvents(() =>
-    noted(`${spec.name}: a step of the trace`, () =>
+  runInMacrotask(() =>
+    runAttributed(`${spec.name}: a step of the trace`, () =>
       namingSource(source, () => {
         // The search that a variant declares is meant for the initial states.
         const { search: _, ...configuration } = configure(spec, choicesFor(spec, trace, chosen));

@@ -42,7 +42,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
     ...[...violations.map(replayed), ...runs].map(lastStateOf),
     ...runs.flatMap(statesOf),
   ];
-  const fields = unknownFields(configuration, states, exploration.hasInKey);
+  const fields = unknownFields(configuration, states, exploration.hasKeyContaining);
   const system = transitionSystemOf(configuration);
   const view = states[0] && system.view(states[0]);
   const held = properties.filter(

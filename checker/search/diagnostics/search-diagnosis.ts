@@ -3,7 +3,7 @@ import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import type { Deadline } from '../engine/limits/deadline.ts';
-import { nowIn } from '../engine/limits/running-call.ts';
+import { setActivity } from '../engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
@@ -61,7 +61,7 @@ export class SearchDiagnosis {
   ): Promise<
     Evidence & Pick<CheckResult, 'properties' | 'coverage'> & Pick<Examination, 'samples'>
   > {
-    nowIn('checking a sample of states');
+    setActivity('checking a sample of states');
     const ofRoles = await deadline.run(() => this.#watch.roles.findings());
     const examined = await deadline.run(() => examine(this.configuration, exploration));
     await deadline.run(() => this.#recorder?.stutter(examined.samples));

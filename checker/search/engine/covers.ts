@@ -6,7 +6,7 @@
 import type { Message } from '../../language/model/effects.ts';
 
 /** The aspects of a transition that matter for coverage. */
-export interface Taken {
+export interface TakenTransition {
   /** The name under which it is counted: an action, `timer NAME`, `receive KIND`, or a fault. */
   readonly name: string;
   /** The role of the acting process, or undefined for a global step. */
@@ -17,4 +17,4 @@ export interface Taken {
 }
 
 /** Returns the coverage items of a transition. They must be the same for interchangeable processes. */
-export type Covers = (taken: Taken) => readonly string[];
+export type CoverageFunction = (taken: TakenTransition) => readonly string[];

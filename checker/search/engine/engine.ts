@@ -7,7 +7,7 @@ import type { Receivers } from '../diagnostics/model/unhandled-messages.ts';
 import type { ProtocolState } from '../semantics/protocol-state.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { SearchPath } from '../trace/trace.ts';
-import type { Figures, SearchOptions, Stop } from './result.ts';
+import type { SearchOptions, SearchStatistics, Stop } from './result.ts';
 
 /**
  * Explores the states of a configured model within its bounds. The reference engine runs only the definitions in `semantics/`. The fast
@@ -22,9 +22,9 @@ export interface Engine {
 }
 
 /** The findings of an engine, before their paths have been replayed. */
-export interface Exploration extends Figures {
+export interface Exploration extends SearchStatistics {
   /** One decision for each property of the configuration, in order. */
-  readonly decisions: readonly Decision[];
+  readonly decisions: readonly PropertyDecision[];
   /** Paths to a sample of the states. `check` replays them on the model, for the diagnostics and the audit. */
   readonly samples?: readonly SearchPath[];
   /** The initial states as the fast engine has them after a complete search. An audit starts there. */
@@ -32,7 +32,7 @@ export interface Exploration extends Figures {
   /** After a complete covering search, whether it has reached the local states and the history of a state. */
   readonly isCovered?: (state: ProtocolState) => boolean;
   /** Whether the canonical key of any value in a state contains all these substrings. The reference engine tests whole states. */
-  readonly hasInKey: (parts: readonly string[]) => boolean;
+  readonly hasKeyContaining: (parts: readonly string[]) => boolean;
   /** The messages that a protocol sent, excluding Byzantine ones. */
   readonly sent?: Receivers | undefined;
   /** The fields that handlers read but that no message of that kind has. Only a complete search by the fast engine reports them. */
@@ -51,11 +51,11 @@ export interface SearchedState {
   /** The targets of its transitions that are within the bounds; undefined if the engine cannot represent them. */
   successors(): readonly SearchedState[] | undefined;
   /** Whether the search is known to have visited neither the state nor its representative. A call marks the state as visited. */
-  isLost(): boolean;
+  wasMissed(): boolean;
 }
 
 /** The result of a search for one property. */
-export type Decision =
+export type PropertyDecision =
   /** The path leads to a violation or a witness. For a liveness property, it has a `loop`. */
   | { readonly kind: 'found'; readonly path: SearchPath }
   /** An exhaustive search found no violation or witness. `readsConstants` is set if the property always read the same values. */
@@ -64,7 +64,7 @@ export type Decision =
   | { readonly kind: 'undecided'; readonly reason?: string; readonly isSkipped?: true };
 
 /** The result of a search that ended before it had explored a state. */
-export const unexplored = (
+export const emptyExploration = (
   { properties }: Configuration,
   stopped: Stop | undefined,
 ): Exploration => ({
@@ -80,5 +80,5 @@ export const unexplored = (
   actions: [],
   cuts: [],
   decisions: properties.map(() => ({ kind: 'undecided' })),
-  hasInKey: () => false,
+  hasKeyContaining: () => false,
 });

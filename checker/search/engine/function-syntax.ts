@@ -18,8 +18,8 @@ export interface FunctionSyntax {
 const parsed = new Map<string, FunctionSyntax | undefined>();
 
 /** Parses a function. Returns undefined if it has no source: it is native, bound or a proxy. */
-export function syntaxOf(run: object): FunctionSyntax | undefined {
-  const source = Function.prototype.toString.call(run);
+export function syntaxOf(fn: object): FunctionSyntax | undefined {
+  const source = Function.prototype.toString.call(fn);
   if (!parsed.has(source)) parsed.set(source, parseFunction(source));
   return parsed.get(source);
 }
@@ -46,7 +46,7 @@ function parseFunction(source: string): FunctionSyntax | undefined {
 function parseProgram(source: string): Program | undefined {
   try {
     // Acorn produces ESTree, but declares its own types for it.
-    return parse(source, OUT_OF_CONTEXT) as Program;
+    return parse(source, PARSER_OPTIONS) as Program;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw error;
@@ -54,7 +54,7 @@ function parseProgram(source: string): Program | undefined {
 }
 
 /** Accepts `super`, private fields and `import.meta` without the class or module around them. */
-const OUT_OF_CONTEXT = {
+const PARSER_OPTIONS = {
   ecmaVersion: 'latest',
   ranges: true,
   allowSuperOutsideMethod: true,

@@ -8,10 +8,10 @@ import type { ModelState } from '../semantics/transition-system.ts';
 import { StoredForm } from './stored-form.ts';
 
 /** Serialises a state for a later process to read. Returns an empty list if reading would fail because `value` rejects a field name. */
-export function dataOf(state: ModelState): readonly Json[] {
+export function serialiseState(state: ModelState): readonly Json[] {
   const data = exactForm(state);
   try {
-    stateFrom(data);
+    deserialiseState(data);
     return [data];
   } catch (error) {
     if (error instanceof ModelError) return [];
@@ -20,7 +20,7 @@ export function dataOf(state: ModelState): readonly Json[] {
 }
 
 /** Deserialises a state. Its Records are untyped, like those of `value`, because Record types do not survive across processes. */
-export function stateFrom(data: Json): ModelState {
+export function deserialiseState(data: Json): ModelState {
   const untyped = JSON.parse(JSON.stringify(data), (key, value) =>
     key === '#record' ? 'Record' : value,
   );

@@ -40,8 +40,8 @@ export class StoredForm {
   }
 
   /** Registers the types of all Records in a value. */
-  readonly learn = (value: unknown): void =>
-    eachPart(value, (part) => {
+  readonly registerTypes = (value: unknown): void =>
+    forEachObject(value, (part) => {
       if (!isTyped(part)) return;
       const name = Record.getDescriptiveName(part);
       const known = this.#named(name);
@@ -55,7 +55,7 @@ export class StoredForm {
   /** @throws ModelError if the value is not plain data, or contains an id or a Record that could not be read back */
   write(value: unknown): Json {
     const form = exactForm(value);
-    eachPart(value, (part) => {
+    forEachObject(value, (part) => {
       if (part instanceof ProcessId) this.#idOf(String(part));
       if (isTyped(part) && this.#named(Record.getDescriptiveName(part)) === undefined)
         throw unknownType(Record.getDescriptiveName(part));
@@ -98,23 +98,23 @@ export class StoredForm {
     const named = this.#named(name);
     // This Record was created by `value`, so it needs no type.
     if (named === undefined && name === 'Record') return comparable(fields);
-    const like = named ?? this.#withFields(Object.keys(fields));
-    if (like === undefined) throw unknownType(name);
-    const stray = Object.keys(fields).find((field) => !like.has(field));
-    const missing = Object.keys(like.toObject()).find((field) => !Object.hasOwn(fields, field));
-    if (stray !== undefined && missing !== undefined)
+    const template = named ?? this.#withFields(Object.keys(fields));
+    if (template === undefined) throw unknownType(name);
+    const unknownField = Object.keys(fields).find((field) => !template.has(field));
+    const missing = Object.keys(template.toObject()).find((field) => !Object.hasOwn(fields, field));
+    if (unknownField !== undefined && missing !== undefined)
       throw new ModelError(
-        `a stored ${name} has the field "${stray}", which the model does not have, but no "${missing}". If the field was renamed, rename it in the stored data. Otherwise, remove it from the stored data.`,
+        `a stored ${name} has the field "${unknownField}", which the model does not have, but no "${missing}". If the field was renamed, rename it in the stored data. Otherwise, remove it from the stored data.`,
       );
-    return like.clear().merge(fields);
+    return template.clear().merge(fields);
   }
 
   /** The only type with exactly these fields. This finds a type whose name has changed, for example through minification. */
   #withFields(names: readonly string[]): AnyRecord | undefined {
-    const alike = this.#records.filter(
+    const matching = this.#records.filter(
       (one) => Object.keys(one.toObject()).toSorted().join() === names.toSorted().join(),
     );
-    return alike.length === 1 ? alike[0] : undefined;
+    return matching.length === 1 ? matching[0] : undefined;
   }
 }
 
@@ -128,12 +128,12 @@ export const isTyped = (value: object): value is AnyRecord =>
   Record.isRecord(value) && ownFieldCount(value) === 0;
 
 /** Visits every object in a value, starting with the value itself. */
-export function eachPart(value: unknown, visit: (part: object) => void): void {
+export function forEachObject(value: unknown, visit: (part: object) => void): void {
   if (!isObject(value)) return;
   visit(value);
   if (value instanceof ProcessId || isRising(value)) return;
   mapParts(value, (part) => {
-    eachPart(part, visit);
+    forEachObject(part, visit);
     return part;
   });
 }

@@ -1,6 +1,6 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
-import { secondsFromNow } from '../engine/limits/stopwatch.ts';
+import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { resultOfRounds } from './result-of-rounds.ts';
 import { optionsOfRound } from './schedule.ts';
@@ -23,7 +23,7 @@ export async function runRound(
   round: number,
   search: (options: SearchOptions) => Promise<CheckResult>,
 ): Promise<CheckResult> {
-  const seconds = secondsFromNow();
+  const seconds = startStopwatch();
   const own = optionsOfRound(options, round);
   const first = await search(own);
   const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';

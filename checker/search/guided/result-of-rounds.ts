@@ -1,6 +1,6 @@
 import { mergeRuleCoverage } from '../../language/model/rules.ts';
 import { joined } from '../diagnostics/evidence.ts';
-import { combineProperties, takenIn } from '../engine/combined-result.ts';
+import { combineProperties, sumActionCounts } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 
 /**
@@ -28,7 +28,7 @@ export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
     transitions: sum(({ transitions }) => transitions),
     depth: Math.max(...results.map(({ depth }) => depth)),
     modelRuns: sum(({ modelRuns = 0 }) => modelRuns),
-    actions: takenIn(results),
+    actions: sumActionCounts(results),
     rules: mergeRuleCoverage(results.map(({ rules = {} }) => rules)),
     limits: last.limits.map((bound, at) => ({
       ...bound,

@@ -1,11 +1,11 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
-import { secondsFromNow } from '../engine/limits/stopwatch.ts';
+import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import {
   type CheckResult,
-  NEEDLESS,
-  type Progress,
+  RESULT_NOT_NEEDED,
   type SearchOptions,
+  type SearchProgress,
   type Stop,
 } from '../engine/result.ts';
 import { resultOfRounds } from './result-of-rounds.ts';
@@ -69,7 +69,7 @@ class Rounds {
   readonly results: CheckResult[] = [];
   readonly #options: SearchOptions;
   readonly #runner: Runner;
-  readonly #seconds = secondsFromNow();
+  readonly #seconds = startStopwatch();
   readonly #ended = new AbortController();
   readonly #signal: AbortSignal;
   readonly #begun: Promise<CheckResult>[] = [];
@@ -108,7 +108,7 @@ class Rounds {
 
   /** Aborts the rounds that are still running. */
   end(): void {
-    this.#ended.abort(NEEDLESS);
+    this.#ended.abort(RESULT_NOT_NEEDED);
   }
 
   get #timeLeft(): number {
@@ -153,7 +153,7 @@ class Rounds {
   }
 
   /** Reports the progress of the earliest running round, together with the finished ones. */
-  #report(round: number, progress: Progress): void {
+  #report(round: number, progress: SearchProgress): void {
     if (round !== this.results.length) return;
     const sum = (figure: 'states' | 'transitions') =>
       this.results.reduce((total, result) => total + result[figure], progress[figure]);

@@ -4,7 +4,7 @@ import { exclusionOf } from '../../language/spec/assumption.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { noted } from '../engine/limits/running-call.ts';
+import { runAttributed } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
 import type { Searched } from './results.ts';
@@ -64,7 +64,7 @@ export function configured(
 ): Configuration | undefined {
   if (!breaksAssumption && !isAssumed(spec, parameters)) return undefined;
   try {
-    const configuration = noted(`${spec.name}: the definition of the model`, () =>
+    const configuration = runAttributed(`${spec.name}: the definition of the model`, () =>
       configure(spec, { variant, removal, scope, set }),
     );
     validateInitialStates(configuration);

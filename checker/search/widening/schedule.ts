@@ -1,5 +1,5 @@
 import { violates } from '../engine/combined-result.ts';
-import { type CheckResult, NEEDLESS } from '../engine/result.ts';
+import { type CheckResult, RESULT_NOT_NEEDED } from '../engine/result.ts';
 import type { GuidedPlan } from './guided-plan.ts';
 import { type Ended, runPlannedSearch, type SearchContext } from './larger-search.ts';
 import { type NextSearch, nextSearch, type Situation } from './plan.ts';
@@ -78,7 +78,7 @@ export class Schedule {
         else await Promise.race(running);
       }
     } finally {
-      this.#done.abort(NEEDLESS);
+      this.#done.abort(RESULT_NOT_NEEDED);
     }
   }
 

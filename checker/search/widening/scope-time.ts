@@ -1,10 +1,10 @@
-import type { Progress } from '../engine/result.ts';
+import type { SearchProgress } from '../engine/result.ts';
 import type { SearchRunner } from './larger-search.ts';
 
 /** How many times the frontier is measured within a time budget. */
 const MEASUREMENTS = 40;
 
-type Measurement = Pick<Progress, 'seconds' | 'frontier'>;
+type Measurement = Pick<SearchProgress, 'seconds' | 'frontier'>;
 
 /**
  * Makes `check` stop a breadth-first search that is unlikely to finish within a time budget, so that guided search gets the rest. The
@@ -27,7 +27,7 @@ export function stoppingIfHopeless(
       signal: AbortSignal.any([options.signal ?? [], hopeless.signal].flat()),
       onProgress(now) {
         options.onProgress?.(now);
-        if (now.isJudging || now.seconds - last.seconds < budget / MEASUREMENTS) return;
+        if (now.isCheckingLiveness || now.seconds - last.seconds < budget / MEASUREMENTS) return;
         if (isHopeless(last, now, hasStopped ? 0 : left())) hopeless.abort();
         last = now;
       },

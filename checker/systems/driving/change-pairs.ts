@@ -1,6 +1,6 @@
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import type { Taken } from '../../search/engine/covers.ts';
+import type { TakenTransition } from '../../search/engine/covers.ts';
 import { exceededBound } from '../../search/semantics/configured-system.ts';
 import { reasonOf } from '../../search/semantics/evaluate-predicate.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
@@ -123,7 +123,7 @@ function takenIn(
   { processes }: ProtocolInstance,
   { transition, step, sent = [] }: Successor,
   from: StateView,
-): Taken {
+): TakenTransition {
   const { kind } = transition;
   const self = kind === 'lie' ? transition.to : 'process' in transition ? transition.process : '';
   const role = processes.find(({ id }) => String(id) === self)?.roleName;

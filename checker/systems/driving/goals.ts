@@ -5,7 +5,7 @@ import { canonicalForm } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import type { Covers, Taken } from '../../search/engine/covers.ts';
+import type { CoverageFunction, TakenTransition } from '../../search/engine/covers.ts';
 
 /** A part of the local state of each role whose changes are to be covered. */
 export type Parts = { readonly [role: string]: ((local: never) => unknown) | undefined };
@@ -38,7 +38,7 @@ export class Goals {
   }
 
   /** The names of the goals that a transition reaches. They name roles, not processes. */
-  readonly of: Covers = ({ name, role, change, sent }) => {
+  readonly of: CoverageFunction = ({ name, role, change, sent }) => {
     const what = this.#withoutIds(name);
     const place = role === undefined ? what : `${role}: ${what}`;
     if (role === undefined || change === undefined) return [place];
@@ -65,7 +65,7 @@ export class Goals {
     return new Map(changes.map((name) => [this.#ofFields.get(name)?.field ?? '', name]));
   }
 
-  #changes(role: string, by: string, { before, after }: NonNullable<Taken['change']>) {
+  #changes(role: string, by: string, { before, after }: NonNullable<TakenTransition['change']>) {
     const now = new Map(fieldsOf(after));
     const goals = fieldsOf(before).flatMap(([name, was]) => {
       const is = now.get(name);

@@ -188,11 +188,11 @@ function formsOf(
 ) {
   const form = new StoredForm(possible.idOf);
   const given = records.map((factory) => factory());
-  given.forEach(form.learn);
+  given.forEach(form.registerTypes);
   for (const index of protocol.processes.keys())
-    for (const { local } of possible.starts(index)) form.learn(local);
+    for (const { local } of possible.starts(index)) form.registerTypes(local);
   const { messages, sent, states } = sampleOf(protocol, role);
-  messages.forEach(form.learn);
+  messages.forEach(form.registerTypes);
   [given, states, sent].forEach(refuseMinifiedNames);
   const types = new TypesSeen();
   for (const message of messages) types.add(`message ${message.kind}`, message);

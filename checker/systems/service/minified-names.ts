@@ -1,6 +1,6 @@
 import { Record } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
-import { eachPart, isTyped } from '../../search/engine/stored-form.ts';
+import { forEachObject, isTyped } from '../../search/engine/stored-form.ts';
 
 /** How minifiers write a class and the function for Records without a class: without spaces, and with short names for all that is not a field. */
 const MINIFIED =
@@ -15,7 +15,7 @@ function isMadeUp(name: string, type: object): boolean {
 
 /** @throws ModelError if a value has a Record whose name the next build may change, so that it could not read what is stored */
 export const refuseMinifiedNames = (value: unknown): void =>
-  eachPart(value, (part) => {
+  forEachObject(value, (part) => {
     const name = isTyped(part) ? Record.getDescriptiveName(part) : '';
     if (isMadeUp(name, part.constructor))
       throw new ModelError(

@@ -12,7 +12,7 @@ import {
 } from '../../../checker/output/explorer/walk.ts';
 import { walkOfTrace } from '../../../checker/output/explorer/walk-of-trace.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { betweenEvents } from '../../../checker/search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../../checker/search/engine/limits/between-events.ts';
 import { allSpecs } from '../../all-specs.ts';
 
 test('an address keeps the whole walk', () => {
@@ -51,7 +51,7 @@ const replayer = new WalkReplayer(allSpecs);
 test.each(traces.map((trace) => [trace.spec, trace] as const))(
   'the walk of a trace of %s leads to the same violation',
   (name, trace) =>
-    betweenEvents(() => {
+    runInMacrotask(() => {
       const spec = allSpecs.find((one) => one.name === name)!;
       const configuration = configure(spec, {
         variant: trace.variant ?? undefined,

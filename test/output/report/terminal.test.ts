@@ -4,7 +4,7 @@ import { createColours } from '../../../checker/output/report/colours.ts';
 import { statePartLines } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
 import { reductionFindings } from '../../../checker/search/diagnostics/reductions.ts';
-import { combinedResult } from '../../../checker/search/engine/combined-result.ts';
+import { combineResults } from '../../../checker/search/engine/combined-result.ts';
 import type { Stop } from '../../../checker/search/engine/result.ts';
 import { harmless, holding, stopped, surprising, violated } from './results.ts';
 
@@ -259,7 +259,7 @@ test('symmetry is proven only if it is proven in every scope', () => {
     { ...result, symmetry: { group: 6, unreduced: 7_000_000, isProven: true } },
     { ...result, symmetry: { group: 24, unreduced: 9_000_000, isProven: false, sampled: ['a'] } },
   ];
-  const report = terminalReport({ ...rest, result: combinedResult(scopes) }, plain);
+  const report = terminalReport({ ...rest, result: combineResults(scopes) }, plain);
   expect(report).toContain('symmetry tested, not proven (up to 24 permutations)');
   expect(reductionFindings(scopes)).toMatchObject([{ code: 'sampled-symmetry' }]);
 });

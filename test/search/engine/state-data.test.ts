@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { configureScopes } from '../../../checker/language/spec/configuration.ts';
 import { stringifyForm } from '../../../checker/language/values/canonical.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
-import { dataOf, stateFrom } from '../../../checker/search/engine/state-data.ts';
+import { deserialiseState, serialiseState } from '../../../checker/search/engine/state-data.ts';
 import { transitionSystemOf } from '../../../checker/search/semantics/configured-system.ts';
 import { raftSpec } from '../../../specs/raft.ts';
 
@@ -14,8 +14,8 @@ test('a state that was read from data has the same successors', () => {
   let state = system.initial[0]!;
   for (let step = 0; step < 60; step++) {
     const successors = system.successors(state);
-    const [data] = dataOf(state);
-    const again = system.successors(stateFrom(JSON.parse(JSON.stringify(data))));
+    const [data] = serialiseState(state);
+    const again = system.successors(deserialiseState(JSON.parse(JSON.stringify(data))));
     const texts = [successors, again].map((all) =>
       // The types of Records have other names.
       all.map(({ target }) =>
@@ -28,5 +28,5 @@ test('a state that was read from data has the same successors', () => {
 });
 
 test('a state is no data if its Records could not be made without their type', () => {
-  expect(dataOf({ one: Record({ _id: 1 })() })).toEqual([]);
+  expect(serialiseState({ one: Record({ _id: 1 })() })).toEqual([]);
 });

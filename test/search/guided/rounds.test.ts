@@ -4,7 +4,7 @@ import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import {
   type CheckResult,
-  NEEDLESS,
+  RESULT_NOT_NEEDED,
   type SearchOptions,
   type Stop,
 } from '../../../checker/search/engine/result.ts';
@@ -63,7 +63,7 @@ test.each([1, 2, 16])('the earliest violation is reported with %i lanes', async 
     properties: [{ status: 'violated', reason: 'round 3' }],
   });
   expect(mostRunning).toBe(lanes);
-  expect(begun.at(-1)?.signal?.reason).toBe(NEEDLESS);
+  expect(begun.at(-1)?.signal?.reason).toBe(RESULT_NOT_NEEDED);
 });
 
 test('a free lane does not wait for a long round, but starts none after a violation', async () => {

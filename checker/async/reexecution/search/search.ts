@@ -3,7 +3,7 @@ import { NO_HANG } from '../../../language/model/monitor.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isInterrupted, noteProgress } from '../../../search/engine/limits/running-call.ts';
-import { secondsFromNow } from '../../../search/engine/limits/stopwatch.ts';
+import { startStopwatch } from '../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
 import type { NamedMove } from '../move.ts';
 import { OwnChoices } from '../own-choices.ts';
@@ -82,7 +82,7 @@ export class ScheduleSearch {
   #endsAll = (property: string): boolean => this.#hasServers && property === NO_HANG;
 
   async run(): Promise<void> {
-    const seconds = secondsFromNow();
+    const seconds = startStopwatch();
     if (this.#hasServers) await this.#warmUp();
     await this.#collectSerialOutcomes(seconds);
     if (this.stopped !== undefined) return;
@@ -100,7 +100,7 @@ export class ScheduleSearch {
 
   /** Runs only one schedule, with the code's own output. If it shows nothing at first, cold connections may have changed its steps. */
   async replay(schedule: readonly string[]): Promise<void> {
-    await this.#collectSerialOutcomes(secondsFromNow());
+    await this.#collectSerialOutcomes(startStopwatch());
     if (this.stopped !== undefined) return;
     for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {
       const moves = await this.runner.run({

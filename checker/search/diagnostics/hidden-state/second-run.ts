@@ -4,8 +4,8 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { type Selection, selectionOf } from '../../../language/spec/selection.ts';
 import type { Json } from '../../../language/values/canonical.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
-import { noted, nowIn } from '../../engine/limits/running-call.ts';
-import { dataOf, stateFrom } from '../../engine/state-data.ts';
+import { runAttributed, setActivity } from '../../engine/limits/running-call.ts';
+import { deserialiseState, serialiseState } from '../../engine/state-data.ts';
 import type { ProtocolState } from '../../semantics/protocol-state.ts';
 import {
   type SampledResult,
@@ -58,9 +58,13 @@ export function* firstAnswersOf(
     },
   };
   let remembered: string | undefined;
-  const all = sampleResults(configuration, data === undefined ? data : stateFrom(data), (state) => {
-    remembered ??= cachedRead(reversed, reversedIn(model, state));
-  });
+  const all = sampleResults(
+    configuration,
+    data === undefined ? data : deserialiseState(data),
+    (state) => {
+      remembered ??= cachedRead(reversed, reversedIn(model, state));
+    },
+  );
   for (const answers of all) yield { ...answers, remembered };
 }
 
@@ -93,8 +97,8 @@ export async function compareWithFreshCopies(
   deadline: Deadline,
 ): Promise<void> {
   if (reload === undefined) return;
-  nowIn('comparing with a freshly loaded model');
-  const deep = await deadline.run(() => deepStates(configuration, samples).flatMap(dataOf));
+  setActivity('comparing with a freshly loaded model');
+  const deep = await deadline.run(() => deepStates(configuration, samples).flatMap(serialiseState));
   for (const data of [...deep, undefined]) {
     const second = await reload();
     await deadline.run(() => compareAnswers(configuration, data, second));
@@ -121,9 +125,9 @@ function compareAnswers(
   const place = `${spec}: a function of the model or a property`;
   const names = configuration.properties.map(({ name }) => name);
   const others = second(selectionOf(configuration), { data, names })[Symbol.iterator]();
-  const own = sampleResults(configuration, data === undefined ? data : stateFrom(data));
+  const own = sampleResults(configuration, data === undefined ? data : deserialiseState(data));
   for (;;) {
-    const [{ value: here, done }, { value: there }] = noted(place, () => [
+    const [{ value: here, done }, { value: there }] = runAttributed(place, () => [
       own.next(),
       others.next(),
     ]);

@@ -11,7 +11,7 @@ import {
   USE_MUTABLE_ROLE,
 } from '../../../language/model/rejections.ts';
 import { checkDeadline } from '../../engine/limits/deadline.ts';
-import { noted } from '../../engine/limits/running-call.ts';
+import { runAttributed } from '../../engine/limits/running-call.ts';
 
 const ORDER = 'A mutable role keeps the order of insertion, unless it has unordered: true.';
 
@@ -38,7 +38,7 @@ export function watchRoles(model: ModelInstance) {
       [...guards].flatMap(([role, guard]) => {
         guard.check(role, (call) => {
           checkDeadline();
-          return noted(`${model.name}: a function of role ${role}`, call);
+          return runAttributed(`${model.name}: a function of role ${role}`, call);
         });
         return guard.findings(role);
       }),

@@ -1,4 +1,4 @@
-import { noted } from '../limits/running-call.ts';
+import { runAttributed } from '../limits/running-call.ts';
 import type { SearchOptions } from '../result.ts';
 import type { CompiledModel, EngineConfiguration } from './compiled-model.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
@@ -11,7 +11,7 @@ export function compile(configuration: EngineConfiguration, options: SearchOptio
   const { model, spec } = configuration;
   const isSymmetric = whyUnreduced(configuration, options) === undefined;
   const isShifting = shiftsFor(configuration, options);
-  const compiled = noted(`${spec}: an initial state or a symmetry`, () =>
+  const compiled = runAttributed(`${spec}: an initial state or a symmetry`, () =>
     model.kind === 'protocol'
       ? compileProtocol(model, configuration, isSymmetric, isShifting)
       : compileSystem(model, configuration, isSymmetric, isShifting),
@@ -19,5 +19,5 @@ export function compile(configuration: EngineConfiguration, options: SearchOptio
   const { prefix } = options;
   return prefix === undefined
     ? compiled
-    : noted(`${spec}: a step of the trace`, () => afterPrefix(compiled, prefix));
+    : runAttributed(`${spec}: a step of the trace`, () => afterPrefix(compiled, prefix));
 }

@@ -2,7 +2,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
 import type { StateForm } from '../../semantics/transition.ts';
-import type { Covers } from '../covers.ts';
+import type { CoverageFunction } from '../covers.ts';
 import type { StateParts } from './guided/state-parts.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';
@@ -51,7 +51,7 @@ export interface EngineConfiguration extends Configuration {
   readonly layout?: Layout;
   /** Whether symmetry is tested in every state, regardless of the guards' budget. */
   readonly provesSymmetry?: boolean;
-  readonly covers?: Covers | undefined;
+  readonly covers?: CoverageFunction | undefined;
   /** See `SearchOptions.isPartial`. */
   readonly isPartial?: boolean | undefined;
 }

@@ -3,8 +3,8 @@ import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { actionNames } from '../../semantics/action-names.ts';
 import type { SearchPath } from '../../trace/trace.ts';
-import type { Decision, Exploration } from '../engine.ts';
-import { betweenEvents } from '../limits/between-events.ts';
+import type { Exploration, PropertyDecision } from '../engine.ts';
+import { runInMacrotask } from '../limits/between-events.ts';
 import { runWithin } from '../limits/run-within.ts';
 import type { SearchOptions, SymmetryEffect } from '../result.ts';
 import { compile } from './compile.ts';
@@ -65,7 +65,7 @@ export async function runSearch(
   const { states, transitions, depth } = search;
   const taken = search.taken();
   await untilFailure(checkLiveness(configuration, given, search, results, seconds));
-  return betweenEvents(() => ({
+  return runInMacrotask(() => ({
     symmetry: reductionOf(search, isProven),
     whyUnreduced: whyUnreduced(configuration, options),
     ...(shiftsFor(configuration, options) && { rising: true }),
@@ -122,7 +122,7 @@ function findingsOf(
   const walks = new Map(search.found.map((one) => [one.property, walkOf(search, one)]));
   return {
     ...(failing && { failure: { error: failing.error, path: paths.toFailure(failing.walk) } }),
-    decisions: properties.map(({ kind }, property): Decision => {
+    decisions: properties.map(({ kind }, property): PropertyDecision => {
       const walk = walks.get(property);
       if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
       const lasso = lassos.get(property);

@@ -1,11 +1,13 @@
 import { type StatePart, statePartsOf } from '../../diagnostics/state-parts.ts';
-import type { Figures } from '../result.ts';
+import type { SearchStatistics } from '../result.ts';
 import type { CompiledModel } from './compiled-model.ts';
 import type { Search } from './search/search.ts';
 import type { Field } from './slots/slots.ts';
 
 /** What is known about the state space after a search has stopped at a limit. */
-export function unfinishedFigures(search: Search): Pick<Figures, 'frontier' | 'levels' | 'parts'> {
+export function unfinishedFigures(
+  search: Search,
+): Pick<SearchStatistics, 'frontier' | 'levels' | 'parts'> {
   const { levels, frontier, size, states } = search;
   // The last round may have found states beyond the limit, which are not counted.
   return { levels, frontier: Math.max(0, frontier - (size - states)), parts: partsOf(search) };

@@ -1,13 +1,13 @@
 /** Tests with fake timers replace the global. */
-const { setImmediate: soon } = globalThis;
+const { setImmediate: realSetImmediate } = globalThis;
 
 /**
  * Runs a function in its own macrotask. The engine calls model code this way because, inside a promise job, the async code that a model
  * starts could not settle before the function returns. Anything that the function awaits runs in a later task.
  */
-export const betweenEvents = <Result>(run: () => Result | Promise<Result>): Promise<Result> =>
+export const runInMacrotask = <Result>(run: () => Result | Promise<Result>): Promise<Result> =>
   new Promise((resolve, reject) => {
-    soon(() => {
+    realSetImmediate(() => {
       try {
         resolve(run());
       } catch (error) {

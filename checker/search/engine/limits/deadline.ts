@@ -1,7 +1,7 @@
 /** Enforces the time limit and Ctrl-C during long synchronous work, which no timer or event can interrupt. Loops poll `checkDeadline`. */
 
 import { DeadlinePassed } from '../../../language/errors.ts';
-import { betweenEvents } from './between-events.ts';
+import { runInMacrotask } from './between-events.ts';
 import { isInterrupted, noteControl } from './running-call.ts';
 
 /** Tests replace the global clock, and model functions are forbidden to read it. */
@@ -63,7 +63,7 @@ export class Deadline {
 
   /** Like `attempt`, but in its own macrotask, for work of several asynchronous stages. @throws DeadlinePassed if it was ended */
   async run<Result>(work: () => Result): Promise<Result> {
-    const attempt = await betweenEvents(() => this.attempt(work));
+    const attempt = await runInMacrotask(() => this.attempt(work));
     if (attempt.cutoff !== undefined) throw new DeadlinePassed();
     return attempt.result;
   }

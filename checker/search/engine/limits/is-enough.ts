@@ -6,12 +6,12 @@ import type { SearchOptions } from '../result.ts';
  * Returns a test for whether a search may stop, given the indices of the properties with a violation or witness so far. A search stops at
  * the first violation, or, for a variant, at a violation of the property that it is expected to violate.
  */
-export const isEnoughFor = (
+export const stopConditionFor = (
   { properties, violates }: Configuration,
   { covers, keepGoing = covers !== undefined }: Pick<SearchOptions, 'covers' | 'keepGoing'>,
 ): ((found: readonly number[]) => boolean) => {
   const target = properties.findIndex(({ name }) => name === violates);
   return (found) =>
     !keepGoing &&
-    found.some((number) => (target < 0 ? !isWitness(properties[number]!.kind) : number === target));
+    found.some((index) => (target < 0 ? !isWitness(properties[index]!.kind) : index === target));
 };

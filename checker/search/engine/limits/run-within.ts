@@ -8,16 +8,16 @@ import { resourceLimits } from 'node:worker_threads';
 import { DiskFull } from '../../../language/errors.ts';
 import type {
   DiskProgress,
-  Progress,
   Restored,
   SearchLimits,
   SearchOptions,
+  SearchProgress,
   Stop,
 } from '../result.ts';
-import { betweenEvents } from './between-events.ts';
+import { runInMacrotask } from './between-events.ts';
 import { Deadline } from './deadline.ts';
 import { noteProgress } from './running-call.ts';
-import { secondsFromNow } from './stopwatch.ts';
+import { startStopwatch } from './stopwatch.ts';
 
 /** The time between two checks of the limits, in seconds. The event loop runs at each check. */
 const INTERVAL = 0.1;
@@ -51,9 +51,10 @@ const DEFAULT_YOUNG_HEAP = NODE >= 26 ? 96 : NODE >= 24 ? 192 : 48;
 const YOUNG_HEAP = (resourceLimits.maxYoungGenerationSizeMb ?? DEFAULT_YOUNG_HEAP) * 2 ** 20;
 
 /** A search that reports its progress and can be stopped. */
-export interface Stoppable extends Pick<Progress, 'states' | 'transitions' | 'depth' | 'frontier'> {
+export interface Stoppable
+  extends Pick<SearchProgress, 'states' | 'transitions' | 'depth' | 'frontier'> {
   /** Whether liveness is being checked on the states of an incomplete search. */
-  readonly isJudging?: boolean;
+  readonly isCheckingLiveness?: boolean;
   readonly disk?: DiskProgress | undefined;
   readonly restored?: Restored | undefined;
   /** Whether a disk search has no checkpoint yet. It may then use extra memory, so that every run makes progress. */
@@ -67,29 +68,29 @@ export interface Stoppable extends Pick<Progress, 'states' | 'transitions' | 'de
 export async function runWithin(
   { limits, signal, onProgress }: Pick<SearchOptions, 'limits' | 'signal' | 'onProgress'>,
   search: Stoppable,
-  turns: Generator<void, void, void>,
-  seconds: () => number = secondsFromNow(),
+  slices: Generator<void, void, void>,
+  seconds: () => number = startStopwatch(),
 ): Promise<void> {
   let lastCheck = 0;
   /** Runs the search for one interval, and returns whether it has finished. */
-  const isOver = () => {
-    while (!turns.next().done) if (seconds() - lastCheck >= INTERVAL) return false;
+  const runSlice = () => {
+    while (!slices.next().done) if (seconds() - lastCheck >= INTERVAL) return false;
     return true;
   };
-  const searched = () => seconds() - (search.restored?.seconds ?? 0);
-  const isOverOrCutOff = () => {
-    const left = (limits.seconds ?? Infinity) - searched();
-    const { result, cutoff } = new Deadline(left, signal, YIELD_GRACE).attempt(isOver);
+  const searchSeconds = () => seconds() - (search.restored?.seconds ?? 0);
+  const runSliceWithinDeadline = () => {
+    const left = (limits.seconds ?? Infinity) - searchSeconds();
+    const { result, cutoff } = new Deadline(left, signal, YIELD_GRACE).attempt(runSlice);
     if (cutoff !== undefined) search.stop(cutoff);
     return result ?? true;
   };
   try {
-    while (!(await betweenEvents(isOverOrCutOff))) {
+    while (!(await runInMacrotask(runSliceWithinDeadline))) {
       lastCheck = seconds();
       const megabytes = process.memoryUsage.rss() / 2 ** 20;
       noteProgress();
       onProgress?.(progressOf(search, lastCheck, megabytes));
-      const reason = stopOf(search, megabytes, searched(), limits, signal);
+      const reason = stopReason(search, megabytes, searchSeconds(), limits, signal);
       if (reason !== undefined) search.stop(reason);
     }
   } catch (error) {
@@ -100,12 +101,16 @@ export async function runWithin(
 }
 
 function progressOf(
-  { states, transitions, depth, frontier, disk, isJudging }: Stoppable,
+  { states, transitions, depth, frontier, disk, isCheckingLiveness: isJudging }: Stoppable,
   seconds: number,
   megabytes: number,
-): Progress {
+): SearchProgress {
   const progress = { seconds, states, transitions, depth, frontier, megabytes };
-  return { ...progress, ...(disk && { disk }), ...(isJudging && { isJudging }) };
+  return {
+    ...progress,
+    ...(disk && { disk }),
+    ...(isJudging && { isCheckingLiveness: isJudging }),
+  };
 }
 
 /** Reduces the limits of a search to reserve time and memory for the liveness check. */
@@ -124,10 +129,10 @@ export const limitsOfLivenessCheck = (
   stopped: Stop | undefined,
 ): SearchLimits => {
   const { seconds, megabytes } = limits;
-  const isHurried = seconds !== undefined || stopped === 'interrupted';
+  const isTimeLimited = seconds !== undefined || stopped === 'interrupted';
   const used = process.memoryUsage.rss() / 2 ** 20;
   return {
-    ...(isHurried && { seconds: livenessSeconds(limits) }),
+    ...(isTimeLimited && { seconds: livenessSeconds(limits) }),
     ...(megabytes && { megabytes: Math.max(megabytes, used + LIVENESS_SHARE * megabytes) }),
   };
 };
@@ -136,7 +141,7 @@ const livenessSeconds = ({ seconds = 0 }: SearchLimits): number =>
   Math.max(MIN_LIVENESS_SECONDS, LIVENESS_SHARE * seconds);
 
 /** Whether a disk search may allocate this many bytes. */
-export const hasRoomFor = ({ limits }: SearchOptions, bytes: number): boolean =>
+export const hasMemoryFor = ({ limits }: SearchOptions, bytes: number): boolean =>
   limits.megabytes === undefined ||
   process.memoryUsage.rss() + bytes < MEMORY_TO_FILL * limits.megabytes * 2 ** 20;
 
@@ -145,13 +150,13 @@ export const megabytesToResume = (): number =>
   100 * Math.ceil((1.5 * process.memoryUsage.rss()) / 2 ** 20 / 100);
 
 /** Returns a gauge of how much the resident memory of the process has grown from now on. */
-export function bytesFromNow(): () => number {
+export function startMemoryGauge(): () => number {
   const before = process.memoryUsage.rss();
   return () => process.memoryUsage.rss() - before;
 }
 
-function stopOf(
-  { isJudging, mustAdvance }: Stoppable,
+function stopReason(
+  { isCheckingLiveness: isJudging, mustAdvance }: Stoppable,
   megabytes: number,
   seconds: number,
   limits: SearchLimits,

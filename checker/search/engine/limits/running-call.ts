@@ -15,23 +15,26 @@ import {
 } from '../../../loading/shared-places.mjs';
 
 let shared: Int32Array = new Int32Array(6);
-let onNewPlace: (place: string) => void = () => {};
+let onNewName: (name: string) => void = () => {};
 const numbers = new Map<string, number>();
 
 /**
  * Starts publishing to the array that the watchdog reads.
  * @param listener receives the name of each function before its first call; names are numbered from 1
  */
-export function noteCalls(array: Int32Array<SharedArrayBuffer>, newPlace: typeof onNewPlace): void {
+export function publishCallsTo(
+  array: Int32Array<SharedArrayBuffer>,
+  listener: typeof onNewName,
+): void {
   shared = array;
-  onNewPlace = newPlace;
+  onNewName = listener;
 }
 
 /** Records the start of a call, and returns the argument for `endCall`. */
-export function beginCall(place: string): number {
+export function beginCall(name: string): number {
   const outer = shared[PLACE]!;
   shared[CALLS]!++;
-  shared[PLACE] = numbers.get(place) ?? newNumber(place);
+  shared[PLACE] = numbers.get(name) ?? registerName(name);
   return outer;
 }
 
@@ -43,7 +46,7 @@ export function endCall(outer: number): void {
  * Announces the work that prepares the report of an interrupted search. The next signal cancels this work instead of the program.
  * @returns a test for whether that signal has arrived, and a function to call when the work is done
  */
-export function beginLastWork(): { readonly isEnded: () => boolean; readonly done: () => void } {
+export function beginFinalWork(): { readonly isEnded: () => boolean; readonly done: () => void } {
   const isOn =
     Atomics.compareExchange(shared, ON_SIGNAL, STOPS_SEARCH, ENDS_LAST_WORK) === STOPS_SEARCH;
   return {
@@ -64,8 +67,8 @@ export const isInterrupted = (): boolean => shared[INTERRUPTED] === 1;
 export const isCalling = (): boolean => shared[PLACE] !== 0;
 
 /** Runs code that calls model or spec functions, and attributes all of it to one name. */
-export function noted<Result>(place: string, run: () => Result): Result {
-  const outer = beginCall(place);
+export function runAttributed<Result>(name: string, run: () => Result): Result {
+  const outer = beginCall(name);
   try {
     return run();
   } finally {
@@ -77,8 +80,8 @@ export function noted<Result>(place: string, run: () => Result): Result {
  * Publishes the checker's current activity, so that another thread can show it if it is slow, and name it if it times out.
  * @param activity such as `searching raft`, or undefined while the checker is idle
  */
-export function nowIn(activity: string | undefined): void {
-  shared[ACTIVITY] = activity === undefined ? 0 : (numbers.get(activity) ?? newNumber(activity));
+export function setActivity(activity: string | undefined): void {
+  shared[ACTIVITY] = activity === undefined ? 0 : (numbers.get(activity) ?? registerName(activity));
   noteProgress();
 }
 
@@ -87,9 +90,9 @@ export function noteProgress(): void {
   shared[SIGNS]!++;
 }
 
-function newNumber(place: string): number {
+function registerName(name: string): number {
   const number = numbers.size + 1;
-  numbers.set(place, number);
-  onNewPlace(place);
+  numbers.set(name, number);
+  onNewName(name);
   return number;
 }

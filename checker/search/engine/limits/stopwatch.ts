@@ -1,5 +1,5 @@
 /** Starts a stopwatch for the time limit of a search. The returned function gives the elapsed seconds. */
-export function secondsFromNow(): () => number {
+export function startStopwatch(): () => number {
   const started = performance.now();
   return () => (performance.now() - started) / 1000;
 }

@@ -11,10 +11,10 @@ import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { replayPath } from '../../trace/build-trace.ts';
 import { lastStateOf, pathOf } from '../../trace/execution.ts';
-import type { Decision, Engine, Exploration } from '../engine.ts';
-import { isEnoughFor } from '../limits/is-enough.ts';
+import type { Engine, Exploration, PropertyDecision } from '../engine.ts';
+import { stopConditionFor } from '../limits/is-enough.ts';
 import { runWithin } from '../limits/run-within.ts';
-import { noted } from '../limits/running-call.ts';
+import { runAttributed } from '../limits/running-call.ts';
 import { ReferenceSearch } from './search.ts';
 
 /** Purity is always tested in this many states at the start, and for this many first occurrences of each action. */
@@ -34,34 +34,37 @@ export const referenceEngine: Engine = {
         `${spec}: the reference engine does not support rising numbers. Add --set rising=false.`,
       );
     const place = `${spec}: a function of the model or a property`;
-    const system = noted(place, () => transitionSystemOf(configuration));
+    const system = runAttributed(place, () => transitionSystemOf(configuration));
     const search = new ReferenceSearch(configuration, undefined, system);
-    const isEnough = isEnoughFor(configuration, options);
+    const isEnough = stopConditionFor(configuration, options);
     const { states: maxStates = Infinity, depth: maxDepth = Infinity } = options.limits;
     const clones = new CloneCache(constantsOf(configuration));
     let isSampled = false;
-    const testPurity = (state: ModelState | undefined, turn: number) => {
+    const testPurity = (state: ModelState | undefined, stateNumber: number) => {
       if (state === undefined) return;
-      if (Math.min(turn, search.rarest) < ALWAYS_TESTED || turn % SAMPLED === 0)
-        refuseImpurity(configuration, system, state, turn, clones);
+      if (
+        Math.min(stateNumber, search.minTakenCount) < ALWAYS_TESTED ||
+        stateNumber % SAMPLED === 0
+      )
+        refuseImpurity(configuration, system, state, stateNumber, clones);
       else isSampled = true;
     };
     const { prefix } = options;
-    function* turns() {
+    function* slices() {
       const run = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
-      while (!noted(place, () => run.next()).done) {
+      while (!runAttributed(place, () => run.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');
         if (search.stopped !== undefined || isEnough([...search.found.keys()])) return;
-        noted(place, () => testPurity(search.currentState, search.states));
+        runAttributed(place, () => testPurity(search.currentState, search.states));
         yield;
       }
     }
-    const failure = await failureOf(runWithin(options, search, turns()), search);
+    const failure = await awaitFailure(runWithin(options, search, slices()), search);
     const complete =
       failure === undefined && search.stopped === undefined && !isEnough([...search.found.keys()]);
     const { states, transitions, depth, stopped, cuts, taken } = search;
-    const decisionOn = (number: number): Decision => {
+    const decisionOn = (number: number): PropertyDecision => {
       const run = search.found.get(number);
       if (run !== undefined) return { kind: 'found', path: pathOf(run) };
       if (isLiveness(properties[number]!.kind))
@@ -80,8 +83,8 @@ export const referenceEngine: Engine = {
       whyUnreduced: 'the reference engine does not use it',
       ...(failure && { failure }),
       samples: failure || search.current === undefined ? [] : [pathOf(search.current)],
-      hasInKey: (parts) => search.hasInKey(parts),
-      sampledCalls: isSampled ? functionsOf(configuration) : [],
+      hasKeyContaining: (parts) => search.hasKeyContaining(parts),
+      sampledCalls: isSampled ? functionNames(configuration) : [],
       sent: search.sent,
       // The canonical keys, which are strings, take most of the memory.
       bytesPerState: search.keyLengths / Math.max(1, states + search.frontier),
@@ -95,18 +98,18 @@ export const referenceEngine: Engine = {
 };
 
 /** The functions that are called in every state. */
-const functionsOf = (configuration: Configuration): readonly string[] => [
+const functionNames = (configuration: Configuration): readonly string[] => [
   ...actionNames(configuration),
   ...configuration.properties.map(({ name }) => `property "${name}"`),
 ];
 
 /** Awaits a search, and returns the path to the state in which a function threw, if one did. */
-async function failureOf(
-  searched: Promise<void>,
+async function awaitFailure(
+  searching: Promise<void>,
   search: ReferenceSearch,
 ): Promise<Exploration['failure']> {
   try {
-    await searched;
+    await searching;
     return undefined;
   } catch (error) {
     const run = search.current;

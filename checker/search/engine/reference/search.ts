@@ -43,7 +43,7 @@ export class ReferenceSearch {
   /** How often each action, handler and fault was taken, by name. */
   readonly taken = new Map<string, number>();
   /** The lowest of those counts among the transitions of the current state. */
-  rarest = Number.POSITIVE_INFINITY;
+  minTakenCount = Number.POSITIVE_INFINITY;
   /** See `Exploration`. */
   readonly sent = new Receivers();
   /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
@@ -83,7 +83,7 @@ export class ReferenceSearch {
   }
 
   /** Whether the canonical key of any state contains all these substrings. */
-  hasInKey(parts: readonly string[]): boolean {
+  hasKeyContaining(parts: readonly string[]): boolean {
     return [...this.#seen].some((key) => parts.every((part) => key.includes(part)));
   }
 
@@ -100,14 +100,14 @@ export class ReferenceSearch {
    * Yields before expanding each state, so that the caller can stop the search there.
    * @param starts the states to start from, if not the initial ones
    */
-  *run(midway?: readonly ModelState[]): Generator<void, void, void> {
-    let level = (midway ?? this.#system.initial)
+  *run(starts?: readonly ModelState[]): Generator<void, void, void> {
+    let level = (starts ?? this.#system.initial)
       .map((state) => this.#nodeOf(state))
       .filter((node) => this.#isNew(node));
     for (const node of level) {
       this.#current = node;
       this.#noteSent(node.view.inFlight);
-      this.#check('step', node, { state: node.view, isStart: midway === undefined });
+      this.#check('step', node, { state: node.view, isStart: starts === undefined });
     }
     while (level.length > 0) {
       const next: Node[] = [];
@@ -124,7 +124,7 @@ export class ReferenceSearch {
   /** Checks a state and its transitions, and returns the successors that are within the bounds. */
   #expand(node: Node): readonly Node[] {
     this.states++;
-    this.rarest = Number.POSITIVE_INFINITY;
+    this.minTakenCount = Number.POSITIVE_INFINITY;
     this.#check('state', node, { state: node.view });
     const successors = this.#system.successors(node.state);
     if (isDeadlock(successors)) this.#check('deadlock', node, { state: node.view });
@@ -139,7 +139,7 @@ export class ReferenceSearch {
       const action = actionOf(successor.transition);
       const taken = (this.taken.get(action) ?? 0) + 1;
       this.taken.set(action, taken);
-      this.rarest = Math.min(this.rarest, taken);
+      this.minTakenCount = Math.min(this.minTakenCount, taken);
       if (action !== 'lie') this.#noteSent(successor.sent ?? []);
       if (target.key !== node.key) {
         const { step } = successor;

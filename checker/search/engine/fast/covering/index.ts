@@ -2,9 +2,9 @@ import type { Subject } from '../../../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { actionNames } from '../../../semantics/action-names.ts';
-import type { Decision, Exploration } from '../../engine.ts';
-import { betweenEvents } from '../../limits/between-events.ts';
-import { isEnoughFor } from '../../limits/is-enough.ts';
+import type { Exploration, PropertyDecision } from '../../engine.ts';
+import { runInMacrotask } from '../../limits/between-events.ts';
+import { stopConditionFor } from '../../limits/is-enough.ts';
 import { runWithin } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
@@ -46,7 +46,11 @@ export async function exploreDecidable(
   return { ...exploration, decisions, isCovering: true };
 }
 
-const skipped = (reason: string): Decision => ({ kind: 'undecided', reason, isSkipped: true });
+const skipped = (reason: string): PropertyDecision => ({
+  kind: 'undecided',
+  reason,
+  isSkipped: true,
+});
 
 /** Runs a covering search to its end, and collects the result. */
 export async function runCoveringSearch(
@@ -59,11 +63,11 @@ export async function runCoveringSearch(
   const parts = compiled.protocol!;
   const goal = {
     maxStates: options.limits.states ?? Number.MAX_SAFE_INTEGER,
-    isEnough: isEnoughFor(configuration, options),
+    isEnough: stopConditionFor(configuration, options),
   };
   const search = new CoveringSearch(compiled, parts, configuration, goal);
   await runWithin(options, search, search.run(), seconds);
-  return betweenEvents(() => explorationOf(search, compiled, configuration, options, seconds()));
+  return runInMacrotask(() => explorationOf(search, compiled, configuration, options, seconds()));
 }
 
 /**
@@ -100,7 +104,7 @@ export function explorationOf(
       unsentFields: compiled.unsentFields(),
       isCovered: coverageTest(search, parts),
     }),
-    hasInKey: compiled.hasInKey,
+    hasKeyContaining: compiled.hasInKey,
     sent: compiled.sent,
     ...findingsOf(search, compiled, configuration, options, elapsed, shortens),
   };
@@ -167,7 +171,7 @@ function findingsOf(
   return {
     samples: sample ? [formOfWalk(compiled, sample)] : [],
     ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),
-    decisions: configuration.properties.map((_, property): Decision => {
+    decisions: configuration.properties.map((_, property): PropertyDecision => {
       const walk = walks.get(property);
       if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
       const read = properties.undecidable.get(property);

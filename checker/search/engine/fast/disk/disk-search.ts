@@ -1,5 +1,5 @@
 import type { Exploration } from '../../engine.ts';
-import { hasRoomFor, megabytesToResume } from '../../limits/run-within.ts';
+import { hasMemoryFor, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
@@ -142,7 +142,7 @@ export class DiskSearch {
     this.#size = search.size;
     const { mostKeys } = this.#options.disk ?? {};
     if (mostKeys !== undefined) return { isFull: this.#held >= mostKeys, isCrowded: false };
-    if (!hasRoomFor(this.#options, 0))
+    if (!hasMemoryFor(this.#options, 0))
       return { isFull: this.#held >= this.#maxHeld, isCrowded: added >= this.#maxNew };
     this.#maxNew = Math.max(this.#maxNew, added);
     this.#maxHeld = Math.max(this.#maxHeld, this.#held);

@@ -6,8 +6,8 @@ import {
   runWithin,
   type Stoppable,
 } from '../../limits/run-within.ts';
-import { beginLastWork } from '../../limits/running-call.ts';
-import { NEEDLESS, type SearchOptions } from '../../result.ts';
+import { beginFinalWork } from '../../limits/running-call.ts';
+import { RESULT_NOT_NEEDED, type SearchOptions } from '../../result.ts';
 import type { Search } from '../search/search.ts';
 import type { LivenessDecision } from './decide-liveness.ts';
 import { decideLiveness, isDecided } from './decide-liveness.ts';
@@ -49,7 +49,7 @@ export async function checkLiveness(
     const turns = until(decideLiveness(configuration, search, results), () => search.isAborted);
     await runWithin(reservingForLiveness(configuration, options), search, turns, seconds);
   }
-  if (search.isAborted && expanded > 0 && options.signal?.reason !== NEEDLESS)
+  if (search.isAborted && expanded > 0 && options.signal?.reason !== RESULT_NOT_NEEDED)
     await checkAfterAbort(configuration, options, search, expanded, results);
 }
 
@@ -69,10 +69,10 @@ async function checkAfterAbort(
   results: Map<number, LivenessDecision>,
 ): Promise<void> {
   const isInterrupted = search.stopped === 'interrupted';
-  const lastWork = isInterrupted ? beginLastWork() : undefined;
+  const lastWork = isInterrupted ? beginFinalWork() : undefined;
   let isOver = false;
   const check: Stoppable = {
-    isJudging: true,
+    isCheckingLiveness: true,
     states,
     transitions: search.transitions,
     depth: search.depth,

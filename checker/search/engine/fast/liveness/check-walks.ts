@@ -4,7 +4,7 @@ import { decide } from '../../../liveness/decide.ts';
 import type { Demand } from '../../../liveness/demand.ts';
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
-import { isEnoughFor } from '../../limits/is-enough.ts';
+import { stopConditionFor } from '../../limits/is-enough.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
@@ -26,7 +26,7 @@ export function walkChecker(
   results: Map<number, LivenessDecision>,
 ): ((walked: Walked) => void) | undefined {
   if (!configuration.properties.some(({ kind }) => isLiveness(kind))) return undefined;
-  const isEnough = isEnoughFor(configuration, options);
+  const isEnough = stopConditionFor(configuration, options);
   return (walked) => {
     if (!checkWalk(configuration, search.compiled, walked, results)) return;
     const found = search.found.map(({ property }) => property);

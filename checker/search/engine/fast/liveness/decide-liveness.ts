@@ -6,7 +6,7 @@ import { decideFormula } from '../../../liveness/decide-formula.ts';
 import { type Demand, mayBeOpen } from '../../../liveness/demand.ts';
 import type { Fairness, Graph } from '../../../liveness/graph.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
-import type { Decision } from '../../engine.ts';
+import type { PropertyDecision } from '../../engine.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
 import { type LassoPath, lassoPathOf } from '../search/path.ts';
 import { PREDICATE_SLICE, type Search } from '../search/search.ts';
@@ -15,7 +15,7 @@ import { lettersOf } from './formula-letters.ts';
 import { stateGraph } from './state-graph.ts';
 
 export type LivenessDecision =
-  | Exclude<Decision, { kind: 'found' }>
+  | Exclude<PropertyDecision, { kind: 'found' }>
   | ({ readonly kind: 'found' } & LassoPath);
 
 export const isDecided = (

@@ -1,5 +1,5 @@
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { isEnoughFor } from '../../limits/is-enough.ts';
+import { stopConditionFor } from '../../limits/is-enough.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { SlotOverflow } from '../kernel/kernel-memory.ts';
@@ -17,7 +17,7 @@ export function newSearch(
   const goal = {
     maxStates: limits.states ?? Number.MAX_SAFE_INTEGER,
     maxDepth: limits.depth ?? Number.MAX_SAFE_INTEGER,
-    isEnough: isEnoughFor(configuration, options),
+    isEnough: stopConditionFor(configuration, options),
   };
   const isOrdered = strategy === 'bfs';
   const keepsRows = !isOrdered || needsGraph(configuration, options);

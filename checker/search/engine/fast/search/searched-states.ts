@@ -13,7 +13,7 @@ export function searchedStates(search: Search, hasVisitedSet: boolean): readonly
   const stateOf = (vector: Int32Array): SearchedState => ({
     form: () => compiled.formOf(vector),
     successors: () => ifItFits(() => expander.stepsFrom(vector).map(({ state }) => stateOf(state))),
-    isLost: () =>
+    wasMissed: () =>
       hasVisitedSet &&
       ifItFits(() => search.visit(compiled.orbits?.representativeOf(vector) ?? vector)) === true,
   });

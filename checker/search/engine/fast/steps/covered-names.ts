@@ -1,19 +1,19 @@
-import type { Covers, Taken } from '../../covers.ts';
+import type { CoverageFunction, TakenTransition } from '../../covers.ts';
 
 /** The coverage targets of a search. Each name gets a property number, so that it is decided like a property. */
 export class CoveredNames {
   readonly numbers = new Map<string, number>();
-  readonly #covers: Covers;
+  readonly #covers: CoverageFunction;
   readonly #properties: number;
 
   /** @param properties the number of the spec's properties, which are numbered first */
-  constructor(covers: Covers, properties: number) {
+  constructor(covers: CoverageFunction, properties: number) {
     this.#covers = covers;
     this.#properties = properties;
   }
 
   /** The numbers of the targets that a transition covers. */
-  of(taken: Taken): readonly number[] {
+  of(taken: TakenTransition): readonly number[] {
     return this.#covers(taken).map((name) => {
       const number = this.numbers.get(name) ?? this.#properties + this.numbers.size;
       this.numbers.set(name, number);

@@ -1,6 +1,6 @@
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
-import type { Taken } from '../../covers.ts';
+import type { TakenTransition } from '../../covers.ts';
 import type { CoveredNames } from './covered-names.ts';
 
 const NONE: readonly number[] = [];
@@ -14,7 +14,7 @@ interface LabelInfo {
   /** The exception that a function of a protocol throws in them. */
   readonly failure?: FunctionFailed | undefined;
   /** Needed only in a search for coverage. */
-  readonly taken?: Omit<Taken, 'name'> | undefined;
+  readonly taken?: Omit<TakenTransition, 'name'> | undefined;
 }
 
 /** The table of transition labels. There is one label for each thing that can happen in a local state. */
