@@ -5,7 +5,7 @@ import type { Subject } from '../language/model/subject.ts';
 import { isLiveness, type Property, predicatesOf } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { Engine, Exploration } from './engine/engine.ts';
-import { runInMacrotask } from './engine/limits/between-events.ts';
+import { runInMacrotask } from './engine/limits/macrotask.ts';
 import { startStopwatch } from './engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';

@@ -11,7 +11,7 @@ import { modulesOf } from '../../output/explorer/report-page.ts';
 import { sourcesOf } from '../../output/explorer/sources.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
-import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { needsStates } from '../../search/semantics/configured-system.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';

@@ -23,8 +23,8 @@ import {
   wideningNotes,
   wideningReport,
 } from '../../output/report/widening.ts';
-import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
 import { Deadline } from '../../search/engine/limits/deadline.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { type Pruned, prunedExecution } from '../../search/liveness/pruned-execution.ts';

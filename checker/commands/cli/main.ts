@@ -4,7 +4,7 @@ import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/es
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
-import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
 import type { Io } from '../outside/io.ts';

@@ -7,7 +7,7 @@ import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
-import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { executorOf } from '../../search/executor.ts';
 import { replaySchedule, type ScheduleReplay } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';

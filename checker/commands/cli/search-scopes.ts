@@ -10,7 +10,7 @@ import {
 import { type CheckReport, failureToShow, isFailed } from '../../output/report/outcome.ts';
 import type { checkConfiguration } from '../../search/check.ts';
 import { checkScopes, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
-import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { runAttributed } from '../../search/engine/limits/running-call.ts';
 import {
   RESULT_NOT_NEEDED,

@@ -1,6 +1,6 @@
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { runInMacrotask } from '../../search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import type { Read } from '../render/formats/places.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';

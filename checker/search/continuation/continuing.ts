@@ -7,9 +7,9 @@ import {
   emptyExploration,
   type PropertyDecision,
 } from '../engine/engine.ts';
-import { runInMacrotask } from '../engine/limits/between-events.ts';
 import { Deadline } from '../engine/limits/deadline.ts';
-import { stopConditionFor } from '../engine/limits/is-enough.ts';
+import { runInMacrotask } from '../engine/limits/macrotask.ts';
+import { stopConditionFor } from '../engine/limits/stop-condition.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { SearchOptions } from '../engine/result.ts';
 import { replayPath } from '../trace/build-trace.ts';

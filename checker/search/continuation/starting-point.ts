@@ -2,7 +2,7 @@ import { UsageError } from '../../language/errors.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { runInMacrotask } from '../engine/limits/between-events.ts';
+import { runInMacrotask } from '../engine/limits/macrotask.ts';
 import { runAttributed } from '../engine/limits/running-call.ts';
 import { needsStates } from '../semantics/configured-system.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';

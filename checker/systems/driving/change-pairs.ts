@@ -1,6 +1,6 @@
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import type { TakenTransition } from '../../search/engine/covers.ts';
+import type { TakenTransition } from '../../search/engine/coverage-items.ts';
 import { exceededBound } from '../../search/semantics/configured-system.ts';
 import { reasonOf } from '../../search/semantics/evaluate-predicate.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';

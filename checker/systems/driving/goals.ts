@@ -5,7 +5,7 @@ import { canonicalForm } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import type { CoverageFunction, TakenTransition } from '../../search/engine/covers.ts';
+import type { CoverageFunction, TakenTransition } from '../../search/engine/coverage-items.ts';
 
 /** A part of the local state of each role whose changes are to be covered. */
 export type Parts = { readonly [role: string]: ((local: never) => unknown) | undefined };

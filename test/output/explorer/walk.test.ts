@@ -12,7 +12,7 @@ import {
 } from '../../../checker/output/explorer/walk.ts';
 import { walkOfTrace } from '../../../checker/output/explorer/walk-of-trace.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { runInMacrotask } from '../../../checker/search/engine/limits/between-events.ts';
+import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
 import { allSpecs } from '../../all-specs.ts';
 
 test('an address keeps the whole walk', () => {

@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { configureScopes } from '../../../checker/language/spec/configuration.ts';
 import { stringifyForm } from '../../../checker/language/values/canonical.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
-import { deserialiseState, serialiseState } from '../../../checker/search/engine/state-data.ts';
+import {
+  deserialiseState,
+  serialiseState,
+} from '../../../checker/search/engine/state-serialisation.ts';
 import { transitionSystemOf } from '../../../checker/search/semantics/configured-system.ts';
 import { raftSpec } from '../../../specs/raft.ts';
 

@@ -5,7 +5,7 @@ import { type Selection, selectionOf } from '../../../language/spec/selection.ts
 import type { Json } from '../../../language/values/canonical.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
 import { runAttributed, setActivity } from '../../engine/limits/running-call.ts';
-import { deserialiseState, serialiseState } from '../../engine/state-data.ts';
+import { deserialiseState, serialiseState } from '../../engine/state-serialisation.ts';
 import type { ProtocolState } from '../../semantics/protocol-state.ts';
 import {
   type SampledResult,

@@ -2,7 +2,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
 import type { StateForm } from '../../semantics/transition.ts';
-import type { CoverageFunction } from '../covers.ts';
+import type { CoverageFunction } from '../coverage-items.ts';
 import type { StateParts } from './guided/state-parts.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';

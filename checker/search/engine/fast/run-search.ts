@@ -4,7 +4,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { actionNames } from '../../semantics/action-names.ts';
 import type { SearchPath } from '../../trace/trace.ts';
 import type { Exploration, PropertyDecision } from '../engine.ts';
-import { runInMacrotask } from '../limits/between-events.ts';
+import { runInMacrotask } from '../limits/macrotask.ts';
 import { runWithin } from '../limits/run-within.ts';
 import type { SearchOptions, SymmetryEffect } from '../result.ts';
 import { compile } from './compile.ts';

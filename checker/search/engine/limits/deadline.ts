@@ -1,7 +1,7 @@
 /** Enforces the time limit and Ctrl-C during long synchronous work, which no timer or event can interrupt. Loops poll `checkDeadline`. */
 
 import { DeadlinePassed } from '../../../language/errors.ts';
-import { runInMacrotask } from './between-events.ts';
+import { runInMacrotask } from './macrotask.ts';
 import { isInterrupted, noteControl } from './running-call.ts';
 
 /** Tests replace the global clock, and model functions are forbidden to read it. */

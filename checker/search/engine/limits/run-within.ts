@@ -14,8 +14,8 @@ import type {
   SearchProgress,
   Stop,
 } from '../result.ts';
-import { runInMacrotask } from './between-events.ts';
 import { Deadline } from './deadline.ts';
+import { runInMacrotask } from './macrotask.ts';
 import { noteProgress } from './running-call.ts';
 import { startStopwatch } from './stopwatch.ts';
 

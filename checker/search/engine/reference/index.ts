@@ -12,9 +12,9 @@ import type { ModelState } from '../../semantics/transition-system.ts';
 import { replayPath } from '../../trace/build-trace.ts';
 import { lastStateOf, pathOf } from '../../trace/execution.ts';
 import type { Engine, Exploration, PropertyDecision } from '../engine.ts';
-import { stopConditionFor } from '../limits/is-enough.ts';
 import { runWithin } from '../limits/run-within.ts';
 import { runAttributed } from '../limits/running-call.ts';
+import { stopConditionFor } from '../limits/stop-condition.ts';
 import { ReferenceSearch } from './search.ts';
 
 /** Purity is always tested in this many states at the start, and for this many first occurrences of each action. */

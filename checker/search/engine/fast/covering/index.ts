@@ -3,9 +3,9 @@ import { isLiveness, type Property } from '../../../../language/property/propert
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { actionNames } from '../../../semantics/action-names.ts';
 import type { Exploration, PropertyDecision } from '../../engine.ts';
-import { runInMacrotask } from '../../limits/between-events.ts';
-import { stopConditionFor } from '../../limits/is-enough.ts';
+import { runInMacrotask } from '../../limits/macrotask.ts';
 import { runWithin } from '../../limits/run-within.ts';
+import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { withoutGuards } from '../memo/call-context.ts';

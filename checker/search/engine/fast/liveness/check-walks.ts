@@ -4,7 +4,7 @@ import { decide } from '../../../liveness/decide.ts';
 import type { Demand } from '../../../liveness/demand.ts';
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
-import { stopConditionFor } from '../../limits/is-enough.ts';
+import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';

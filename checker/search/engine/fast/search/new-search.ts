@@ -1,5 +1,5 @@
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { stopConditionFor } from '../../limits/is-enough.ts';
+import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { SlotOverflow } from '../kernel/kernel-memory.ts';

@@ -1,4 +1,4 @@
-import type { CoverageFunction, TakenTransition } from '../../covers.ts';
+import type { CoverageFunction, TakenTransition } from '../../coverage-items.ts';
 
 /** The coverage targets of a search. Each name gets a property number, so that it is decided like a property. */
 export class CoveredNames {

@@ -1,6 +1,6 @@
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
-import type { TakenTransition } from '../../covers.ts';
+import type { TakenTransition } from '../../coverage-items.ts';
 import type { CoveredNames } from './covered-names.ts';
 
 const NONE: readonly number[] = [];
