@@ -6,7 +6,10 @@ import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { afterPrefix } from './search/after-prefix.ts';
 import { compileSystem } from './system/compile-system.ts';
 
-/** Compiles a configured model for a search, with the reductions that the options allow, and starting where their prefix ends. */
+/**
+ * Compiles a model into the form that the fast engine searches, in which states are arrays of integers and functions are memoised. It
+ * applies the reductions that the options allow. If they have a prefix (a trace to continue), the compiled model starts at its end.
+ */
 export function compile(configuration: EngineConfiguration, options: SearchOptions): CompiledModel {
   const { model, spec } = configuration;
   const isSymmetric = whyUnreduced(configuration, options) === undefined;

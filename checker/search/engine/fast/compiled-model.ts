@@ -1,3 +1,8 @@
+/**
+ * The interface between a model and the fast engine's search. Protocols and state-machine models both compile to it, so the search handles
+ * only arrays of integers.
+ */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
@@ -31,7 +36,7 @@ interface MentionedMessage {
   readonly families: number;
 }
 
-/** The parts of a compiled protocol from which a covering search builds its own states. */
+/** The parts of a compiled protocol from which a covering search (`network: 'any'`) builds its own states. */
 export interface ProtocolParts {
   readonly values: ProtocolValues;
   readonly calls: ModelCalls;
@@ -49,7 +54,7 @@ export interface ProtocolParts {
 /** A configuration with the choices that the engine has made for it. */
 export interface EngineConfiguration extends Configuration {
   readonly layout?: Layout;
-  /** Whether symmetry is tested in every state, regardless of the guards' budget. */
+  /** Whether symmetry is tested in every state rather than in a sample. */
   readonly provesSymmetry?: boolean;
   readonly covers?: CoverageFunction | undefined;
   /** See `SearchOptions.isPartial`. */
@@ -61,7 +66,7 @@ export interface EngineConfiguration extends Configuration {
  * values, and `formOf` converts it back.
  */
 export interface CompiledModel {
-  /** The length of a state vector, and the number of slots in a row (defined in `kernel/source/rows.ts`). */
+  /** The length of a state vector, and the number of slots (ids) in a row, which is a state as the WebAssembly kernel stores it. */
   readonly width: number;
   readonly slots: number;
   /** The number of bounds, plus one pseudo-bound that prunes the steps in which a model function throws. */

@@ -1,3 +1,8 @@
+/**
+ * Runs one search of the fast engine from start to finish: drives the chosen strategy, checks liveness, and turns the findings into
+ * statistics and replayable paths.
+ */
+
 import { FunctionFailed } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -34,7 +39,6 @@ import { ShortPaths } from './shortening/short-paths.ts';
 import { splitReviewer } from './slots/layout.ts';
 import { unfinishedFigures } from './unfinished-search.ts';
 
-/** Runs one search to its end, decides liveness, and collects the result. */
 export async function runSearch(
   search: Search,
   configuration: EngineConfiguration,

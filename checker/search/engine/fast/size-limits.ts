@@ -1,3 +1,5 @@
+/** The tuning constants of the fast engine, gathered in one place so that tests can shrink them. */
+
 /** The maximum number of states in a block, which is the batch that the kernel expands at once. */
 export const MAX_BLOCK = 2 ** 9;
 
@@ -30,11 +32,11 @@ export const sizeLimits = {
   shardLoad: 1,
   /** The size in bytes at which a shard is split, because one WebAssembly memory is limited to 4 GB. */
   shardBytes: 2 ** 30,
-  /** The numbers of states at which a search considers splitting collections. Only counts decide, so that every run decides alike. */
+  /** The numbers of states at which a search considers splitting collections. Only counts decide, so that every run makes the same decision. */
   reviews: [2_000, 16_000, 128_000],
   /** Testing a symmetry makes the states before a restart many times as costly, so a search with one also has these reviews. */
   earlyReviews: [100, 400],
-  /** The number of orbit fingerprints that are remembered, a power of two. */
+  /** The number of orbit fingerprints that are cached, a power of two. */
   recentOrbits: 2 ** 20,
   /** The minimum and maximum number of slots for one split collection. */
   minCapacity: 8,

@@ -1,10 +1,14 @@
+/**
+ * Gathers statistics on a search that stopped at a limit, so that the report can show which parts of the state make the state space large.
+ */
+
 import { type StatePart, statePartsOf } from '../../diagnostics/state-parts.ts';
 import type { SearchStatistics } from '../result.ts';
 import type { CompiledModel } from './compiled-model.ts';
 import type { Search } from './search/search.ts';
 import type { Field } from './slots/slots.ts';
 
-/** What is known about the state space after a search has stopped at a limit. */
+/** The size of the frontier and of each level, and the number of values that each part of the state takes. */
 export function unfinishedFigures(
   search: Search,
 ): Pick<SearchStatistics, 'frontier' | 'levels' | 'parts'> {
@@ -33,7 +37,10 @@ function partsOf({ compiled, samples, states }: Search): readonly StatePart[] {
 /** The approximate limit on the total size of a sample, in characters of JSON. Its analysis follows the time limit, so it must be brief. */
 const MAX_SAMPLE_SIZE = 2 ** 19;
 
-/** An evenly spaced part of a sample of large states. The last state, which tends to be the largest, serves as the estimate. */
+/**
+ * Selects evenly spaced states from a sample of large ones. The last state, which tends to be the largest, serves as the estimate of their
+ * size.
+ */
 function thinned(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
   const last = states.at(-1);
   if (last === undefined) return states;

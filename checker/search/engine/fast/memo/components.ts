@@ -1,6 +1,11 @@
 /**
- * Divides a state into the components that memoised functions read. In a state-machine model, a component is a slot. In a protocol, it is a
- * local state, an inbox, the fault state or a slot of the history.
+ * The interfaces through which a memoised model function reads a state. A state is divided into components, each with an interned id.
+ * Recording which of them a call reads lets the engine reuse its result for every state that agrees on those.
+ */
+
+/**
+ * In a state-machine model, a component is a slot: a field, or one entry of a collection that is split into a slot per key. In a protocol,
+ * it is a local state, an inbox, the fault state or a slot of the history variable.
  */
 export interface Components {
   /** Undefined if no collection can be split. */

@@ -1,3 +1,8 @@
+/**
+ * The data structure that memoises a model function: a decision tree that branches on each value that the function read, with results at
+ * its leaves. One entry thus serves all states that agree on those values, and the function rarely has to run.
+ */
+
 import type { Components } from './components.ts';
 import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
 import { internCounter } from './intern-counter.ts';
@@ -152,7 +157,7 @@ export function addEntry(
     id = idOf(read);
     knownReads.push(read);
   }
-  // `includes` is guarded during a search, which makes it slow, and a pure function repeats the known reads in their order.
+  // The purity checks wrap `includes` during a search, which makes it slow. A pure function repeats the known reads in their order.
   const others = knownReads.every((read, at) => reads[at] === read)
     ? reads.slice(knownReads.length)
     : reads.filter((read) => !knownReads.includes(read));

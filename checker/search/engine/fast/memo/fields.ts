@@ -1,3 +1,8 @@
+/**
+ * Tracks which fields of a process's local state a model function reads, so that its memoised result can be reused for every local state
+ * that agrees on those fields.
+ */
+
 import { Record } from 'immutable';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
@@ -21,7 +26,7 @@ export class FieldIds {
 
   /** Returns undefined if there are too many fields. */
   numberOf(name: string): number | undefined {
-    // `indexOf` is guarded during a search, which makes it slow.
+    // The purity checks wrap `indexOf` during a search, which makes it slow.
     for (let at = 0; at < this.#names.length; at++) if (this.#names[at] === name) return at + 1;
     if (this.#names.length === MAX_FIELDS) return undefined;
     this.#values.push(new Interner());

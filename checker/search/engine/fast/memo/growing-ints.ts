@@ -1,4 +1,4 @@
-/** A growable integer array. Growing it replaces `data`. */
+/** A growable array of 32-bit integers, which keeps the engine's large tables off the JavaScript heap. Growing it replaces `data`. */
 export interface GrowingInts {
   data: Int32Array;
 }

@@ -1,6 +1,9 @@
 import { crc32 } from 'node:zlib';
 
-/** Counts everything that this thread interns, and keeps a checksum of the canonical keys. A disk search logs the calls that raise the count. */
+/**
+ * Counts the values that this thread has interned (given an id), and keeps a checksum of their canonical keys. A disk search logs the calls
+ * that raise the count, so that it can assign the same ids when it resumes.
+ */
 export const internCounter = { count: 0, sum: 0 };
 
 /** Records that a value with this key has been interned. */

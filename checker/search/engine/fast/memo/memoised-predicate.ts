@@ -1,3 +1,8 @@
+/**
+ * Memoises a property's predicate over each process or pair of processes. One table serves all of them, so the predicate runs once for each
+ * combination of the local states that it reads, whichever processes have them.
+ */
+
 import { type Components, type Reader, Renumbered } from './components.ts';
 import type { DecisionTree } from './decision-tree.ts';
 import { Memo, type Note } from './memo.ts';

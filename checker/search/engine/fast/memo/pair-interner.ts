@@ -4,7 +4,9 @@ import * as pairTables from './pair-table.ts';
 // These are called for every transition, and local constants are faster than imported bindings.
 const { findPair, pairTable, setPair } = pairTables;
 
-/** Assigns consecutive ids to pairs of ids. */
+/**
+ * Assigns consecutive ids to pairs of ids, so that a compound value, such as a local state with its inbox, is a single integer in a state.
+ */
 export interface PairInterner {
   /** Maps each pair to its id. */
   readonly ids: pairTables.PairTable;

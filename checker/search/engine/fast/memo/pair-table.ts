@@ -4,8 +4,8 @@ import { internCounter } from './intern-counter.ts';
 const INITIAL_CAPACITY = 1 << 5;
 
 /**
- * A hash map from pairs of non-negative ids to ids, with open addressing. A row is (first, second, result, unused): the padding keeps it
- * within one cache line.
+ * A hash map from pairs of non-negative ids to ids, with open addressing. The engine's memo tables use it because it allocates nothing for
+ * a look-up. A row is (first, second, result, unused): the padding keeps it within one cache line.
  */
 export interface PairTable {
   size: number;

@@ -1,8 +1,9 @@
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 /**
- * A proxy handler for a read-only object whose fields are computed, and recorded as read, on access. A single handler serves a whole call
- * of a model function, because creating getters or closures would cost more than the call.
+ * The base class of the proxies that model functions receive in place of a state. Each field is computed on access and recorded as read, so
+ * that the call can be memoised by what it read. A single handler serves a whole call, because creating getters or closures would cost more
+ * than the call.
  */
 export abstract class TrackedObject implements ProxyHandler<object> {
   #values: Map<string, unknown> | undefined;

@@ -1,6 +1,9 @@
 import { findPair, pairTable, setPair } from './pair-table.ts';
 
-/** Interns short lists of ids in a trie, so every prefix of a list gets an id too. The empty list has id 0. */
+/**
+ * Assigns an id to each short list of ids, such as the messages that a step sends, so that the engine can store and compare it as one
+ * integer. The lists form a trie, so every prefix gets an id too. The empty list has id 0.
+ */
 export class TupleInterner {
   readonly #tuples: (readonly number[])[] = [[]];
   /** Maps (prefix, last id) to the longer list. */

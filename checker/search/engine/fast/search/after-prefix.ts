@@ -9,7 +9,8 @@ import type { CompiledModel } from '../compiled-model.ts';
 import { separateExpander } from './expander.ts';
 
 /**
- * The same model with the end of a prefix as its initial state. There are several ends only if they look the same in a trace.
+ * Lets a search continue from a recorded trace: replays that prefix, and returns the same model with its last state as the initial state.
+ * There are several such states only if they look the same in a trace.
  * @throws ModelError if the model does not take the steps that it took in the reference semantics
  */
 export function afterPrefix(

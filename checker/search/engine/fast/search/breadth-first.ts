@@ -1,3 +1,8 @@
+/**
+ * Breadth-first search, the default strategy, so the first violation found has a shortest trace. Each level is expanded in rounds, after
+ * each of which the new states are checked.
+ */
+
 import { sizeLimits } from '../size-limits.ts';
 import type { Search } from './search.ts';
 
@@ -15,7 +20,7 @@ interface Disk {
   endRound(at: number, end: number): Generator<void, void, void>;
 }
 
-/** Breadth-first search, so the first violation found has a shortest trace. The rows, in order of discovery, serve as the queue. */
+/** Yields regularly, so that the caller can enforce limits. The stored states, in order of discovery, serve as the queue. */
 export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void, void> {
   const { goal } = search;
   if (disk === undefined) search.start();

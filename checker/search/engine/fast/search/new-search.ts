@@ -1,3 +1,8 @@
+/**
+ * Creates a search from the options. States are stored with as few bytes for each value id (slot) as possible, so a search that outgrows
+ * them is restarted with more.
+ */
+
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';

@@ -5,7 +5,7 @@ import { SmallNumbers } from './small-numbers.ts';
 /** The number of states expanded between two checks of the clock. */
 const SLICE = 512;
 
-/** Expands states one at a time, in the order that `open` chooses. */
+/** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier `open` chooses. */
 export function* oneByOne(search: Search, open: OpenStates): Generator<void, void, void> {
   const { goal } = search;
   const depths = new SmallNumbers();

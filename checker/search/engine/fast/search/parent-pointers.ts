@@ -1,3 +1,5 @@
+/** Records how each state was first reached, so that a counterexample can be reconstructed after the search. */
+
 import { SmallNumbers } from './small-numbers.ts';
 
 /** The index of an initial state, followed by the index of each step among all steps from its source state. */

@@ -1,3 +1,8 @@
+/**
+ * Reconstructs counterexamples and witnesses after a search. The search stores only the index of each step, so this file replays those
+ * steps, undoes any symmetry reduction, and converts the states back into the model's values.
+ */
+
 import { stringifyForm } from '../../../../language/values/canonical.ts';
 import type { Lasso } from '../../../liveness/decide.ts';
 import { type Graph, risesIn } from '../../../liveness/graph.ts';
@@ -9,7 +14,7 @@ import type { Expander, Step } from './expander.ts';
 import type { IndexPath } from './parent-pointers.ts';
 import type { Found, Search } from './search.ts';
 
-/** A walk through concrete, unreduced states. */
+/** A path through concrete, unreduced states, each a vector of value ids. */
 export interface Walk {
   readonly start: Int32Array;
   readonly steps: readonly Successor[];

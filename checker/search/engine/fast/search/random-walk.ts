@@ -1,3 +1,8 @@
+/**
+ * The strategy `random`: simulates random executions of the model. It can find violations in state spaces that are too large to exhaust,
+ * but never proves a property.
+ */
+
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { Step } from './expander.ts';

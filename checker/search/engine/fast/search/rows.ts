@@ -3,7 +3,10 @@ import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts
 /** The number of rows in a chunk. */
 const CHUNK = 2 ** 12;
 
-/** The rows of states, indexed by state number and stored outside the kernel's memory. */
+/**
+ * Stores the states of a search until they are expanded, indexed by state number. Each is a row of bytes (its fingerprint and the ids of
+ * its values) that is copied from and to the memory of the WebAssembly kernel, which is limited to 4 GB.
+ */
 export class Rows {
   count = 0;
   readonly #memory: KernelMemory;

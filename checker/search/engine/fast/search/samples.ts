@@ -1,6 +1,9 @@
 const MIN_SAMPLES = 1000;
 
-/** An evenly spaced sample of a search's states, in order of discovery. */
+/**
+ * An evenly spaced sample of a search's states, in order of discovery. If the search stops at a limit, the report uses it to show which
+ * parts of the state vary most.
+ */
 export class Samples {
   stride = 1;
   states: Int32Array[] = [];

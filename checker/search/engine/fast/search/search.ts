@@ -1,3 +1,8 @@
+/**
+ * The core of the fast engine's search, shared by all strategies. It expands states, adds their successors to the visited set, checks the
+ * safety properties, and records the violations and witnesses. A state is stored as a row: its fingerprint and the ids of its values.
+ */
+
 import { FunctionFailed } from '../../../../language/errors.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Stoppable } from '../../limits/run-within.ts';

@@ -5,7 +5,8 @@ import { LayoutChange } from '../slots/slots.ts';
 import type { Search } from './search.ts';
 
 /**
- * The initial states of a finished search, from which an audit follows the steps in the search's own memo tables.
+ * Exposes the state graph of a finished search to the audit, which compares it with the reference semantics to catch bugs in the engine.
+ * Returns the initial states, whose successors come from the search's own memo tables.
  * @param hasVisitedSet false for a search on disk, which has only its latest fingerprints in memory
  */
 export function searchedStates(search: Search, hasVisitedSet: boolean): readonly SearchedState[] {
@@ -20,7 +21,7 @@ export function searchedStates(search: Search, hasVisitedSet: boolean): readonly
   return compiled.initial.map(stateOf);
 }
 
-/** An unreduced state may have values for which a reduced search has no room. */
+/** Returns undefined if an unreduced state has values that the state encoding of a reduced search cannot represent. */
 function ifItFits<Result>(run: () => Result): Result | undefined {
   try {
     return withoutGuards(run);

@@ -5,7 +5,10 @@ type Chunk = Uint8Array | Uint16Array | Uint32Array;
 const widened = (chunk: Chunk): Chunk =>
   chunk instanceof Uint8Array ? Uint16Array.from(chunk) : Uint32Array.from(chunk);
 
-/** A growable list of non-negative integers, most of them small. Each chunk uses the narrowest element type that fits its values. */
+/**
+ * A compact, growable list of non-negative integers, most of them small, for data that a search stores for every state, such as parent
+ * pointers. Each chunk uses the narrowest element type that fits its values.
+ */
 export class SmallNumbers {
   length = 0;
   readonly #chunks: Chunk[] = [];

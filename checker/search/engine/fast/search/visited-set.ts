@@ -1,3 +1,8 @@
+/**
+ * The visited set, by which a search recognises the states that it has already found. It is a hash table of fingerprints in WebAssembly
+ * memory, divided into regions of 64-byte cache lines, and into several shards once it outgrows one memory.
+ */
+
 import { kernelIn, newMemory } from '../kernel/kernel.ts';
 import { sizeLimits } from '../size-limits.ts';
 
