@@ -3,7 +3,7 @@ import type { SearchOptions } from '../result.ts';
 import type { CompiledModel, EngineConfiguration } from './compiled-model.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
-import { afterPrefix } from './search/after-prefix.ts';
+import { startAfterPrefix } from './search/after-prefix.ts';
 import { compileSystem } from './system/compile-system.ts';
 
 /**
@@ -22,5 +22,5 @@ export function compile(configuration: EngineConfiguration, options: SearchOptio
   const { prefix } = options;
   return prefix === undefined
     ? compiled
-    : runAttributed(`${spec}: a step of the trace`, () => afterPrefix(compiled, prefix));
+    : runAttributed(`${spec}: a step of the trace`, () => startAfterPrefix(compiled, prefix));
 }

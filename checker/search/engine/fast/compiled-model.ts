@@ -75,7 +75,7 @@ export interface CompiledModel {
   readonly initial: readonly Int32Array[];
   /** The objects through which steps call the model and intern values. `disk/call-log.ts` records the calls of their methods. */
   readonly logged: readonly object[];
-  stepsIn(memory: KernelMemory): Steps;
+  createSteps(memory: KernelMemory): Steps;
   /** Clock ticks and network partitions; undefined if the model has neither. */
   readonly environment?: EnvironmentSteps | undefined;
   readonly stateBounds: StateBounds;
@@ -94,7 +94,7 @@ export interface CompiledModel {
   formOf(state: Int32Array): StateForm;
   readonly stateParts: StateParts;
   /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */
-  hasInKey(parts: readonly string[]): boolean;
+  hasKeyContaining(parts: readonly string[]): boolean;
   /** See `Exploration.sent`. */
   readonly sent?: Receivers;
   /** The slot layout of a state-machine model; undefined for a protocol. */

@@ -22,14 +22,14 @@ import type { LivenessDecision } from './liveness/decide-liveness.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { breadthFirst } from './search/breadth-first.ts';
 import { retryWithWiderSlots } from './search/new-search.ts';
-import { oneByOne } from './search/one-by-one.ts';
+import { expandOneByOne } from './search/one-by-one.ts';
 import {
-  alternativesAlong,
-  formOfWalk,
+  countAlternativesAlong,
   pathAlong,
-  type Walk,
+  type StateWalk,
   walkAlong,
-  walkOf,
+  walkToFinding,
+  walkToPath,
 } from './search/path.ts';
 import { randomWalk, walkLimitsOf } from './search/random-walk.ts';
 import type { Search } from './search/search.ts';
@@ -37,18 +37,18 @@ import { searchedStates } from './search/searched-states.ts';
 import { FINGERPRINT_BITS } from './search/visited-set.ts';
 import { ShortPaths } from './shortening/short-paths.ts';
 import { splitReviewer } from './slots/layout.ts';
-import { unfinishedFigures } from './unfinished-search.ts';
+import { unfinishedStatistics } from './unfinished-search.ts';
 
 export async function runSearch(
   search: Search,
   configuration: EngineConfiguration,
-  given: SearchOptions,
+  originalOptions: SearchOptions,
   seconds: () => number,
   disk?: DiskSearch,
 ): Promise<Exploration> {
   const { compiled } = search;
   const results = new Map<number, LivenessDecision>();
-  const options = reservingForLiveness(configuration, given);
+  const options = reservingForLiveness(configuration, originalOptions);
   let failure: FunctionFailed | undefined;
   const untilFailure = async (running: Promise<void>) => {
     try {
@@ -59,18 +59,18 @@ export async function runSearch(
       search.end();
     }
   };
-  const turns = turnsOf(search, configuration, options, results, disk);
-  await untilFailure(runWithin(options, search, turns, seconds));
+  const slices = runStrategy(search, configuration, options, results, disk);
+  await untilFailure(runWithin(options, search, slices, seconds));
   disk?.finish();
   if (options.isPartial && !search.isOver) search.stop('partial search exhausted');
   const complete = !search.isOver;
-  const modelRuns = modelRunsOf(search);
+  const modelRuns = modelCallStatistics(search);
   const isProven = complete && (await completeProof(configuration, options, search, seconds));
   const { states, transitions, depth } = search;
   const taken = search.taken();
-  await untilFailure(checkLiveness(configuration, given, search, results, seconds));
+  await untilFailure(checkLiveness(configuration, originalOptions, search, results, seconds));
   return runInMacrotask(() => ({
-    symmetry: reductionOf(search, isProven),
+    symmetry: symmetryEffect(search, isProven),
     whyUnreduced: whyUnreduced(configuration, options),
     ...(shiftsFor(configuration, options) && { rising: true }),
     workers: 1,
@@ -88,34 +88,35 @@ export async function runSearch(
     ...(search.stopped !== undefined &&
       !options.isPartial &&
       search.samples.states.length > 0 &&
-      unfinishedFigures(search)),
-    samples: failure || search.isAborted || options.strategy === 'random' ? [] : samplesOf(search),
+      unfinishedStatistics(search)),
+    samples:
+      failure || search.isAborted || options.strategy === 'random' ? [] : samplePaths(search),
     ...disk?.figures,
-    hasInKey: compiled.hasInKey,
+    hasInKey: compiled.hasKeyContaining,
     sent: compiled.sent,
     ...(complete && { searched: () => searchedStates(search, disk === undefined) }),
     covered: coveredPaths(search),
     // This comes last, because shortening calls the model in further states.
-    ...findingsOf(
+    ...collectFindings(
       search,
       configuration,
       { complete, failure, lassos: results },
-      new ShortPaths(search, configuration, given, seconds()),
+      new ShortPaths(search, configuration, originalOptions, seconds()),
     ),
   }));
 }
 
-interface Ending {
+interface SearchEnd {
   readonly complete: boolean;
   readonly failure: FunctionFailed | undefined;
   readonly lassos: ReadonlyMap<number, LivenessDecision>;
 }
 
 /** The decision on each property, and the exception that ended the search. */
-function findingsOf(
+function collectFindings(
   search: Search,
   { properties }: Configuration,
-  { complete, failure, lassos }: Ending,
+  { complete, failure, lassos }: SearchEnd,
   paths: ShortPaths,
 ): Pick<Exploration, 'decisions' | 'failure'> {
   const { compiled, states } = search;
@@ -123,7 +124,7 @@ function findingsOf(
     (_, at) => states > 1 && compiled.propertyChecker.readsConstants(at),
   );
   const failing = failure && { error: failure, walk: failingWalk(search, failure) };
-  const walks = new Map(search.found.map((one) => [one.property, walkOf(search, one)]));
+  const walks = new Map(search.found.map((one) => [one.property, walkToFinding(search, one)]));
   return {
     ...(failing && { failure: { error: failing.error, path: paths.toFailure(failing.walk) } }),
     decisions: properties.map(({ kind }, property): PropertyDecision => {
@@ -139,7 +140,7 @@ function findingsOf(
 }
 
 /** Runs the chosen strategy, and calls `onTurn` whenever it yields. */
-function* turnsOf(
+function* runStrategy(
   search: Search,
   configuration: Configuration,
   options: SearchOptions,
@@ -150,14 +151,14 @@ function* turnsOf(
   const stack = strategy === 'dfs' ? [] : undefined;
   const open = episodes ? new Episodes(search, episodes, seed) : stack;
   const onWalk = walkChecker(configuration, options, search, results);
-  const turns =
+  const slices =
     open !== undefined
-      ? oneByOne(search, open)
+      ? expandOneByOne(search, open)
       : strategy === 'random'
         ? randomWalk(search, seed, walkLimitsOf(options), onWalk)
         : breadthFirst(search, disk);
   const review = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
-  for (const _ of turns) {
+  for (const _ of slices) {
     review(search.states);
     onTurn?.();
     yield;
@@ -172,20 +173,22 @@ function coveredPaths(search: Search): Exploration['covered'] {
   return new Map(
     search.found.flatMap((found) => {
       const name = names.get(found.property);
-      return name === undefined ? [] : [[name, formOfWalk(search.compiled, walkOf(search, found))]];
+      return name === undefined
+        ? []
+        : [[name, walkToPath(search.compiled, walkToFinding(search, found))]];
     }),
   );
 }
 
 /** Counts the calls of model functions, and names a function that ran in most states of a large search despite memoisation. */
-function modelRunsOf({ compiled: { calls }, states }: Search) {
+function modelCallStatistics({ compiled: { calls }, states }: Search) {
   const { runs, busiest, sampled: sampledCalls } = calls;
   const isBusy = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
   return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.place }) };
 }
 
 /** The walk to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */
-function failingWalk(search: Search, error: FunctionFailed): Walk {
+function failingWalk(search: Search, error: FunctionFailed): StateWalk {
   const indexPath = search.indexPathToFailure();
   if (indexPath === undefined) throw error;
   return walkAlong(search, indexPath);
@@ -200,7 +203,7 @@ const MAX_FIRST_PATH = 1024;
 const MAX_SAMPLE_ALTERNATIVES = 2 ** 15;
 
 /** The paths to a sample of states that is spread evenly over the search, starting with the last state. */
-function samplesOf(search: Search): readonly SearchPath[] {
+function samplePaths(search: Search): readonly SearchPath[] {
   // Checking the samples needs memory, and running out of it would lose the whole report.
   if (search.stopped === 'memory') return [];
   const { size } = search;
@@ -215,7 +218,7 @@ function samplesOf(search: Search): readonly SearchPath[] {
       .indexPathTo(at)
       .slice(0, (paths.length === 0 ? MAX_FIRST_PATH : left) + 1);
     left -= indexPath.length;
-    alternatives += alternativesAlong(search, indexPath);
+    alternatives += countAlternativesAlong(search, indexPath);
     paths.push(pathAlong(search, indexPath));
   }
   return paths;
@@ -238,16 +241,16 @@ async function completeProof(
   const untested = compiled.changes.reduce((sum, one) => sum + one.untested, 0);
   if (untested === 0) return true;
   if (states * untested > MAX_TESTS) return false;
-  const again = compile({ ...configuration, provesSymmetry: true }, options);
-  for (const one of again.changes) one.testAll();
-  return retryWithWiderSlots(again, configuration, options, async (search) => {
+  const recompiled = compile({ ...configuration, provesSymmetry: true }, options);
+  for (const one of recompiled.changes) one.testAll();
+  return retryWithWiderSlots(recompiled, configuration, options, async (search) => {
     await runWithin(options, search, breadthFirst(search), seconds);
     return search.stopped === undefined;
   });
 }
 
 /** The size of the symmetry group, and the number of states without reduction, which is the sum of all orbit sizes. */
-function reductionOf(
+function symmetryEffect(
   { compiled: { symmetry }, expander }: Search,
   isProven: boolean,
 ): false | SymmetryEffect {

@@ -9,17 +9,21 @@ import type { Search } from './search/search.ts';
 import type { Field } from './slots/slots.ts';
 
 /** The size of the frontier and of each level, and the number of values that each part of the state takes. */
-export function unfinishedFigures(
+export function unfinishedStatistics(
   search: Search,
 ): Pick<SearchStatistics, 'frontier' | 'levels' | 'parts'> {
   const { levels, frontier, size, states } = search;
   // The last round may have found states beyond the limit, which are not counted.
-  return { levels, frontier: Math.max(0, frontier - (size - states)), parts: partsOf(search) };
+  return {
+    levels,
+    frontier: Math.max(0, frontier - (size - states)),
+    parts: measureStateParts(search),
+  };
 }
 
 /** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
-function partsOf({ compiled, samples, states }: Search): readonly StatePart[] {
-  const sample = thinned(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
+function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
+  const sample = thinSample(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
   const parts = statePartsOf(sample.map((state) => compiled.formOf(state)));
   if (sample.length === states) return parts;
   const fields = compiled.slotLayout?.fields ?? [];
@@ -41,7 +45,7 @@ const MAX_SAMPLE_SIZE = 2 ** 19;
  * Selects evenly spaced states from a sample of large ones. The last state, which tends to be the largest, serves as the estimate of their
  * size.
  */
-function thinned(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
+function thinSample(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
   const last = states.at(-1);
   if (last === undefined) return states;
   const size = states.length * JSON.stringify(compiled.formOf(last)).length;

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../../language/errors.ts';
-import { growingInts, widen } from '../memo/growing-ints.ts';
+import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import type { Histories } from './histories.ts';
 import type { Effect, LocalGraph, Move } from './local-graph.ts';
 import { DEAD, MessageClasses } from './message-classes.ts';
@@ -115,7 +115,7 @@ export class Draft implements Contents {
   #add(message: number): void {
     const representative = this.#representativeOf(message);
     if (representative === DEAD || this.has(representative)) return;
-    widen(this.#stamps, representative + 1);
+    ensureLength(this.#stamps, representative + 1);
     this.#stamps.data[representative] = this.#stamp;
     this.messages.push(representative);
   }

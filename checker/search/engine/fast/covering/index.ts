@@ -10,7 +10,7 @@ import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { withoutGuards } from '../memo/call-context.ts';
 import { whyUnreduced } from '../reduction/applicability.ts';
-import { endOf, formOfWalk, type Walk } from '../search/path.ts';
+import { endOf, type StateWalk, walkToPath } from '../search/path.ts';
 import { LazyGraph } from '../shortening/lazy-graph.ts';
 import { ShortPaths } from '../shortening/short-paths.ts';
 import { coverageTest } from './coverage-test.ts';
@@ -104,7 +104,7 @@ export function explorationOf(
       unsentFields: compiled.unsentFields(),
       isCovered: coverageTest(search, parts),
     }),
-    hasKeyContaining: compiled.hasInKey,
+    hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
     ...findingsOf(search, compiled, configuration, options, elapsed, shortens),
   };
@@ -139,10 +139,10 @@ function findingsOf(
 ): Pick<Exploration, 'decisions' | 'failure' | 'samples'> {
   const { found, stopped, isComplete, properties } = search;
   const graph = new LazyGraph(compiled);
-  let failure: { error: NonNullable<Exploration['failure']>['error']; walk: Walk } | undefined;
+  let failure: { error: NonNullable<Exploration['failure']>['error']; walk: StateWalk } | undefined;
   /** Undefined if a function throws on the way, because no trace can pass such a state. */
-  const walkOf = ({ start, labels }: Execution): Walk | undefined => {
-    const walk = { start: compiled.initial[start]!, steps: [] as Walk['steps'][number][] };
+  const walkOf = ({ start, labels }: Execution): StateWalk | undefined => {
+    const walk = { start: compiled.initial[start]!, steps: [] as StateWalk['steps'][number][] };
     for (const label of labels) {
       const { steps, failure: error } = withoutGuards(() => graph.expand(endOf(walk)));
       if (error !== undefined) {
@@ -169,7 +169,7 @@ function findingsOf(
     shortens,
   );
   return {
-    samples: sample ? [formOfWalk(compiled, sample)] : [],
+    samples: sample ? [walkToPath(compiled, sample)] : [],
     ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),
     decisions: configuration.properties.map((_, property): PropertyDecision => {
       const walk = walks.get(property);

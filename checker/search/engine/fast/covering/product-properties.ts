@@ -5,13 +5,13 @@ import { checkDeadline } from '../../limits/deadline.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
 import {
   componentsReadBy,
-  countOfComponentsReadBy,
+  countComponentsReadBy,
   type DecisionTree,
   hasSingleEntry,
   lookUpVisiting,
   MISS,
 } from '../memo/decision-tree.ts';
-import { Memo, type Note } from '../memo/memo.ts';
+import { Memo, type ReadListener } from '../memo/memo.ts';
 import type { MemoisedPredicate } from '../memo/memoised-predicate.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
@@ -185,7 +185,7 @@ export class ProductProperties {
     return undefined;
   }
 
-  #evaluate({ memo }: Instance, state: Int32Array, note: Note): boolean {
+  #evaluate({ memo }: Instance, state: Int32Array, note: ReadListener): boolean {
     const { components } = this.#parts;
     // The reads of a miss are a prefix of those of the entry, and noting a read twice is harmless.
     let result = lookUpVisiting(memo.tree, components, state, note);
@@ -212,8 +212,8 @@ export class ProductProperties {
 
   #notePassed(instance: Instance, sets: readonly number[], history: number): void {
     const { tree } = instance.memo;
-    if (countOfComponentsReadBy(tree) !== instance.countOfReads) {
-      instance.countOfReads = countOfComponentsReadBy(tree);
+    if (countComponentsReadBy(tree) !== instance.countOfReads) {
+      instance.countOfReads = countComponentsReadBy(tree);
       // All slots of the history count as one component, the one after the processes.
       const reads = new Set(componentsReadBy(tree).map((one) => Math.min(one, sets.length)));
       instance.reads = [...reads].sort((a, b) => a - b);

@@ -3,7 +3,7 @@ import { hasMemoryFor, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
-import { pinned, type Search, type Store } from '../search/search.ts';
+import { type Search, type StateStore, withFixedPath } from '../search/search.ts';
 import { VisitedSet } from '../search/visited-set.ts';
 import { DEFAULT_LAYOUT, type Layout } from '../slots/slots.ts';
 import { CallLog } from './call-log.ts';
@@ -68,7 +68,7 @@ export class DiskSearch {
     options: SearchOptions,
     folder: Folder,
     seconds: () => number,
-    searchIn: (storeIn: (memory: KernelMemory) => Store) => Search,
+    searchIn: (storeIn: (memory: KernelMemory) => StateStore) => Search,
   ) {
     this.#layout = layout;
     this.#options = options;
@@ -166,7 +166,7 @@ export class DiskSearch {
     this.#folder.requireLock();
     // These paths depend on state numbers, which are about to change.
     for (; this.#pinned < found.length; this.#pinned++)
-      found[this.#pinned] = pinned(found[this.#pinned]!);
+      found[this.#pinned] = withFixedPath(found[this.#pinned]!);
     const numbers = new Set(search.undecided);
     search.undecided = [];
     let number = first;

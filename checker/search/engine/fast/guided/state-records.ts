@@ -1,6 +1,6 @@
 import type { Heuristic } from '../../strategies.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import { growingInts, widen } from '../memo/growing-ints.ts';
+import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import { type Abstraction, Abstractions } from './abstractions.ts';
 import { mix, TABLE_MASK } from './hash.ts';
 import type { Cause } from './step-causes.ts';
@@ -50,7 +50,7 @@ export class StateRecords {
 
   add(number: number, state: Int32Array): void {
     const at = number * this.#width;
-    widen(this.#ints, at + this.#width);
+    ensureLength(this.#ints, at + this.#width);
     const { data } = this.#ints;
     const { all } = this.#abstractions;
     let hash = 0;

@@ -8,8 +8,8 @@ import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
-import { formOfWalk } from '../search/path.ts';
-import type { Walked } from '../search/random-walk.ts';
+import { walkToPath } from '../search/path.ts';
+import type { RecordedWalk } from '../search/random-walk.ts';
 import type { Search } from '../search/search.ts';
 import type { Successor } from '../steps/steps.ts';
 import type { LivenessDecision } from './decide-liveness.ts';
@@ -24,7 +24,7 @@ export function walkChecker(
   options: SearchOptions,
   search: Search,
   results: Map<number, LivenessDecision>,
-): ((walked: Walked) => void) | undefined {
+): ((walked: RecordedWalk) => void) | undefined {
   if (!configuration.properties.some(({ kind }) => isLiveness(kind))) return undefined;
   const isEnough = stopConditionFor(configuration, options);
   return (walked) => {
@@ -41,7 +41,7 @@ export function walkChecker(
 function checkWalk(
   { properties, model }: Configuration,
   compiled: CompiledModel,
-  walked: Walked,
+  walked: RecordedWalk,
   results: Map<number, LivenessDecision>,
 ): boolean {
   const open = compiled.propertyChecker.demands.filter(({ property }) => !results.has(property));
@@ -62,7 +62,7 @@ function checkWalk(
     );
     const steps = [...prefix, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
     const start = walked.states[0]!.state;
-    const path = formOfWalk(compiled, { start, steps });
+    const path = walkToPath(compiled, { start, steps });
     results.set(predicate.property, {
       kind: 'found',
       path: { ...path, loop: prefix.length + stem.length },
@@ -73,7 +73,7 @@ function checkWalk(
 }
 
 /** The graph of the states that a walk expanded. An extra last state, about which nothing is known, stands for all other states. */
-function graphOf({ states: walked }: Walked): {
+function graphOf({ states: walked }: RecordedWalk): {
   readonly graph: Graph;
   readonly edges: readonly Successor[];
   readonly states: readonly Int32Array[];

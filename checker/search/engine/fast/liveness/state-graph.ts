@@ -1,5 +1,5 @@
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
-import { growingInts, widen } from '../memo/growing-ints.ts';
+import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import { INFO, PARENT } from '../search/expander.ts';
 import type { Search } from '../search/search.ts';
 import { sizeLimits } from '../size-limits.ts';
@@ -95,7 +95,7 @@ class Edges {
 
   #push(target: number, label: number, rises: number): void {
     const at = this.#count++;
-    for (const ints of [this.#targets, this.#labels, this.#rises]) widen(ints, at + 1);
+    for (const ints of [this.#targets, this.#labels, this.#rises]) ensureLength(ints, at + 1);
     this.#targets.data[at] = target;
     this.#labels.data[at] = label;
     this.#rises.data[at] = rises;

@@ -24,7 +24,7 @@ let isImage = false;
 export const isOnImage = (): boolean => isImage;
 
 /** Runs a model function on a transformed input. The caller compares the result with the original one, so no purity test is needed. */
-export function onImage<Result>(run: () => Result): Result {
+export function runOnImage<Result>(run: () => Result): Result {
   const outer = isImage;
   isImage = true;
   try {
@@ -49,9 +49,9 @@ export function withoutGuards<Result>(work: () => Result): Result {
   }
 }
 
-export function withCopier<Result>(another: Cloner | undefined, run: () => Result): Result {
+export function withCopier<Result>(next: Cloner | undefined, run: () => Result): Result {
   const outer = copier;
-  copier = another;
+  copier = next;
   try {
     return run();
   } finally {

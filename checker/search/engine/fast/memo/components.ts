@@ -46,7 +46,7 @@ export interface Reader {
 }
 
 /** Translates component indices for another reader. This is a class because creating closures for every call is slower. */
-export class Renumbered implements Reader {
+export class RenumberedReader implements Reader {
   readonly #reader: Reader;
   readonly #times: number;
   readonly #plus: number;

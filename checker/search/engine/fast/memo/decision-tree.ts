@@ -4,7 +4,7 @@
  */
 
 import type { Components } from './components.ts';
-import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
+import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
 import { internCounter } from './intern-counter.ts';
 import * as pairTables from './pair-table.ts';
 
@@ -17,7 +17,7 @@ export const MAX_FIELDS = 62;
 /** A read is a component and a field packed into one integer; field 0 is the whole component. */
 const FIELDS = MAX_FIELDS + 2;
 
-export const readOf = (component: number, field: number): number => component * FIELDS + field;
+export const packRead = (component: number, field: number): number => component * FIELDS + field;
 
 export const componentIn = (read: number): number => (read / FIELDS) | 0;
 export const fieldIn = (read: number): number => read % FIELDS;
@@ -48,7 +48,7 @@ export interface DecisionTree {
   mayVary: boolean;
 }
 
-export const decisionTree = (): DecisionTree => ({
+export const createDecisionTree = (): DecisionTree => ({
   nodes: growingInts(1 << 4),
   next: pairTable(),
   reads: growingInts(1 << 3),
@@ -133,7 +133,7 @@ export function readsOnly({ reads: { data } }: DecisionTree, components: Readonl
   return true;
 }
 
-export const countOfComponentsReadBy = ({ reads: { data } }: DecisionTree): number => data[0]!;
+export const countComponentsReadBy = ({ reads: { data } }: DecisionTree): number => data[0]!;
 
 /**
  * Adds an entry with the reads and the result of one call. The reads that the tree already has for this state come first. A pure function
@@ -177,7 +177,7 @@ export function noteReads(tree: DecisionTree, reads: readonly number[]): void {
 function addRead(reads: GrowingInts, component: number): void {
   const count = reads.data[0]!;
   for (let at = 1; at <= count; at++) if (reads.data[at] === component) return;
-  widen(reads, count + 2);
+  ensureLength(reads, count + 2);
   reads.data[1 + count] = component;
   reads.data[0] = count + 1;
 }
@@ -194,7 +194,7 @@ function addChild(tree: DecisionTree, node: number, id: number, read: number): n
 
 function addNode(nodes: GrowingInts, read: number): number {
   const number = nodes.data[0]!;
-  widen(nodes, 2 * number + 3);
+  ensureLength(nodes, 2 * number + 3);
   nodes.data[1 + 2 * number] = read;
   nodes.data[2 + 2 * number] = NO_ID;
   nodes.data[0] = number + 1;

@@ -9,7 +9,7 @@ import { isRising } from '../../../../language/values/rising.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { currentCopier } from './call-context.ts';
 import { MAX_FIELDS } from './decision-tree.ts';
-import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
+import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
 import { Interner } from './interner.ts';
 
 /** Numbers the fields of local states from 1, and interns their values. */
@@ -46,7 +46,7 @@ export class FieldIds {
     const name = this.#names[field - 1]!;
     const values = this.#values[field - 1]!;
     const table = this.#tables[field - 1]!;
-    widen(table, local + 1);
+    ensureLength(table, local + 1);
     table.data[local] =
       1 + (name === SHAPE ? values.idOf(shapeOf(state)) : fieldOf(state, name, values));
   }

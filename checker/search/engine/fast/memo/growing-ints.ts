@@ -6,7 +6,7 @@ export interface GrowingInts {
 export const growingInts = (length: number): GrowingInts => ({ data: new Int32Array(length) });
 
 /** Grows an array to at least `length` integers, padding it with zeros. */
-export function widen(ints: GrowingInts, length: number): void {
+export function ensureLength(ints: GrowingInts, length: number): void {
   if (length <= ints.data.length) return;
   const { data } = ints;
   ints.data = new Int32Array(Math.max(length, 2 * data.length));

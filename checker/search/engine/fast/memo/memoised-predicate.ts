@@ -3,9 +3,9 @@
  * combination of the local states that it reads, whichever processes have them.
  */
 
-import { type Components, type Reader, Renumbered } from './components.ts';
+import { type Components, type Reader, RenumberedReader } from './components.ts';
 import type { DecisionTree } from './decision-tree.ts';
-import { Memo, type Note } from './memo.ts';
+import { Memo, type ReadListener } from './memo.ts';
 
 /**
  * The components of a state relative to some processes: their local states, then their indices, then all components of the state. One entry
@@ -59,7 +59,7 @@ export class PredicateReaders {
 
   constructor(reader: Reader, processes: number) {
     this.local = reader;
-    this.whole = processes === 0 ? reader : new Renumbered(reader, 2 * processes);
+    this.whole = processes === 0 ? reader : new RenumberedReader(reader, 2 * processes);
     this.#processes = processes;
   }
 
@@ -97,7 +97,7 @@ export class MemoisedPredicate {
   }
 
   /** Like `ask`, but also reports the read set to `note`, as components of the state. */
-  askWithReads(state: Int32Array, tuple: readonly number[], note: Note): number {
+  askWithReads(state: Int32Array, tuple: readonly number[], note: ReadListener): number {
     const components = this.#components;
     components.tuple = tuple;
     return this.#memo.askWithReads(state, (component, field) => {

@@ -1,4 +1,4 @@
-import { type GrowingInts, growingInts, widen } from './growing-ints.ts';
+import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
 import * as pairTables from './pair-table.ts';
 
 // These are called for every transition, and local constants are faster than imported bindings.
@@ -25,7 +25,7 @@ export function internPair({ ids, pairs }: PairInterner, first: number, second: 
   if (known >= 0) return known;
   const id = ids.size;
   setPair(ids, first, second, id);
-  widen(pairs, 2 * id + 2);
+  ensureLength(pairs, 2 * id + 2);
   pairs.data[2 * id] = first;
   pairs.data[2 * id + 1] = second;
   return id;

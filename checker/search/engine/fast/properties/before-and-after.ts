@@ -1,5 +1,5 @@
 import { currentCopier } from '../memo/call-context.ts';
-import { type Components, type Reader, Renumbered } from '../memo/components.ts';
+import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';
 
 /** The consecutive components for which one object of the model stands. */
@@ -95,7 +95,7 @@ export class BeforeAndAfter implements Components {
 
 type ObjectOf = <Value>(side: number, name: string, span: Span, make: () => Value) => Value;
 
-class SideOfStep extends Renumbered {
+class SideOfStep extends RenumberedReader {
   readonly #side: number;
   readonly #objectOf: ObjectOf;
 

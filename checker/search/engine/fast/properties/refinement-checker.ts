@@ -1,8 +1,8 @@
 import type { Refinement } from '../../../../language/property/property.ts';
 import { formatModelValue } from '../../../../language/values/format.ts';
-import { componentsReadBy, countOfComponentsReadBy } from '../memo/decision-tree.ts';
+import { componentsReadBy, countComponentsReadBy } from '../memo/decision-tree.ts';
 import { Memo } from '../memo/memo.ts';
-import type { Called, ModelCalls } from '../memo/model-calls.ts';
+import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
 import { AbstractStates } from './abstract-states.ts';
 import type { PredicateView } from './predicate-view.ts';
 
@@ -30,7 +30,7 @@ export class RefinementChecker {
     this.#view = view;
     this.#parent = new Int32Array(width);
     this.#states = new AbstractStates(abstract, calls);
-    const called: Called<number> = {
+    const called: ModelFunction<number> = {
       place,
       canSpeculate: view.canSpeculate?.(map),
       keyOf: (id) => this.#states.textOf(id),
@@ -64,7 +64,7 @@ export class RefinementChecker {
     if (!same) {
       last.set(parent);
       this.#parentId = this.#map.ask(parent);
-      if (this.#reads.length !== countOfComponentsReadBy(this.#map.tree))
+      if (this.#reads.length !== countComponentsReadBy(this.#map.tree))
         this.#reads = componentsReadBy(this.#map.tree);
     }
     return this.#parentId;

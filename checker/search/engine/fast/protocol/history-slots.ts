@@ -2,11 +2,11 @@ import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
 import { initialStepCombinations } from '../../../semantics/process-step.ts';
-import { type Components, type Reader, Renumbered } from '../memo/components.ts';
+import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import { componentsReadBy } from '../memo/decision-tree.ts';
 import type { Interner } from '../memo/interner.ts';
 import { Memo } from '../memo/memo.ts';
-import type { Called, ModelCalls } from '../memo/model-calls.ts';
+import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
 import { type Field, type Layout, Slots, toSingleSlot } from '../slots/slots.ts';
 import { trackedState } from '../slots/tracked-state.ts';
 import { pairsOf, textOfWrites, type Writes, writesOf } from '../slots/writes.ts';
@@ -79,7 +79,7 @@ export class HistorySlots {
     this.#events = new EventComponents(this.#firstSlot);
     if (history !== undefined && slots !== undefined) {
       const place = `${model}: history record`;
-      const called: Called<Writes> = {
+      const called: ModelFunction<Writes> = {
         place,
         keyOf: String,
         textOf: (writes) => textOfWrites(slots, writes),
@@ -94,7 +94,7 @@ export class HistorySlots {
               place,
               slots,
               // Component 0 is the event.
-              history.record(this.value(new Renumbered(reader, 1)), events.inputOf(event)),
+              history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event)),
             ),
           () => `a history and ${canonicalKey(events.valueOf(event))}`,
         );

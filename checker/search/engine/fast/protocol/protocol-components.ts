@@ -5,7 +5,7 @@ import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { indexOfProcess } from '../../../semantics/protocol-state.ts';
 import { currentCopier } from '../memo/call-context.ts';
-import { type Components, type Reader, Renumbered } from '../memo/components.ts';
+import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import { MAX_FIELDS } from '../memo/decision-tree.ts';
 import { type FieldIds, trackFields } from '../memo/fields.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
@@ -101,7 +101,7 @@ export class ProtocolComponents implements Components {
   history(reader: Reader): unknown {
     const first = this.#processes + 1;
     return reader.objectOf('the history', first, this.#history.count, () =>
-      this.#history.value(new Renumbered(reader, first)),
+      this.#history.value(new RenumberedReader(reader, first)),
     );
   }
 

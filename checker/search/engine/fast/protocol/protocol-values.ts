@@ -174,7 +174,7 @@ export class ProtocolValues {
 
   /** Whether the canonical key of any local state, message or event contains all these substrings. */
   hasInKey(parts: readonly string[]): boolean {
-    return [this.locals, this.messages, this.events].some((one) => one.hasInKey(parts));
+    return [this.locals, this.messages, this.events].some((one) => one.hasKeyContaining(parts));
   }
 
   /** See `Exploration.unsentFields`. */

@@ -1,4 +1,4 @@
-import type { Note } from '../memo/memo.ts';
+import type { ReadListener } from '../memo/memo.ts';
 import { pairsOf, type Writes } from '../slots/writes.ts';
 import type { MemoisedAction } from '../system/memoised-action.ts';
 import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
@@ -35,7 +35,7 @@ export const checkedAction = (
   });
 
 /** The writes that change a state. Whether one does depends on the slot's current value. */
-const changesOf = (writes: Writes, state: Int32Array, note: Note) =>
+const changesOf = (writes: Writes, state: Int32Array, note: ReadListener) =>
   pairsOf(writes).filter(([slot, id]) => {
     note(slot, 0);
     return state[slot] !== id;

@@ -1,4 +1,4 @@
-import { areGuardsOn, onImage } from '../memo/call-context.ts';
+import { areGuardsOn, runOnImage } from '../memo/call-context.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Transformations } from './transformations.ts';
 
@@ -29,7 +29,7 @@ export function checkEquivariance<Input, Result>(
   const transform = samples.find((one) => differs(tested, input, result, one));
   if (transform === undefined) return result;
   const image = tested.transformInput(input, transform);
-  const other = onImage(() => tested.evaluate(image));
+  const other = runOnImage(() => tested.evaluate(image));
   const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (one) =>
     differs(tested, input, result, one),
   );
@@ -48,7 +48,7 @@ function differs<Input, Result>(
   transform: number,
 ): boolean {
   const image = tested.transformInput(input, transform);
-  const other = onImage(() => tested.evaluate(image));
+  const other = runOnImage(() => tested.evaluate(image));
   return !tested.areEqual(tested.transformResult(result, transform), other);
 }
 

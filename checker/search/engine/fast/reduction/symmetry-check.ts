@@ -1,6 +1,6 @@
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
-import { Memo, type Note } from '../memo/memo.ts';
+import { Memo, type ReadListener } from '../memo/memo.ts';
 import { checkEquivariance, type Equivariant } from './equivariance.ts';
 import type { Normaliser } from './rising/normaliser.ts';
 import type { Canonicalizer } from './symmetry/canonicalizer.ts';
@@ -66,7 +66,7 @@ export interface StateFunction {
   /** Whether its result in a state is non-empty. */
   readonly isNonEmpty?: (state: Int32Array) => boolean;
   /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
-  result(image: Int32Array, transform: number, note: Note): string;
+  result(image: Int32Array, transform: number, note: ReadListener): string;
   /** The number for `ask` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
 }
@@ -127,7 +127,7 @@ export class SymmetryCheck {
   ask(state: Int32Array, isStored = true): number {
     const sample = this.#sample;
     if (sample?.has(state, this.#isNonEmpty) === false) {
-      if (!sample.hasGaps && !this.#passed.knows(state)) sample.noteGap();
+      if (!sample.hasGaps && !this.#passed.has(state)) sample.noteGap();
       return this.#resultOf(state, isStored);
     }
     this.#state = state;

@@ -13,7 +13,7 @@ import { separateExpander } from './expander.ts';
  * There are several such states only if they look the same in a trace.
  * @throws ModelError if the model does not take the steps that it took in the reference semantics
  */
-export function afterPrefix(
+export function startAfterPrefix(
   compiled: CompiledModel,
   { initial, steps }: SearchPath,
 ): CompiledModel {
@@ -28,8 +28,8 @@ export function afterPrefix(
     const text = transitionKey(transition);
     const successors = ends.flatMap((state) => expander.stepsFrom(state));
     const named = successors.filter(({ label }) => {
-      const own = compiled.labels.transitionOf(label);
-      return own?.kind === transition.kind && transitionKey(own) === text;
+      const candidate = compiled.labels.transitionOf(label);
+      return candidate?.kind === transition.kind && transitionKey(candidate) === text;
     });
     const targets = withForm(
       form,

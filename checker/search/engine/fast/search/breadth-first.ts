@@ -30,7 +30,7 @@ export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void
       search.stop('depth');
       return;
     }
-    yield* level(search, at, end, disk);
+    yield* expandLevel(search, at, end, disk);
     at = end;
     end = search.size;
     if (end > at) search.enterLevel(end - at);
@@ -38,7 +38,7 @@ export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void
 }
 
 /** Expands one level. The size of a round depends only on the number of states, which keeps results reproducible. */
-function* level(
+function* expandLevel(
   search: Search,
   from: number,
   end: number,

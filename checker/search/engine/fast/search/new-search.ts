@@ -9,14 +9,14 @@ import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { SlotOverflow } from '../kernel/kernel-memory.ts';
 import { needsGraph } from '../liveness/check-liveness.ts';
-import { type Found, pinned, Search, type SearchStorage } from './search.ts';
+import { Search, type SearchFinding, type SearchStorage, withFixedPath } from './search.ts';
 
-export function newSearch(
+export function createSearch(
   compiled: CompiledModel,
   configuration: Configuration,
   options: SearchOptions,
   storage: Pick<SearchStorage, 'slotSize' | 'storeIn'>,
-  found: readonly Found[] = [],
+  found: readonly SearchFinding[] = [],
 ): Search {
   const { limits, strategy } = options;
   const goal = {
@@ -36,17 +36,17 @@ export async function retryWithWiderSlots<Result>(
   options: SearchOptions,
   run: (search: Search) => Promise<Result>,
 ): Promise<Result> {
-  let found: readonly Found[] = [];
+  let found: readonly SearchFinding[] = [];
   // Local states and inboxes take many values, and short rows gain nothing from narrow slots.
   const isWide = compiled.width <= 8 || compiled.slots > compiled.width + 1;
   for (const slotSize of isWide ? ([4] as const) : ([1, 2, 4] as const)) {
-    const search = newSearch(compiled, configuration, options, { slotSize }, found);
+    const search = createSearch(compiled, configuration, options, { slotSize }, found);
     try {
       return await run(search);
     } catch (error) {
       if (!(error instanceof SlotOverflow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
-      found = search.found.map(pinned);
+      found = search.found.map(withFixedPath);
     }
   }
   throw new Error('the id of a value has more than 31 bits');

@@ -1,21 +1,21 @@
 import type { OpenStates } from '../../strategies.ts';
 import type { Search } from './search.ts';
-import { SmallNumbers } from './small-numbers.ts';
+import { CompactIntList } from './small-numbers.ts';
 
 /** The number of states expanded between two checks of the clock. */
 const SLICE = 512;
 
 /** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier `open` chooses. */
-export function* oneByOne(search: Search, open: OpenStates): Generator<void, void, void> {
+export function* expandOneByOne(search: Search, open: OpenStates): Generator<void, void, void> {
   const { goal } = search;
-  const depths = new SmallNumbers();
+  const depths = new CompactIntList();
   const addNew = (depth: number) => {
     for (; depths.length < search.size; depths.push(depth)) open.push(depths.length);
   };
   let isTruncated = false;
   search.start();
   addNew(0);
-  for (let turn = 0; open.length > 0 && !search.isOver; turn++) {
+  for (let iteration = 0; open.length > 0 && !search.isOver; iteration++) {
     const state = open.pop()!;
     const depth = depths.at(state);
     search.reach(depth);
@@ -28,7 +28,7 @@ export function* oneByOne(search: Search, open: OpenStates): Generator<void, voi
     search.frontier = open.length + search.size - known;
     yield* search.checkNewStates();
     addNew(depth + 1);
-    if (turn % SLICE === 0) yield;
+    if (iteration % SLICE === 0) yield;
   }
   if (isTruncated && !search.isOver) search.stop('depth');
 }

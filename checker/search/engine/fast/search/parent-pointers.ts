@@ -1,6 +1,6 @@
 /** Records how each state was first reached, so that a counterexample can be reconstructed after the search. */
 
-import { SmallNumbers } from './small-numbers.ts';
+import { CompactIntList } from './small-numbers.ts';
 
 /** The index of an initial state, followed by the index of each step among all steps from its source state. */
 export type IndexPath = readonly number[];
@@ -13,15 +13,15 @@ const CHUNK = 2 ** 10;
  * children are numbered consecutively, so a parent can be recovered by summing these counts.
  */
 export class ParentPointers {
-  readonly #steps = new SmallNumbers();
-  readonly #found = new SmallNumbers();
+  readonly #steps = new CompactIntList();
+  readonly #found = new CompactIntList();
   /** For each chunk, the number of states that had been found before its first state was expanded. */
   readonly #before: number[] = [];
   /** The states in order of expansion; undefined if that is the order of discovery. */
-  readonly #order: SmallNumbers | undefined;
+  readonly #order: CompactIntList | undefined;
 
   constructor(isOrdered: boolean) {
-    this.#order = isOrdered ? undefined : new SmallNumbers();
+    this.#order = isOrdered ? undefined : new CompactIntList();
   }
 
   /** Adds an initial state. */

@@ -10,12 +10,12 @@ import type { Transition } from '../../../semantics/transition.ts';
 import type { SearchPath } from '../../../trace/trace.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { Successor } from '../steps/steps.ts';
-import type { Expander, Step } from './expander.ts';
+import type { Expander, IndexedStep } from './expander.ts';
 import type { IndexPath } from './parent-pointers.ts';
-import type { Found, Search } from './search.ts';
+import type { Search, SearchFinding } from './search.ts';
 
 /** A path through concrete, unreduced states, each a vector of value ids. */
-export interface Walk {
+export interface StateWalk {
   readonly start: Int32Array;
   readonly steps: readonly Successor[];
 }
@@ -24,27 +24,30 @@ export interface Walk {
 export interface LassoPath {
   readonly path: SearchPath & { readonly loop: number };
   /** The beginning of the path, up to the source of the lasso. Any other walk to that state would serve as well. */
-  readonly approach: Walk;
+  readonly approach: StateWalk;
 }
 
 /** The walk on which a property was decided. */
-export function walkOf(search: Search, { property, indexPath, step }: Found): Walk {
+export function walkToFinding(
+  search: Search,
+  { property, indexPath, step }: SearchFinding,
+): StateWalk {
   const { compiled, expander } = search;
   const walk = walkAlong(search, indexPath());
   if (step === undefined) return walk;
   const before = endOf(walk);
   const { byStep } = compiled.propertyChecker.testsOf(property);
-  const last = stepWith(expander, before, (one) =>
+  const last = findStep(expander, before, (one) =>
     compiled.orbits === undefined ? one.number === step : byStep(before, one),
   );
   return { ...walk, steps: [...walk.steps, last] };
 }
 
 export const pathAlong = (search: Search, indexPath: IndexPath): SearchPath =>
-  formOfWalk(search.compiled, walkAlong(search, indexPath));
+  walkToPath(search.compiled, walkAlong(search, indexPath));
 
 /** The total number of steps among which a path chooses its own. */
-export function alternativesAlong(search: Search, indexPath: IndexPath): number {
+export function countAlternativesAlong(search: Search, indexPath: IndexPath): number {
   const { start, steps } = walkAlong(search, indexPath);
   const sources = [start, ...steps.slice(0, -1).map(({ state }) => state)];
   return sources.reduce((sum, state) => sum + search.expander.stepsFrom(state).length, 0);
@@ -73,15 +76,15 @@ export function lassoPathOf(
         ? label === edgeLabel
         : orbits.risenBetween(before, state) === risesIn(graph, edge) &&
           shapeOf(labels.transitionOf(label)) === shape;
-    const isWanted = (one: Step) =>
+    const isWanted = (one: IndexedStep) =>
       areEqual(representative(compiled, one.state), target) && isOfEdge(one);
-    all.push(stepWith(expander, before, isWanted));
+    all.push(findStep(expander, before, isWanted));
   }
-  const path = formOfWalk(compiled, { start, steps: all });
+  const path = walkToPath(compiled, { start, steps: all });
   return { path: { ...path, loop: steps.length + stem.length }, approach: { start, steps } };
 }
 
-export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): SearchPath => ({
+export const walkToPath = (compiled: CompiledModel, { start, steps }: StateWalk): SearchPath => ({
   initial: compiled.formOf(start),
   steps: steps.flatMap(({ label, state }) => {
     const transition = compiled.labels.transitionOf(label);
@@ -96,18 +99,18 @@ export const formOfWalk = (compiled: CompiledModel, { start, steps }: Walk): Sea
 export function walkAlong(
   { compiled, expander }: Search,
   [first = 0, ...numbers]: IndexPath,
-): Walk {
+): StateWalk {
   const { orbits } = compiled;
   const start = compiled.initial[first]!;
   const steps: Successor[] = [];
   let reached = representative(compiled, start);
   for (const number of numbers) {
-    const taken = stepWith(expander, reached, (one) => one.number === number);
+    const taken = findStep(expander, reached, (one) => one.number === number);
     reached = representative(compiled, taken.state);
     steps.push(
       orbits === undefined
         ? taken
-        : stepWith(expander, endOf({ start, steps }), ({ state }) =>
+        : findStep(expander, endOf({ start, steps }), ({ state }) =>
             areEqual(representative(compiled, state), reached),
           ),
     );
@@ -115,9 +118,13 @@ export function walkAlong(
   return { start, steps };
 }
 
-export const endOf = ({ start, steps }: Walk): Int32Array => steps.at(-1)?.state ?? start;
+export const endOf = ({ start, steps }: StateWalk): Int32Array => steps.at(-1)?.state ?? start;
 
-function stepWith(expander: Expander, state: Int32Array, isWanted: (step: Step) => boolean): Step {
+function findStep(
+  expander: Expander,
+  state: Int32Array,
+  isWanted: (step: IndexedStep) => boolean,
+): IndexedStep {
   const step = expander.stepsFrom(state).find(isWanted);
   if (step === undefined) throw new Error('no step connects two consecutive states of a path');
   return step;

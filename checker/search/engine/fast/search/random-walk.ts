@@ -5,7 +5,7 @@
 
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../../result.ts';
-import type { Step } from './expander.ts';
+import type { IndexedStep } from './expander.ts';
 import type { Search } from './search.ts';
 
 /** The number of transitions between two checks of the clock. */
@@ -15,7 +15,7 @@ const SLICE = 2048;
 const DEFAULT_LENGTH = 1000;
 
 /** Walks with only a state limit end after this many transitions without a new state, because the model may have fewer states than that. */
-const MAX_FRUITLESS = 2 ** 18;
+const MAX_STEPS_WITHOUT_NEW_STATE = 2 ** 18;
 
 /** The numbers of transitions after which no further walk begins: in total, and since the last new state. */
 interface WalkLimits {
@@ -26,18 +26,21 @@ interface WalkLimits {
 /** A round of a guided search takes no more steps than it may find states. */
 export const walkLimitsOf = ({ limits, isPartial }: SearchOptions): WalkLimits => ({
   steps: (isPartial && limits.states) || Infinity,
-  fruitless: limits.states !== undefined && limits.seconds === undefined ? MAX_FRUITLESS : Infinity,
+  fruitless:
+    limits.states !== undefined && limits.seconds === undefined
+      ? MAX_STEPS_WITHOUT_NEW_STATE
+      : Infinity,
 });
 
 /** The states that a walk expanded, with all their transitions, and the transitions that it took. */
-export interface Walked {
+export interface RecordedWalk {
   readonly states: readonly {
     readonly state: Int32Array;
-    readonly successors: readonly Step[];
+    readonly successors: readonly IndexedStep[];
     /** The labels of the pruned transitions. */
     readonly pruned: readonly number[];
   }[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly IndexedStep[];
 }
 
 /**
@@ -49,7 +52,7 @@ export function* randomWalk(
   search: Search,
   seed: number,
   limits: WalkLimits,
-  onWalk?: (walked: Walked) => void,
+  onWalk?: (walked: RecordedWalk) => void,
 ): Generator<void, void, void> {
   const random = randomNumbers(seed);
   search.start();
@@ -81,10 +84,10 @@ function* walk(
   search: Search,
   start: number,
   random: (limit: number) => number,
-  onWalk?: (walked: Walked) => void,
+  onWalk?: (walked: RecordedWalk) => void,
 ): Generator<void, number, void> {
-  const states: Walked['states'][number][] = [];
-  const steps: Step[] = [];
+  const states: RecordedWalk['states'][number][] = [];
+  const steps: IndexedStep[] = [];
   const { expander, goal } = search;
   const longest = isLimit(goal.maxDepth) ? goal.maxDepth : DEFAULT_LENGTH;
   search.beginWalk(start);

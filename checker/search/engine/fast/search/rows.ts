@@ -27,8 +27,8 @@ export class Rows {
       if (at === 0) this.#chunks.push(this.#spare ?? new Uint8Array(CHUNK * rowSize));
       if (at === 0) this.#spare = undefined;
       const to = Math.min(count, from + CHUNK - at);
-      const some = bytes.subarray(address + from * rowSize, address + to * rowSize);
-      this.#chunks.at(-1)!.set(some, at * rowSize);
+      const batch = bytes.subarray(address + from * rowSize, address + to * rowSize);
+      this.#chunks.at(-1)!.set(batch, at * rowSize);
       this.count += to - from;
       from = to;
     }
@@ -57,7 +57,7 @@ export class Rows {
   }
 
   /** Releases the chunks that hold only states before the given one. */
-  forget(before: number): void {
+  release(before: number): void {
     for (; (this.#first + 1) * CHUNK <= before; this.#first++) {
       this.#spare = this.#chunks[this.#first];
       this.#chunks[this.#first] = undefined;

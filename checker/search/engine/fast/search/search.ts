@@ -10,7 +10,14 @@ import type { DiskProgress, Restored, Stop } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { FINGERPRINT, KernelMemory, type SlotSize, WORD } from '../kernel/kernel-memory.ts';
 import type { Steps } from '../steps/steps.ts';
-import { Expander, INFO, PARENT, STEP_INDEX, type Step, type Visit } from './expander.ts';
+import {
+  Expander,
+  INFO,
+  type IndexedStep,
+  PARENT,
+  STEP_INDEX,
+  type SuccessorVisitor,
+} from './expander.ts';
 import { type IndexPath, ParentPointers } from './parent-pointers.ts';
 import { PropertyFilter } from './property-filter.ts';
 import { Rows } from './rows.ts';
@@ -21,7 +28,7 @@ import { VisitedSet } from './visited-set.ts';
 export const PREDICATE_SLICE = 64;
 
 /** A violation of a property, or a witness for it. */
-export interface Found {
+export interface SearchFinding {
   readonly property: number;
   /** The path to the state that decides the property, or to the source of the step that does. */
   readonly indexPath: () => IndexPath;
@@ -30,20 +37,20 @@ export interface Found {
 }
 
 /** Computes the index path of a finding now, so that it no longer depends on the search's parent pointers. */
-export function pinned(found: Found): Found {
+export function withFixedPath(found: SearchFinding): SearchFinding {
   const indexPath = found.indexPath();
   return { ...found, indexPath: () => indexPath };
 }
 
 /** The conditions under which a search ends early. */
-export interface Goal {
+export interface StopCondition {
   readonly maxStates: number;
   readonly maxDepth: number;
   /** Whether the search can end once these properties are decided. */
   readonly isEnough: (properties: readonly number[]) => boolean;
 }
 
-export interface Store {
+export interface StateStore {
   readonly visited: Pick<VisitedSet, 'add' | 'clear' | 'bytes'>;
   readonly rows: Pick<Rows, 'add' | 'copy' | 'fingerprintOf' | 'forget' | 'bytes'>;
   readonly parents: Pick<ParentPointers, 'begin' | 'add' | 'expanded' | 'indexPathTo' | 'bytes'>;
@@ -56,7 +63,7 @@ export interface SearchStorage {
   /** Whether rows are still needed after their states have been expanded. */
   readonly keepsRows: boolean;
   /** Creates the store for a search that does not keep its states in memory. */
-  readonly storeIn?: ((memory: KernelMemory) => Store) | undefined;
+  readonly storeIn?: ((memory: KernelMemory) => StateStore) | undefined;
 }
 
 /**
@@ -65,11 +72,11 @@ export interface SearchStorage {
  */
 export class Search implements Stoppable {
   readonly compiled: CompiledModel;
-  readonly goal: Goal;
-  readonly found: Found[];
+  readonly goal: StopCondition;
+  readonly found: SearchFinding[];
   readonly steps: Steps;
   readonly expander: Expander;
-  readonly rows: Store['rows'];
+  readonly rows: StateStore['rows'];
   readonly levels: number[] = [];
   depth = 0;
   /** The number of states still to be expanded, as counted by the strategy. */
@@ -79,16 +86,16 @@ export class Search implements Stoppable {
   size = 0;
   readonly #storage: SearchStorage;
   readonly #memory: KernelMemory;
-  readonly #visited: Store['visited'];
+  readonly #visited: StateStore['visited'];
   readonly #filter: PropertyFilter;
-  readonly #parents: Store['parents'];
+  readonly #parents: StateStore['parents'];
   /** The numbers of new states that may decide a property. */
   undecided: number[] = [];
   /** The states being expanded or checked, and the address of their rows. If a model function throws, it does so in one of these. */
   #current = { first: 0, count: 0, address: 0 };
   /** The index path of the current random walk, and the number of steps that all walks have taken, by label. */
   #walk: number[] | undefined;
-  #walked: number[] | undefined;
+  #walkCounts: number[] | undefined;
   readonly samples = new Samples();
   /** Set only by a search on disk. */
   disk: DiskProgress | undefined;
@@ -98,16 +105,16 @@ export class Search implements Stoppable {
   /** @param found the findings of an earlier attempt whose slots were too narrow */
   constructor(
     compiled: CompiledModel,
-    goal: Goal,
+    goal: StopCondition,
     storage: SearchStorage,
-    found: readonly Found[] = [],
+    found: readonly SearchFinding[] = [],
   ) {
     this.compiled = compiled;
     this.goal = goal;
     this.found = [...found];
     this.#storage = storage;
     this.#memory = new KernelMemory(compiled.slots, storage.slotSize);
-    this.steps = compiled.stepsIn(this.#memory);
+    this.steps = compiled.createSteps(this.#memory);
     this.#memory.model = this.steps;
     this.expander = new Expander(compiled, this.#memory, this.steps);
     this.#filter = new PropertyFilter(compiled, this.#memory, this.steps);
@@ -144,11 +151,11 @@ export class Search implements Stoppable {
   }
 
   get transitions(): number {
-    return this.#walked?.reduce((sum, times) => sum + times, 0) ?? this.expander.transitions;
+    return this.#walkCounts?.reduce((sum, times) => sum + times, 0) ?? this.expander.transitions;
   }
 
   taken(): readonly number[] {
-    return this.#walked ?? this.expander.taken();
+    return this.#walkCounts ?? this.expander.taken();
   }
 
   get bytes(): number {
@@ -230,12 +237,12 @@ export class Search implements Stoppable {
       this.#addFound(from, at, end);
       at = end;
     }
-    if (!this.#storage.keepsRows) rows.forget(from);
+    if (!this.#storage.keepsRows) rows.release(from);
     if (this.size > this.goal.maxStates) this.stop('states');
   }
 
   /** Returns a visitor that checks the properties of state pairs on every step. */
-  #checkSteps(from: number): Visit {
+  #checkSteps(from: number): SuccessorVisitor {
     const { expander } = this;
     const { propertyChecker, width } = this.compiled;
     const after = new Int32Array(width);
@@ -308,7 +315,7 @@ export class Search implements Stoppable {
   }
 
   /** @param indexPath the path to the state before the step */
-  #checkStep(state: Int32Array, step: Step, indexPath: () => IndexPath): void {
+  #checkStep(state: Int32Array, step: IndexedStep, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
     const decided = [
       ...(propertyChecker.checksLabels ? propertyChecker.decidedByLabel(step.label) : []),
@@ -373,10 +380,10 @@ export class Search implements Stoppable {
 
   beginWalk(start: number): void {
     this.#walk = [start];
-    this.#walked ??= [];
+    this.#walkCounts ??= [];
   }
 
-  successorsOf(state: Int32Array): readonly Step[] {
+  successorsOf(state: Int32Array): readonly IndexedStep[] {
     const steps = this.expander.stepsFrom(state, true);
     this.#throwIfFailed();
     if (!this.expander.isAliveAt(0)) this.#checkDeadlock(state, this.#indexPathOfWalk());
@@ -384,8 +391,8 @@ export class Search implements Stoppable {
   }
 
   /** Takes one step of a random walk, and checks both the step and its target. */
-  walk(state: Int32Array, step: Step): void {
-    const walked = this.#walked!;
+  walk(state: Int32Array, step: IndexedStep): void {
+    const walked = this.#walkCounts!;
     walked[step.label] = (walked[step.label] ?? 0) + 1;
     this.#checkStep(state, step, this.#indexPathOfWalk());
     this.#walk!.push(step.number);

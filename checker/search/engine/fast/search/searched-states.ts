@@ -13,16 +13,18 @@ export function searchedStates(search: Search, hasVisitedSet: boolean): readonly
   const { compiled, expander } = search;
   const stateOf = (vector: Int32Array): SearchedState => ({
     form: () => compiled.formOf(vector),
-    successors: () => ifItFits(() => expander.stepsFrom(vector).map(({ state }) => stateOf(state))),
+    successors: () =>
+      unlessOverflow(() => expander.stepsFrom(vector).map(({ state }) => stateOf(state))),
     wasMissed: () =>
       hasVisitedSet &&
-      ifItFits(() => search.visit(compiled.orbits?.representativeOf(vector) ?? vector)) === true,
+      unlessOverflow(() => search.visit(compiled.orbits?.representativeOf(vector) ?? vector)) ===
+        true,
   });
   return compiled.initial.map(stateOf);
 }
 
 /** Returns undefined if an unreduced state has values that the state encoding of a reduced search cannot represent. */
-function ifItFits<Result>(run: () => Result): Result | undefined {
+function unlessOverflow<Result>(run: () => Result): Result | undefined {
   try {
     return withoutGuards(run);
   } catch (error) {

@@ -2,14 +2,14 @@ const CHUNK = 2 ** 16;
 
 type Chunk = Uint8Array | Uint16Array | Uint32Array;
 
-const widened = (chunk: Chunk): Chunk =>
+const widen = (chunk: Chunk): Chunk =>
   chunk instanceof Uint8Array ? Uint16Array.from(chunk) : Uint32Array.from(chunk);
 
 /**
  * A compact, growable list of non-negative integers, most of them small, for data that a search stores for every state, such as parent
  * pointers. Each chunk uses the narrowest element type that fits its values.
  */
-export class SmallNumbers {
+export class CompactIntList {
   length = 0;
   readonly #chunks: Chunk[] = [];
   #last: Chunk = new Uint8Array(0);
@@ -19,7 +19,7 @@ export class SmallNumbers {
   push(number: number): void {
     const at = this.length++ % CHUNK;
     if (at === 0) this.#setLast(this.#chunks.length, new Uint8Array(CHUNK));
-    while (number > this.#max) this.#setLast(this.#chunks.length - 1, widened(this.#last));
+    while (number > this.#max) this.#setLast(this.#chunks.length - 1, widen(this.#last));
     this.#last[at] = number;
   }
 

@@ -1,4 +1,4 @@
-import type { Walk } from '../search/path.ts';
+import type { StateWalk } from '../search/path.ts';
 import { type Goal, isReachedBy } from './goals.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 import { type Move, MoveMatcher, moveOf } from './moves.ts';
@@ -7,7 +7,7 @@ import { type Move, MoveMatcher, moveOf } from './moves.ts';
 const MAX_POSTPONED = 8;
 
 /** The shortest walk to a goal that is known so far. It is valid at all times, so the work on it can end anywhere. */
-export class BestWalk implements Walk {
+export class BestWalk implements StateWalk {
   readonly graph: LazyGraph;
   readonly goal: Goal;
   start: Int32Array;
@@ -15,7 +15,7 @@ export class BestWalk implements Walk {
   readonly #matcher: MoveMatcher;
   #maxEffort = 0;
 
-  constructor(graph: LazyGraph, goal: Goal, { start, steps }: Walk) {
+  constructor(graph: LazyGraph, goal: Goal, { start, steps }: StateWalk) {
     this.graph = graph;
     this.goal = goal;
     this.start = start;

@@ -6,7 +6,7 @@ import { Deadline } from '../../limits/deadline.ts';
 import { isOutOfMemory } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import { withoutGuards } from '../memo/call-context.ts';
-import { endOf, formOfWalk, type LassoPath, type Walk } from '../search/path.ts';
+import { endOf, type LassoPath, type StateWalk, walkToPath } from '../search/path.ts';
 import type { Search } from '../search/search.ts';
 import { BestWalk } from './best-walk.ts';
 import { deciding, failingAs, type Goal, reaching } from './goals.ts';
@@ -55,13 +55,13 @@ export class ShortPaths {
   }
 
   /** The path to a violation or a witness. */
-  toDecision(property: number, walk: Walk): SearchPath {
+  toDecision(property: number, walk: StateWalk): SearchPath {
     const effort = this.#minor.includes(property) ? SHARED_EFFORT / this.#minor.length : EFFORT;
     return this.#shortened(walk, (graph) => deciding(graph, property), effort);
   }
 
   /** A path to the exception that is thrown at the end of a walk. */
-  toFailure(walk: Walk): SearchPath {
+  toFailure(walk: StateWalk): SearchPath {
     return this.#shortened(walk, (graph) => failingAs(graph, endOf(walk)), EFFORT);
   }
 
@@ -72,7 +72,7 @@ export class ShortPaths {
     return { ...short, steps, loop: path.loop - (short.removed ?? 0) };
   }
 
-  #shortened(walk: Walk, goalIn: (graph: LazyGraph) => Goal, effort: number): SearchPath {
+  #shortened(walk: StateWalk, goalIn: (graph: LazyGraph) => Goal, effort: number): SearchPath {
     const { compiled } = this.#search;
     let short = walk;
     if (this.#isEnabled && walk.steps.length > 0)
@@ -83,7 +83,7 @@ export class ShortPaths {
         shorten(best, effort, effort === EFFORT);
       });
     const removed = walk.steps.length - short.steps.length;
-    return removed > 0 ? { ...formOfWalk(compiled, short), removed } : formOfWalk(compiled, walk);
+    return removed > 0 ? { ...walkToPath(compiled, short), removed } : walkToPath(compiled, walk);
   }
 
   /** Whatever goes wrong in a state that the search has not visited, it must not cost a counterexample. */

@@ -94,7 +94,7 @@ export class Slots {
       parts.every((part) => own.includes(part)) ||
       this.fields.some(
         ({ values, split }) =>
-          values.hasInKey(parts) ||
+          values.hasKeyContaining(parts) ||
           split?.keys.some((key) => parts.every((part) => canonicalKey(key).includes(part))),
       )
     );

@@ -5,8 +5,8 @@ import { describeAction, validateAlternatives } from '../../../semantics/state-m
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
-import { Memo, type Note } from '../memo/memo.ts';
-import type { Called, ModelCalls } from '../memo/model-calls.ts';
+import { Memo, type ReadListener } from '../memo/memo.ts';
+import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
 import { partsOf } from '../slots/by-member.ts';
 import { allowsSpeculation } from '../slots/effect-analysis.ts';
 import type { Slots } from '../slots/slots.ts';
@@ -49,7 +49,7 @@ export class MemoisedAction {
   }
 
   /** See `Memo.askWithReads`. */
-  askWithReads(state: Int32Array, note: Note): Alternatives {
+  askWithReads(state: Int32Array, note: ReadListener): Alternatives {
     this.#isStored = true;
     return this.#results[this.#memo.askWithReads(state, note)]!;
   }
@@ -87,7 +87,7 @@ function memoisedParts(
       : { kind: 'action', action: name, member: canonicalForm(member) },
   );
   const roots = each === undefined ? [action.act] : [each.members, each.act];
-  const called: Called<Alternatives> = {
+  const called: ModelFunction<Alternatives> = {
     place,
     checksItself,
     canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [member, ...replacements]),

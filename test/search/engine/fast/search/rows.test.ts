@@ -16,7 +16,7 @@ test('rows keep their content, however they are added and copied, until they are
         ints[given / 4 + row * size + at] = valueOf(rows.count + row, at);
     rows.add(given, count);
   }
-  rows.forget(5000);
+  rows.release(5000);
   for (const [first, count] of [
     [5000, 1],
     [5001, 3000],

@@ -1,6 +1,6 @@
 import { Account, type GuardBudget } from '../../memo/guard-budget.ts';
 import { internCounter } from '../../memo/intern-counter.ts';
-import type { Counts, ModelCalls } from '../../memo/model-calls.ts';
+import type { CallCounts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
 
 /**
@@ -13,7 +13,7 @@ export class PermutationSample {
   readonly #place: string;
   readonly #symmetry: Symmetry;
   readonly #budget: GuardBudget;
-  readonly #counts: Counts;
+  readonly #counts: CallCounts;
   /** States in which an action is enabled have a separate account, so that a rarely enabled action is still tested. */
   readonly #steps = new Account();
   readonly #others = new Account();

@@ -1,5 +1,5 @@
 import type { KeyCounter } from '../../memo/components.ts';
-import { growingInts, widen } from '../../memo/growing-ints.ts';
+import { ensureLength, growingInts } from '../../memo/growing-ints.ts';
 import { internCounter } from '../../memo/intern-counter.ts';
 import * as pairTables from '../../memo/pair-table.ts';
 import type { Permutations } from './permutations.ts';
@@ -61,7 +61,7 @@ export class PermutedValues {
     const image = this.#values.permuted(id, permutation);
     if (this.#dense > 0) {
       const at = id * this.#dense + permutation;
-      widen(this.#images, at + 1);
+      ensureLength(this.#images, at + 1);
       this.#images.data[at] = image + 1;
     } else setPair(this.#sparse, id, permutation, image);
     return image;
@@ -71,13 +71,13 @@ export class PermutedValues {
     const signature = this.#values.signature(id, member);
     internCounter.count++;
     const at = id * this.#members + member;
-    widen(this.#signatures, at + 1);
+    ensureLength(this.#signatures, at + 1);
     this.#signatures.data[at] = signature + 1;
     return signature;
   }
 
   hasMembers(id: number): boolean {
-    widen(this.#names, id + 1);
+    ensureLength(this.#names, id + 1);
     const names = this.#names.data;
     if (names[id] === 0) names[id] = this.#values.hasMembers(id) ? 2 : 1;
     return names[id] === 2;
