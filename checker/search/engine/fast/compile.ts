@@ -3,7 +3,7 @@ import type { SearchOptions } from '../result.ts';
 import type { CompiledModel, EngineConfiguration } from './compiled-model.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
-import { startAfterPrefix } from './search/after-prefix.ts';
+import { startAfterPrefix } from './search/start-after-prefix.ts';
 import { compileSystem } from './system/compile-system.ts';
 
 /**

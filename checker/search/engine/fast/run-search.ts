@@ -21,7 +21,7 @@ import { walkChecker } from './liveness/check-walks.ts';
 import type { LivenessDecision } from './liveness/decide-liveness.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { breadthFirst } from './search/breadth-first.ts';
-import { retryWithWiderSlots } from './search/new-search.ts';
+import { retryWithWiderSlots } from './search/create-search.ts';
 import { expandOneByOne } from './search/one-by-one.ts';
 import {
   countAlternativesAlong,

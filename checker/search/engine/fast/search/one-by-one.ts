@@ -1,6 +1,6 @@
 import type { OpenStates } from '../../strategies.ts';
+import { CompactIntList } from './compact-int-list.ts';
 import type { Search } from './search.ts';
-import { CompactIntList } from './small-numbers.ts';
 
 /** The number of states expanded between two checks of the clock. */
 const SLICE = 512;

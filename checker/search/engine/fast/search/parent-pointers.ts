@@ -1,6 +1,6 @@
 /** Records how each state was first reached, so that a counterexample can be reconstructed after the search. */
 
-import { CompactIntList } from './small-numbers.ts';
+import { CompactIntList } from './compact-int-list.ts';
 
 /** The index of an initial state, followed by the index of each step among all steps from its source state. */
 export type IndexPath = readonly number[];
