@@ -1,3 +1,8 @@
+/**
+ * Computes coarse hashes of each part of a state (a process, a shared field or the history variable). A guided search counts these to tell
+ * whether a state is of a new kind or resembles many that it has expanded.
+ */
+
 import type { Json } from '../../../../language/values/canonical.ts';
 import { hashOfString, mix } from './hash.ts';
 import type { Part } from './state-parts.ts';

@@ -1,4 +1,4 @@
-/** A priority queue for small integer ranks. It breaks ties at random. */
+/** A priority queue for small integer ranks, from which a search takes the next state to expand. It breaks ties at random. */
 export class BucketQueue {
   /** The rank of the item that `pop` returned last. */
   rank = 0;

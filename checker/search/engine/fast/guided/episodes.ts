@@ -7,8 +7,9 @@ import { StateRecords } from './state-records.ts';
 import { StepCauses } from './step-causes.ts';
 
 /**
- * A frontier that searches from the initial states several times, each time with another heuristic and an empty visited set. The model's
- * memo tables survive, so later episodes are faster than separate searches would be. The last episode lasts until the search ends.
+ * The frontier of a guided search, which looks for deep bugs. No heuristic suits every model, so it searches from the initial states
+ * several times (episodes), each time with another heuristic and an empty visited set. The memoised results of the model survive, so later
+ * episodes are faster than separate searches would be. The last episode lasts until the search ends.
  */
 export class Episodes implements OpenStates {
   readonly #shared: Shared;

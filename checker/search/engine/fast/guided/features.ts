@@ -1,3 +1,8 @@
+/**
+ * Extracts the features of a state: hashes of single processes, of pairs of processes, and of one field across all processes (a column). A
+ * guided search prefers states with features that it has rarely seen.
+ */
+
 import type { FeatureKind } from '../../strategies.ts';
 import { type Abstraction, orderPatternOf } from './abstractions.ts';
 import { mix } from './hash.ts';

@@ -1,3 +1,5 @@
+/** The hash functions with which a guided search identifies the features of states. */
+
 /** A 30-bit hash of two integers, which V8 stores without boxing. */
 export function mix(one: number, other: number): number {
   const sum = Math.imul(one ^ (one >>> 15), 0x2c1b3c6d) + Math.imul(other + 1, 0x9e3779b1);

@@ -1,3 +1,8 @@
+/**
+ * The order of expansion in a guided search, which looks for bugs that lie too deep for breadth-first search. It ranks states by the cost
+ * of their paths and by how often their features (coarse hashes of their processes) have been seen.
+ */
+
 import type { Heuristic, OpenStates } from '../../strategies.ts';
 import type { Search } from '../search/search.ts';
 import { BucketQueue } from './bucket-queue.ts';
@@ -24,7 +29,7 @@ export interface Shared {
 
 /**
  * A frontier that prefers cheap states with rare features. After choosing such a state it dives: it follows the best successor for some steps,
- * whatever its rank, because the way from one rare state to the next leads through common ones. Chance breaks ties, and no state is dropped.
+ * whatever its rank, because the path from one rare state to the next leads through common ones. Chance breaks ties, and no state is dropped.
  */
 export class RarestFirst implements OpenStates {
   length = 0;
@@ -32,7 +37,7 @@ export class RarestFirst implements OpenStates {
   readonly #heuristic: Heuristic;
   readonly #rarity: Rarity;
   readonly #queue: BucketQueue;
-  /** By cell, the result of the latest `Rarity.measure`. Counts only rise, so it is a lower bound. */
+  /** The result of the latest `Rarity.measure`, indexed by `StateRecords.cellOf`. Counts only rise, so it is a lower bound. */
   readonly #doublings = new Uint8Array(TABLE_MASK + 1);
   /** The state that was chosen last, or -1, and the number of its new successors. */
   #parent = -1;

@@ -4,7 +4,10 @@ import { mix, TABLE_MASK } from './hash.ts';
 
 const MAX_COUNT = 0xffff;
 
-/** Counts how often the expanded states have had each feature in each context. */
+/**
+ * Measures how novel a state is, so that a guided search can expand rare states first. It counts how often the expanded states have had
+ * each feature (a coarse hash of some processes) in each context (a hash of the history variable).
+ */
 export class Rarity {
   readonly #kinds: readonly Features[];
   readonly #counts = new Uint16Array(TABLE_MASK + 1);

@@ -1,3 +1,5 @@
+/** Divides a state into the parts whose novelty a guided search measures: its processes, its shared fields and its history variable. */
+
 import { canonicalForm, type Json } from '../../../../language/values/canonical.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { HistorySlots } from '../protocol/history-slots.ts';

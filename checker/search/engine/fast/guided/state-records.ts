@@ -1,3 +1,8 @@
+/**
+ * Stores the data by which a guided search ranks each state that it has found: the cost of its path, its messages in flight, and coarse
+ * hashes (abstractions) of its processes.
+ */
+
 import type { Heuristic } from '../../strategies.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { ensureLength, growingInts } from '../memo/growing-ints.ts';
@@ -5,7 +10,7 @@ import { type Abstraction, Abstractions } from './abstractions.ts';
 import { mix, TABLE_MASK } from './hash.ts';
 import type { Cause } from './step-causes.ts';
 
-// The record of a state.
+// The offsets within the record of a state.
 const PATH_COST = 0;
 const IN_FLIGHT = 1;
 /** 1 if the heuristic favours crashes and the path has one, and otherwise 0. */
@@ -33,7 +38,7 @@ function costOfStep(cause: Cause, { perInput, perFault, favoursCrashes }: Heuris
   }
 }
 
-/** What a guided search knows about each state that it has found, by the state's number. */
+/** The records of all states in one integer array, indexed by state number. */
 export class StateRecords {
   readonly #compiled: CompiledModel;
   readonly #abstractions: Abstractions;

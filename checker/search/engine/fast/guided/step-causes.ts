@@ -1,3 +1,8 @@
+/**
+ * Classifies steps by their cause. A guided search charges for inputs and faults but not for their consequences, so it prefers executions
+ * with few of them.
+ */
+
 import type { Transition } from '../../../semantics/transition.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 
@@ -37,7 +42,7 @@ interface Origin {
   readonly from: string | undefined;
 }
 
-/** Tells why a step happens and which processes it involves. It describes the transition of each label only once. */
+/** Gives the cause of a step and the processes that it involves, cached by the step's label. */
 export class StepCauses {
   readonly #labels: StepLabels;
   /** By label. */

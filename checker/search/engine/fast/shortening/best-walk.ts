@@ -6,7 +6,10 @@ import { type Move, MoveMatcher, moveOf } from './moves.ts';
 /** The number of disabled moves that are tried again after each later step. */
 const MAX_POSTPONED = 8;
 
-/** The shortest walk to a goal that is known so far. It is valid at all times, so the work on it can end anywhere. */
+/**
+ * The shortest known walk to a goal, such as a violation, while a counterexample is being shortened. Each attempt replays an edited list of
+ * steps, and replaces the walk if it still reaches the goal. The walk is valid at all times, so shortening can stop at any point.
+ */
 export class BestWalk implements StateWalk {
   readonly graph: LazyGraph;
   readonly goal: Goal;

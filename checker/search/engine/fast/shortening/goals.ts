@@ -1,3 +1,8 @@
+/**
+ * The conditions that a trace must still meet after it has been shortened: it decides the same property, reaches the same state, or throws
+ * the same error.
+ */
+
 import { FunctionFailed } from '../../../../language/errors.ts';
 import { areEqual } from '../search/path.ts';
 import type { Successor } from '../steps/steps.ts';

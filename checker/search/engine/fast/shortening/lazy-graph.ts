@@ -1,3 +1,8 @@
+/**
+ * The state graph in which counterexamples are shortened. It has no symmetry reduction, is expanded on demand and cached, and counts the
+ * work done (the effort), so that shortening has a deterministic budget.
+ */
+
 import { FunctionFailed } from '../../../../language/errors.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { CompiledModel } from '../compiled-model.ts';
@@ -12,14 +17,13 @@ export interface Expansion {
   readonly failure?: FunctionFailed | undefined;
 }
 
-/** The cache is emptied once its states have this many slots in total, counting `STATE_OVERHEAD` more for each state. */
+/** The cache is emptied once its state vectors have this total length, counting `STATE_OVERHEAD` more for each state. */
 const MAX_SLOTS = 2 ** 23;
 const STATE_OVERHEAD = 48;
 
 /** The effort of expanding a new state, apart from one unit for each successor. A cached expansion costs one unit. */
 const EXPANSION_EFFORT = 16;
 
-/** The unreduced state graph of a model, expanded on demand. */
 export class LazyGraph {
   /** A measure of the work so far that depends only on counts. */
   effort = 0;

@@ -1,3 +1,8 @@
+/**
+ * Replays the steps of a counterexample after earlier ones have been removed to shorten it, by finding the most similar step that is still
+ * enabled.
+ */
+
 import { stringifyForm } from '../../../../language/values/canonical.ts';
 import { shapeOf } from '../search/path.ts';
 import type { Successor } from '../steps/steps.ts';

@@ -1,3 +1,5 @@
+/** One stage of shortening a counterexample: a search for shortcuts among the states near the current trace (the walk). */
+
 import type { BestWalk } from './best-walk.ts';
 import { isReachedBy } from './goals.ts';
 import { type Move, moveOf } from './moves.ts';

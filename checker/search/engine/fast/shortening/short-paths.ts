@@ -1,3 +1,8 @@
+/**
+ * Turns the findings of a search into the traces that are reported. Depth-first, guided and random searches find long traces, so these are
+ * shortened first, within a budget of work (the effort).
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isWitness } from '../../../semantics/evaluate-predicate.ts';
@@ -23,10 +28,7 @@ type Finished = Pick<Search, 'compiled' | 'stopped'> & {
   readonly found: readonly { readonly property: number }[];
 };
 
-/**
- * Builds the paths of a finished search, and shortens them unless it was breadth-first. This calls the model in further states, so the figures
- * of the search must have been read before.
- */
+/** Shortening calls the model in further states, so the statistics of the search must have been read before. */
 export class ShortPaths {
   readonly #search: Finished;
   readonly #deadline: Deadline;

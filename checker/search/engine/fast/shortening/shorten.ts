@@ -1,3 +1,8 @@
+/**
+ * Shortens a counterexample so that a person can read it: removes steps, searches for shortcuts, and tries random changes, as long as the
+ * trace (the walk) still reaches its goal.
+ */
+
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { BestWalk } from './best-walk.ts';
 import { type Move, moveOf } from './moves.ts';
@@ -41,7 +46,7 @@ function removeSteps(best: BestWalk): void {
   }
 }
 
-/** Changes the walk at random without making it longer. In the changed walk, other steps may have become needless. */
+/** Changes the walk at random without making it longer. In the changed walk, other steps may have become redundant. */
 function perturb(best: BestWalk): void {
   const random = randomNumbers(1);
   removeSteps(best);

@@ -1,10 +1,13 @@
+/**
+ * The syntax, globals, functions and methods that are known to have no side effects. `effect-analysis.ts` checks a model's callbacks
+ * against these lists before the engine calls them speculatively, on members that a set may lack. Anything else is assumed to have effects.
+ */
+
 import { is, isImmutable, List, Map, Range, Set } from 'immutable';
 import { because } from '../../../../language/property/because.ts';
 import { everyPair, neverFalls, noTwo, onePer } from '../../../../language/property/predicates.ts';
 import { allMaps, allOrders, allSubsets } from '../../../../language/values/combinations.ts';
 import { value } from '../../../../language/values/value.ts';
-
-// The syntax, globals, functions and methods that are known to have no side effects. Anything else is assumed to have some.
 
 const words = (list: string): ReadonlySet<string> => new globalThis.Set(list.split(/\s+/));
 

@@ -5,7 +5,11 @@ import { trackedCollectionOf } from './tracked-collection.ts';
 
 type Act = SystemAction['act'];
 
-/** Divides `forEach(({ messages }) => messages, …)` over a split Set into one part per slot, each of which reads only what its member needs. */
+/**
+ * Divides an action of the form `forEach(({ messages }) => messages, …)` into one action for each possible member of the Set, if the engine
+ * stores that Set with a slot (an entry of the state vector) per member. Each part reads only what its member needs, so its memoised result
+ * serves far more states. Any other action is returned as a single part.
+ */
 export function partsOf({ act, each }: SystemAction, slots: Slots): readonly Act[] {
   const field = each && slots.hasSplitSet ? selectedBy(each.members, slots) : undefined;
   if (each === undefined || field?.split?.kind !== SET) return [act];

@@ -1,3 +1,8 @@
+/**
+ * A static analysis that proves that a model's functions have no side effects. The engine may then call a callback of `some` or `filter`
+ * speculatively, on members that a set may lack, so that the memoised result depends only on the members that matter.
+ */
+
 import type { Reference } from 'eslint-scope';
 import type { CallExpression, Identifier, MemberExpression, Node } from 'estree';
 import { isCollection, isImmutable, isRecord } from 'immutable';

@@ -1,3 +1,8 @@
+/**
+ * Lets the engine split a Set, Map, List or array of a state-machine model into one slot (an entry of the state vector) per key. A function
+ * that touches one key can then be memoised by that key alone, rather than by the whole collection.
+ */
+
 import { isOrdered, List, Map, Set } from 'immutable';
 import { isComparedByIdentity } from '../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';

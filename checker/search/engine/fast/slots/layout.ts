@@ -1,3 +1,8 @@
+/**
+ * Decides which collections of a state-machine model are split into one slot (an entry of the state vector) per key, instead of being
+ * interned whole. Splitting helps memoisation when a collection has many values but few keys. A change of this layout restarts the search.
+ */
+
 import { Set as ImmutableSet } from 'immutable';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { SearchOptions } from '../../result.ts';
@@ -11,7 +16,9 @@ import { familyKeys, type Layout, LayoutChange, type Slots } from './slots.ts';
 
 /** A collection is split only if it has a distinct value for every this many states. */
 const STATES_PER_VALUE = 64;
-/** Split collections give no signatures, so identifying an orbit takes time in proportion to the symmetry group. */
+/**
+ * The largest symmetry group with which collections are split. Identifying an orbit then takes time in proportion to the size of the group.
+ */
 const MAX_GROUP = 720;
 
 /** A shift of rising numbers would need slots for unboundedly many keys. */

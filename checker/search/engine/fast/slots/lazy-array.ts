@@ -1,3 +1,8 @@
+/**
+ * The array that a model gets from `toArray()` on a read-tracked Set. Filling it reads the whole Set, which defeats memoisation, so that is
+ * put off while methods such as `some` and `filter` can do with fewer members.
+ */
+
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 export type Method = (...given: readonly unknown[]) => unknown;

@@ -1,3 +1,8 @@
+/**
+ * Encodes the state of a state-machine model as a vector of integers for the fast engine. Each entry, or slot, holds the interned id of a
+ * field's value, or of one item of a collection. Finer slots let memoised functions depend on less of the state.
+ */
+
 import { Map as ImmutableMap, isOrdered } from 'immutable';
 import { ModelError } from '../../../../language/errors.ts';
 import { unknownName } from '../../../../language/suggestions.ts';
@@ -50,7 +55,7 @@ export class LayoutChange extends ModelError {
 export const toSingleSlot = (place: string, field: string): LayoutChange =>
   new LayoutChange(place, { [field]: Infinity });
 
-/** Divides the state of a state-machine model into slots, and interns the value of each slot. */
+/** The slots of one model, and the interned values of each. */
 export class Slots {
   readonly model: string;
   readonly layout: Layout;

@@ -1,3 +1,8 @@
+/**
+ * The proxy that a model function receives for a Set, Map or List that the engine stores with one slot (an entry of the state vector) per
+ * key. It behaves like the Immutable.js collection, but records which keys are read and written, so that the call can be memoised by those.
+ */
+
 import { is, List, Map, Set } from 'immutable';
 import { runSpeculatively } from '../../../../language/model/rules.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
@@ -22,7 +27,7 @@ interface Source {
   readonly values: Interner;
 }
 
-/** What one call has read of a field, by index. Reading it again must give the same objects. */
+/** The items of a field that one call has read, by index. Reading one again must give the same object. */
 interface Seen {
   readonly items: unknown[];
   /** The clones of the keys, in a purity test. */

@@ -1,3 +1,8 @@
+/**
+ * The proxy that a model function receives for a Map keyed by process ids, of which the engine stores each entry in its own slot of the
+ * state vector. It records which entries are read and written, so that the call can be memoised by those alone.
+ */
+
 import { is, Map } from 'immutable';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
@@ -18,20 +23,20 @@ interface Source {
   readonly copies: unknown[];
 }
 
-/** The field and the changes of a tracked family, so that updating one key writes only one slot. */
+/** The field and the changes of a tracked Map, so that updating one key writes only one slot. */
 interface Family {
   readonly field: Field;
   /** Alternating slots and new ids. */
   writes(): readonly number[];
 }
 
-/** The property through which a proxy exposes its `Family`. */
-const FAMILY = Symbol('family');
+/** The property through which a proxy exposes its `ProcessMapChanges`. */
+const FAMILY = Symbol('changes');
 
-/** Returns undefined unless the value derives from a tracked family. */
+/** Returns undefined unless the value derives from a tracked Map. */
 export const trackedFamilyOf = (value: unknown): Family | undefined =>
   typeof value === 'object' && value !== null
-    ? // Only tracked families have this symbol. Testing for a Map would read all keys.
+    ? // Only tracked Maps have this symbol. Testing for a Map would read all keys.
       (Reflect.get(value, FAMILY) as Family | undefined)
     : undefined;
 
@@ -119,7 +124,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     return index < 0 ? otherwise : this.#at(index);
   }
 
-  /** `indexOf` and `includes` of arrays are guarded during a search, which makes them slow. */
+  /** The purity checks wrap `indexOf` and `includes` of arrays during a search, which makes them slow. */
   #indexOf(key: ProcessId): number {
     const { keys } = this.#source;
     for (let index = 0; index < keys.length; index++) if (keys[index] === key) return index;

@@ -7,7 +7,8 @@ import { trackedCollection } from './tracked-collection.ts';
 import { TrackedFamily } from './tracked-family.ts';
 
 /**
- * The state of a state-machine model, as a read-only object that reads its slots on demand.
+ * The state that a function of a state-machine model receives: a read-only proxy that decodes each field from its slots in the state vector
+ * on demand. `reader` records these reads, so that the call can be memoised by them.
  * @param isForProperties whether equal Maps may be one object, which is not allowed for actions because writes must know a Map's field
  */
 export const trackedState = (slots: Slots, reader: Reader, isForProperties = false): object =>

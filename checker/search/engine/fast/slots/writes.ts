@@ -1,3 +1,8 @@
+/**
+ * Translates the changes that an action of a state-machine model returns into writes to the state vector, whose entries (slots) are the ids
+ * of interned values. The search memoises these writes, and applies them without calling the action again.
+ */
+
 import { canonicalForm } from '../../../../language/values/canonical.ts';
 import type { Reader } from '../memo/components.ts';
 import { type Field, type Slots, writeOf } from './slots.ts';
