@@ -25,7 +25,7 @@ import type { ProtocolSymmetry } from './reduction/symmetry/protocol-symmetry.ts
 import type { Symmetry } from './reduction/symmetry/symmetry.ts';
 import type { TransformedStates } from './reduction/symmetry-check.ts';
 import type { Transformations } from './reduction/transformations.ts';
-import type { Layout, Slots } from './slots/slots.ts';
+import type { SlotLayout, Slots } from './slots/slots.ts';
 import type { StepLabels } from './steps/step-labels.ts';
 import type { Steps } from './steps/steps.ts';
 
@@ -53,7 +53,7 @@ export interface ProtocolParts {
 
 /** A configuration with the choices that the engine has made for it. */
 export interface EngineConfiguration extends Configuration {
-  readonly layout?: Layout;
+  readonly layout?: SlotLayout;
   /** Whether symmetry is tested in every state rather than in a sample. */
   readonly provesSymmetry?: boolean;
   readonly covers?: CoverageFunction | undefined;

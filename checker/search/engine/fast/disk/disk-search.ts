@@ -5,7 +5,7 @@ import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import { type Search, type StateStore, withFixedPath } from '../search/search.ts';
 import { VisitedSet } from '../search/visited-set.ts';
-import { DEFAULT_LAYOUT, type Layout } from '../slots/slots.ts';
+import { DEFAULT_LAYOUT, type SlotLayout } from '../slots/slots.ts';
 import { CallLog } from './call-log.ts';
 import { DiskParentPointers, PARENT_BYTES } from './disk-parent-pointers.ts';
 import { DiskRows } from './disk-rows.ts';
@@ -32,7 +32,7 @@ const MIN_HELD = 2 ** 20;
  * old states for new ones, and `#store` removes these duplicates (delayed duplicate detection).
  */
 export class DiskSearch {
-  readonly #layout: Layout;
+  readonly #layout: SlotLayout;
   readonly #options: SearchOptions;
   readonly #folder: Folder;
   readonly #seconds: () => number;

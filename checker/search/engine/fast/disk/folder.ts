@@ -16,7 +16,7 @@ import { crc32 } from 'node:zlib';
 import { UsageError } from '../../../../language/errors.ts';
 import { readingsSoFar } from '../../../diagnostics/hidden-state/outside-world.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
-import type { Layout } from '../slots/slots.ts';
+import type { SlotLayout } from '../slots/slots.ts';
 import { GrowingFile, type Written, writing } from './growing-file.ts';
 import { Lock } from './lock.ts';
 
@@ -55,7 +55,7 @@ export interface Checkpoint {
   /** The stride and the states of `Samples`. */
   readonly apart: number;
   readonly sampled: readonly (readonly number[])[];
-  readonly layout: Layout;
+  readonly layout: SlotLayout;
 }
 
 /** The contents of the checkpoint file, which lists all other files. */

@@ -5,7 +5,7 @@
 
 import type { Json } from '../../../../language/values/canonical.ts';
 import { hashOfString, mix } from './hash.ts';
-import type { Part } from './state-parts.ts';
+import type { GuidedPart } from './state-parts.ts';
 
 /** The value of one field of a part. */
 export interface FieldValue {
@@ -29,14 +29,14 @@ export interface Abstraction {
 /** Computes the abstraction of each value once. */
 export class Abstractions {
   readonly all: Abstraction[] = [];
-  readonly #parts: readonly Part[];
+  readonly #parts: readonly GuidedPart[];
   readonly #columns = new Map<string, number>();
   /** For each part, the index in `all` by the key of its value. */
   readonly #indices: readonly Map<number, number>[];
   /** By content. Most fields have few values, so sharing them saves memory. */
   readonly #fields = new Map<number, FieldValue>();
 
-  constructor(parts: readonly Part[]) {
+  constructor(parts: readonly GuidedPart[]) {
     this.#parts = parts;
     this.#indices = parts.map(() => new Map());
   }
@@ -51,11 +51,11 @@ export class Abstractions {
     return this.all.push(this.#abstractionOf(part, state)) - 1;
   }
 
-  #abstractionOf(part: Part, state: Int32Array): Abstraction {
+  #abstractionOf(part: GuidedPart, state: Int32Array): Abstraction {
     let [content, shape] = [0, 0];
     const fields = part.fieldsIn(state).map(([name, form]) => {
       const column = this.#columnOf(`${part.role}.${name}`);
-      content += mix(hashOf(form, exactly, part.id), column);
+      content += mix(hashOf(form, hashNumber, part.id), column);
       shape += mix(hashOf(form, isPositive, part.id), column);
       return this.#fieldValue(column, form);
     });
@@ -68,7 +68,7 @@ export class Abstractions {
   }
 
   #fieldValue(column: number, form: Json): FieldValue {
-    const content = mix(hashOf(form, exactly), column);
+    const content = mix(hashOf(form, hashNumber), column);
     const known = this.#fields.get(content);
     if (known?.column === column) return known;
     const value = { column, content, form };
@@ -82,10 +82,10 @@ export function orderPatternOf(forms: readonly Json[]): number {
   const numbers = new Set<number>();
   hashOf(forms, (number) => numbers.add(number).size);
   const ranks = new Map([...numbers].sort((a, b) => a - b).map((number, rank) => [number, rank]));
-  return hashOf(forms, (number) => exactly(ranks.get(number)!));
+  return hashOf(forms, (number) => hashNumber(ranks.get(number)!));
 }
 
-const exactly = (number: number): number => mix(number, 0);
+const hashNumber = (number: number): number => mix(number, 0);
 const isPositive = (number: number): number => Number(number > 0);
 
 const OTHER_ID = 2;

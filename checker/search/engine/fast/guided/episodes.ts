@@ -2,7 +2,7 @@ import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { Episode, OpenStates } from '../../strategies.ts';
 import type { Search } from '../search/search.ts';
 import { featureExtractors } from './features.ts';
-import { RarestFirst, type Shared } from './rarest-first.ts';
+import { type EpisodeContext, RarestFirst } from './rarest-first.ts';
 import { StateRecords } from './state-records.ts';
 import { StepCauses } from './step-causes.ts';
 
@@ -12,7 +12,7 @@ import { StepCauses } from './step-causes.ts';
  * episodes are faster than separate searches would be. The last episode lasts until the search ends.
  */
 export class Episodes implements OpenStates {
-  readonly #shared: Shared;
+  readonly #shared: EpisodeContext;
   readonly #later: Episode[];
   #current: RarestFirst;
   /** The size of the search at which the current episode ends. */

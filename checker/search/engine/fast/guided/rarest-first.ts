@@ -19,7 +19,7 @@ const PER_DOUBLING = 4;
 const MAX_DIVE = 100;
 
 /** The objects that the episodes of a search share. */
-export interface Shared {
+export interface EpisodeContext {
   readonly search: Search;
   readonly records: StateRecords;
   readonly causes: StepCauses;
@@ -33,7 +33,7 @@ export interface Shared {
  */
 export class RarestFirst implements OpenStates {
   length = 0;
-  readonly #shared: Shared;
+  readonly #shared: EpisodeContext;
   readonly #heuristic: Heuristic;
   readonly #rarity: Rarity;
   readonly #queue: BucketQueue;
@@ -50,7 +50,7 @@ export class RarestFirst implements OpenStates {
   /** The id of the process that is isolated during the dive. */
   #isolated: string | undefined;
 
-  constructor(shared: Shared, heuristic: Heuristic) {
+  constructor(shared: EpisodeContext, heuristic: Heuristic) {
     this.#shared = shared;
     this.#heuristic = heuristic;
     this.#rarity = new Rarity(heuristic.features.map((kind) => shared.extractors[kind]));
@@ -67,7 +67,7 @@ export class RarestFirst implements OpenStates {
       if (this.#isolated === undefined || !causes.involves(label, this.#isolated))
         this.#candidates.push(state);
     }
-    this.#queue.push(state, this.#leastRankOf(state));
+    this.#queue.push(state, this.#minRankOf(state));
     this.length++;
   }
 
@@ -120,14 +120,14 @@ export class RarestFirst implements OpenStates {
     for (;;) {
       const state = queue.pop();
       if (!this.#shared.records.isOpen(state)) continue;
-      const least = this.#leastRankOf(state);
-      const rank = least > queue.rank ? least : this.#rankOf(state);
+      const lowerBound = this.#minRankOf(state);
+      const rank = lowerBound > queue.rank ? lowerBound : this.#rankOf(state);
       if (rank <= queue.rank) return state;
       queue.push(state, rank);
     }
   }
 
-  #leastRankOf(state: number): number {
+  #minRankOf(state: number): number {
     const { records } = this.#shared;
     const doublings = this.#doublings[records.cellOf(state)]!;
     return PER_DOUBLING * doublings + records.costOf(state, this.#heuristic);
@@ -135,8 +135,8 @@ export class RarestFirst implements OpenStates {
 
   #rankOf(state: number): number {
     const { records } = this.#shared;
-    const doublings = this.#rarity.measure(records.contextOf(state), records.partsOf(state));
+    const doublings = this.#rarity.measure(records.contextOf(state), records.abstractionsOf(state));
     this.#doublings[records.cellOf(state)] = doublings;
-    return this.#leastRankOf(state);
+    return this.#minRankOf(state);
   }
 }

@@ -26,13 +26,13 @@ export class Rarity {
     this.#length = 0;
     for (let kind = 0; kind < this.#kinds.length; kind++) {
       const count = this.#kinds[kind]!(parts, this.#ofKind);
-      let least = MAX_COUNT;
+      let minCount = MAX_COUNT;
       for (let at = 0; at < count; at++) {
         const feature = mix(this.#ofKind[at]!, context + kind) & TABLE_MASK;
         this.#features[this.#length++] = feature;
-        least = Math.min(least, this.#counts[feature]!);
+        minCount = Math.min(minCount, this.#counts[feature]!);
       }
-      doublings += 32 - Math.clz32(least);
+      doublings += 32 - Math.clz32(minCount);
     }
     return doublings;
   }

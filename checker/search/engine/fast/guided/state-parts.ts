@@ -11,7 +11,7 @@ import { mix } from './hash.ts';
 type NamedForm = readonly [name: string, form: Json];
 
 /** A process, the history, or a field of a state-machine model that belongs to no process. */
-export interface Part {
+export interface GuidedPart {
   /** The parts of one role have the same fields. */
   readonly role: string;
   /** The id of a process. */
@@ -23,8 +23,8 @@ export interface Part {
 
 /** The view that a guided search has of a state. It omits the messages of a protocol, which would make nearly every state look new. */
 export interface StateParts {
-  readonly history: Part;
-  readonly parts: readonly Part[];
+  readonly history: GuidedPart;
+  readonly parts: readonly GuidedPart[];
   /** The number of messages in flight. */
   inFlightIn(state: Int32Array): number;
 }
@@ -35,9 +35,9 @@ interface Protocol {
   readonly history: HistorySlots;
 }
 
-export function partsOfProtocol({ values, processStates, history }: Protocol): StateParts {
+export function protocolStateParts({ values, processStates, history }: Protocol): StateParts {
   const first = processStates.length + 1;
-  const processes = values.processes.map(({ roleName: role, id }, at): Part => {
+  const processes = values.processes.map(({ roleName: role, id }, at): GuidedPart => {
     const keyIn = (state: Int32Array) => processStates[at]!.localOf(state[at]!);
     const fieldsIn = (state: Int32Array) => {
       const { is, timers } = values.conditionOf(keyIn(state));
@@ -64,7 +64,7 @@ export function partsOfProtocol({ values, processStates, history }: Protocol): S
 }
 
 /** A process of a state-machine model consists of its entries in the Maps that are keyed by process ids. */
-export function partsOfSystem(slots: Slots): StateParts {
+export function systemStateParts(slots: Slots): StateParts {
   const ids = new Set(slots.fields.flatMap(({ keys = [] }) => keys));
   const shared = slots.fields.filter(({ keys }) => keys === undefined);
   return {
@@ -77,7 +77,7 @@ export function partsOfSystem(slots: Slots): StateParts {
   };
 }
 
-function processOf(id: ProcessId, all: readonly Field[]): Part {
+function processOf(id: ProcessId, all: readonly Field[]): GuidedPart {
   const own = all.flatMap((field) => {
     const index = field.keys?.indexOf(id) ?? -1;
     return index < 0 ? [] : { field, slot: field.slot + index };
@@ -91,7 +91,7 @@ function processOf(id: ProcessId, all: readonly Field[]): Part {
   };
 }
 
-const sharedPart = (field: Field, slots: Slots): Part => ({
+const sharedPart = (field: Field, slots: Slots): GuidedPart => ({
   role: field.name,
   keyIn: (state) => hashOfSlots(state, field.slot, field.slot + widthOf(field)),
   fieldsIn: (state) => fieldsOf(slots.formOf(field, (slot) => state[slot]!)),

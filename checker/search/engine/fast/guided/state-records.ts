@@ -110,7 +110,7 @@ export class StateRecords {
   }
 
   /** The next call overwrites the result. */
-  partsOf(number: number): readonly Abstraction[] {
+  abstractionsOf(number: number): readonly Abstraction[] {
     const { data } = this.#ints;
     const first = number * this.#width + HISTORY + 1;
     for (let part = 0; HISTORY + 1 + part < this.#width; part++)

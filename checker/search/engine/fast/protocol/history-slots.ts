@@ -7,9 +7,9 @@ import { componentsReadBy } from '../memo/decision-tree.ts';
 import type { Interner } from '../memo/interner.ts';
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
-import { type Field, type Layout, Slots, toSingleSlot } from '../slots/slots.ts';
+import { type Field, type SlotLayout, Slots, toSingleSlot } from '../slots/slots.ts';
 import { trackedState } from '../slots/tracked-state.ts';
-import { pairsOf, textOfWrites, type Writes, writesOf } from '../slots/writes.ts';
+import { formatWrites, pairsOf, type Writes, writesOf } from '../slots/writes.ts';
 
 /** The inputs of a history variable's `record`: the event, followed by the slots of the history. */
 class EventComponents implements Components {
@@ -59,7 +59,12 @@ export class HistorySlots {
   /** The writes of events, indexed by the results of `#record`. */
   readonly #writes: Writes[] = [];
 
-  constructor(protocol: ProtocolInstance, events: Interner, calls: ModelCalls, layout?: Layout) {
+  constructor(
+    protocol: ProtocolInstance,
+    events: Interner,
+    calls: ModelCalls,
+    layout?: SlotLayout,
+  ) {
     const { name: model, history, processes } = protocol;
     const initial =
       history === undefined
@@ -82,7 +87,7 @@ export class HistorySlots {
       const called: ModelFunction<Writes> = {
         place,
         keyOf: String,
-        textOf: (writes) => textOfWrites(slots, writes),
+        textOf: (writes) => formatWrites(slots, writes),
         checksItself: history.checksItself,
       };
       this.#record = new Memo(this.#events, (reader) => {
@@ -124,7 +129,7 @@ export class HistorySlots {
 
   /** See `Slots.hasInKey`. */
   hasInKey(parts: readonly string[]): boolean {
-    return this.#slots?.hasInKey(parts) ?? false;
+    return this.#slots?.hasKeyContaining(parts) ?? false;
   }
 
   /** A copy of a state with the event recorded in its history. */

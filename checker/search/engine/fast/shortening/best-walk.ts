@@ -1,7 +1,7 @@
 import type { StateWalk } from '../search/path.ts';
-import { type Goal, isReachedBy } from './goals.ts';
+import { isReachedBy, type ShorteningGoal } from './goals.ts';
 import type { LazyGraph } from './lazy-graph.ts';
-import { type Move, MoveMatcher, moveOf } from './moves.ts';
+import { MoveMatcher, moveOf, type ReplayableStep } from './moves.ts';
 
 /** The number of disabled moves that are tried again after each later step. */
 const MAX_POSTPONED = 8;
@@ -12,13 +12,13 @@ const MAX_POSTPONED = 8;
  */
 export class BestWalk implements StateWalk {
   readonly graph: LazyGraph;
-  readonly goal: Goal;
+  readonly goal: ShorteningGoal;
   start: Int32Array;
-  steps: readonly Move[];
+  steps: readonly ReplayableStep[];
   readonly #matcher: MoveMatcher;
   #maxEffort = 0;
 
-  constructor(graph: LazyGraph, goal: Goal, { start, steps }: StateWalk) {
+  constructor(graph: LazyGraph, goal: ShorteningGoal, { start, steps }: StateWalk) {
     this.graph = graph;
     this.goal = goal;
     this.start = start;
@@ -27,7 +27,7 @@ export class BestWalk implements StateWalk {
   }
 
   /** Sets the effort that may be spent from now on. */
-  allow(effort: number): void {
+  setBudget(effort: number): void {
     this.#maxEffort = this.graph.effort + effort;
   }
 
@@ -45,21 +45,29 @@ export class BestWalk implements StateWalk {
    * is not longer. Returns whether it did.
    * @param postponed the number of disabled moves that may still be taken later
    */
-  tryPlan(kept: number, plan: readonly Move[], postponed = MAX_POSTPONED): boolean {
-    const taken: Move[] = [];
-    for (const move of this.#follow(this.steps[kept]!.before, plan, postponed)) {
+  tryPlan(
+    prefixLength: number,
+    plan: readonly ReplayableStep[],
+    postponed = MAX_POSTPONED,
+  ): boolean {
+    const taken: ReplayableStep[] = [];
+    for (const move of this.#follow(this.steps[prefixLength]!.before, plan, postponed)) {
       taken.push(move);
       if (isReachedBy(this.goal, move.before, move)) {
-        this.steps = this.steps.slice(0, kept).concat(taken);
+        this.steps = this.steps.slice(0, prefixLength).concat(taken);
         return true;
       }
-      if (kept + taken.length === this.steps.length) break;
+      if (prefixLength + taken.length === this.steps.length) break;
     }
     return false;
   }
 
-  *#follow(start: Int32Array, plan: readonly Move[], postponed: number): Generator<Move> {
-    const waiting: Move[] = [];
+  *#follow(
+    start: Int32Array,
+    plan: readonly ReplayableStep[],
+    postponed: number,
+  ): Generator<ReplayableStep> {
+    const waiting: ReplayableStep[] = [];
     let state = start;
     let { steps } = this.graph.expand(state);
     for (const planned of plan) {

@@ -9,42 +9,47 @@ import type { Successor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
 /** Says where a walk may end. */
-export interface Goal {
+export interface ShorteningGoal {
   readonly isState: (state: Int32Array) => boolean;
   readonly isStep?: (before: Int32Array, step: Successor) => boolean;
 }
 
-export const isReachedBy = ({ isState, isStep }: Goal, before: Int32Array, step: Successor) =>
-  isStep?.(before, step) === true || isState(step.state);
+export const isReachedBy = (
+  { isState, isStep }: ShorteningGoal,
+  before: Int32Array,
+  step: Successor,
+) => isStep?.(before, step) === true || isState(step.state);
 
 /** The goal of violating or witnessing a property. It is not reached where the property throws. */
-export function deciding(graph: LazyGraph, property: number): Goal {
+export function propertyGoal(graph: LazyGraph, property: number): ShorteningGoal {
   const { byState, byDeadlock, byStep } = graph.compiled.propertyChecker.testsOf(property);
   const decides = (state: Int32Array) =>
     byDeadlock ? graph.expand(state).isDeadlock && byDeadlock(state) : byState(state);
   return {
-    isState: (state) => orFailure(() => decides(state)) === true,
-    isStep: (before, step) => orFailure(() => byStep(before, step)) === true,
+    isState: (state) => catchFailure(() => decides(state)) === true,
+    isStep: (before, step) => catchFailure(() => byStep(before, step)) === true,
   };
 }
 
-export const reaching = (end: Int32Array): Goal => ({ isState: (state) => areEqual(state, end) });
+export const stateGoal = (end: Int32Array): ShorteningGoal => ({
+  isState: (state) => areEqual(state, end),
+});
 
 /** The goal of making the same function throw the same error as in a given state, although its input may differ. */
-export function failingAs(graph: LazyGraph, end: Int32Array): Goal {
+export function failureGoal(graph: LazyGraph, end: Int32Array): ShorteningGoal {
   const summaryIn = (state: Int32Array) => failureIn(graph, state)?.summary;
   const summary = summaryIn(end);
-  return summary === undefined ? reaching(end) : { isState: (one) => summaryIn(one) === summary };
+  return summary === undefined ? stateGoal(end) : { isState: (one) => summaryIn(one) === summary };
 }
 
 /** The first exception that the model or an undecided property throws in a state or in a step from it. */
 function failureIn(graph: LazyGraph, state: Int32Array): FunctionFailed | undefined {
   const { steps, isDeadlock, failure } = graph.expand(state);
   const { propertyChecker } = graph.compiled;
-  return failure ?? orFailure(() => void propertyChecker.evaluateAll(state, steps, isDeadlock));
+  return failure ?? catchFailure(() => void propertyChecker.evaluateAll(state, steps, isDeadlock));
 }
 
-function orFailure<Result>(run: () => Result): Result | FunctionFailed {
+function catchFailure<Result>(run: () => Result): Result | FunctionFailed {
   try {
     return run();
   } catch (error) {

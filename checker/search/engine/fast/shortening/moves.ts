@@ -9,11 +9,11 @@ import type { Successor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
 /** A step with its source. In another state, it stands for the most similar step that is enabled there. */
-export interface Move extends Successor {
+export interface ReplayableStep extends Successor {
   readonly before: Int32Array;
 }
 
-export const moveOf = (before: Int32Array, { label, state }: Successor): Move => ({
+export const moveOf = (before: Int32Array, { label, state }: Successor): ReplayableStep => ({
   before,
   label,
   state,
@@ -34,7 +34,11 @@ export class MoveMatcher {
   }
 
   /** The step that is most similar to a move, among all `steps` from a state; undefined if none has its shape. */
-  match(move: Move, state: Int32Array, steps: readonly Successor[]): Successor | undefined {
+  match(
+    move: ReplayableStep,
+    state: Int32Array,
+    steps: readonly Successor[],
+  ): Successor | undefined {
     const candidates = this.#withShapeOf(move, steps);
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
@@ -47,13 +51,13 @@ export class MoveMatcher {
     return candidates[scores.indexOf(scores.reduce((one, other) => Math.max(one, other)))];
   }
 
-  #withShapeOf({ label }: Move, steps: readonly Successor[]): readonly Successor[] {
+  #withShapeOf({ label }: ReplayableStep, steps: readonly Successor[]): readonly Successor[] {
     const shape = this.#shapeOf(label);
     return steps.filter((one) => this.#shapeOf(one.label) === shape);
   }
 
   /** Counts the equal fields of two messages and the equal writes to slots, less the slots that only one of the moves changes. */
-  #similarity(one: Move, other: Move): number {
+  #similarity(one: ReplayableStep, other: ReplayableStep): number {
     const fields = this.#contentOf(other.label);
     let score = 4 * this.#contentOf(one.label).filter((field) => fields.includes(field)).length;
     for (const [slot, id] of one.state.entries()) {

@@ -2,14 +2,14 @@
 
 import type { BestWalk } from './best-walk.ts';
 import { isReachedBy } from './goals.ts';
-import { type Move, moveOf } from './moves.ts';
+import { moveOf, type ReplayableStep } from './moves.ts';
 
 interface Node {
   readonly state: Int32Array;
   readonly depth: number;
   /** The number of steps since the last state that lies on the walk. */
   readonly detour: number;
-  readonly from: { readonly node: Node; readonly move: Move } | undefined;
+  readonly from: { readonly node: Node; readonly move: ReplayableStep } | undefined;
 }
 
 /**
@@ -54,7 +54,7 @@ function visit({ graph, goal, steps }: BestWalk, node: Node, queue: Queue): Node
 }
 
 function adopt(best: BestWalk, end: Node): void {
-  const moves: Move[] = [];
+  const moves: ReplayableStep[] = [];
   let node = end;
   for (; node.from !== undefined; node = node.from.node) moves.push(node.from.move);
   best.start = node.state;

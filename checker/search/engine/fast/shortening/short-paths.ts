@@ -14,7 +14,7 @@ import { withoutGuards } from '../memo/call-context.ts';
 import { endOf, type LassoPath, type StateWalk, walkToPath } from '../search/path.ts';
 import type { Search } from '../search/search.ts';
 import { BestWalk } from './best-walk.ts';
-import { deciding, failingAs, type Goal, reaching } from './goals.ts';
+import { failureGoal, propertyGoal, type ShorteningGoal, stateGoal } from './goals.ts';
 import { LazyGraph } from './lazy-graph.ts';
 import { shorten } from './shorten.ts';
 
@@ -24,13 +24,13 @@ const EFFORT = 250_000;
 /** The effort that all other traces of a search share. Most are witnesses, which a guided search finds again in every round. */
 const SHARED_EFFORT = 20_000;
 
-type Finished = Pick<Search, 'compiled' | 'stopped'> & {
+type FinishedSearch = Pick<Search, 'compiled' | 'stopped'> & {
   readonly found: readonly { readonly property: number }[];
 };
 
 /** Shortening calls the model in further states, so the statistics of the search must have been read before. */
 export class ShortPaths {
-  readonly #search: Finished;
+  readonly #search: FinishedSearch;
   readonly #deadline: Deadline;
   /** The properties whose traces get only a share of `SHARED_EFFORT`. */
   readonly #minor: readonly number[];
@@ -39,7 +39,7 @@ export class ShortPaths {
 
   /** @param elapsed the seconds that count towards the time limit so far */
   constructor(
-    search: Finished,
+    search: FinishedSearch,
     { properties, violates }: Configuration,
     { strategy, limits, signal, show }: SearchOptions,
     elapsed: number,
@@ -59,22 +59,26 @@ export class ShortPaths {
   /** The path to a violation or a witness. */
   toDecision(property: number, walk: StateWalk): SearchPath {
     const effort = this.#minor.includes(property) ? SHARED_EFFORT / this.#minor.length : EFFORT;
-    return this.#shortened(walk, (graph) => deciding(graph, property), effort);
+    return this.#shorten(walk, (graph) => propertyGoal(graph, property), effort);
   }
 
   /** A path to the exception that is thrown at the end of a walk. */
   toFailure(walk: StateWalk): SearchPath {
-    return this.#shortened(walk, (graph) => failingAs(graph, endOf(walk)), EFFORT);
+    return this.#shorten(walk, (graph) => failureGoal(graph, endOf(walk)), EFFORT);
   }
 
   /** The same lasso with a short approach. */
   ofLasso({ path, approach }: LassoPath): SearchPath {
-    const short = this.#shortened(approach, () => reaching(endOf(approach)), EFFORT);
+    const short = this.#shorten(approach, () => stateGoal(endOf(approach)), EFFORT);
     const steps = short.steps.concat(path.steps.slice(approach.steps.length));
     return { ...short, steps, loop: path.loop - (short.removed ?? 0) };
   }
 
-  #shortened(walk: StateWalk, goalIn: (graph: LazyGraph) => Goal, effort: number): SearchPath {
+  #shorten(
+    walk: StateWalk,
+    goalIn: (graph: LazyGraph) => ShorteningGoal,
+    effort: number,
+  ): SearchPath {
     const { compiled } = this.#search;
     let short = walk;
     if (this.#isEnabled && walk.steps.length > 0)

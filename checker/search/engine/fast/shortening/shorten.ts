@@ -5,7 +5,7 @@
 
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { BestWalk } from './best-walk.ts';
-import { type Move, moveOf } from './moves.ts';
+import { moveOf, type ReplayableStep } from './moves.ts';
 import { searchNearby } from './search-nearby.ts';
 
 /** The extra effort for each step of the original walk. It suffices to retrace a long walk a few times. */
@@ -20,14 +20,14 @@ const NEARBY_SHARE = 0.2;
  * @param mayBeLong whether a long walk gets more effort
  */
 export function shorten(best: BestWalk, effort: number, mayBeLong: boolean): void {
-  best.allow(effort + (mayBeLong ? EFFORT_PER_STEP * best.steps.length : 0));
+  best.setBudget(effort + (mayBeLong ? EFFORT_PER_STEP * best.steps.length : 0));
   removeChunks(best);
-  best.allow(Math.min(effort, best.effortLeft));
+  best.setBudget(Math.min(effort, best.effortLeft));
   removeSteps(best);
   const left = best.effortLeft;
-  best.allow(NEARBY_SHARE * left);
+  best.setBudget(NEARBY_SHARE * left);
   if (searchNearby(best)) return;
-  best.allow((1 - NEARBY_SHARE) * left);
+  best.setBudget((1 - NEARBY_SHARE) * left);
   perturb(best);
 }
 
@@ -53,14 +53,18 @@ function perturb(best: BestWalk): void {
   while (best.effortLeft > 0 && best.steps.length > 1) {
     const { length } = best.steps;
     const at = random(length);
-    if (!best.tryPlan(at, mutated(best, at, random))) continue;
+    if (!best.tryPlan(at, mutatePlan(best, at, random))) continue;
     for (const removed of [at + 1, at, random(length)]) best.tryWithout(removed, 1);
     if (best.steps.length < length) removeSteps(best);
   }
 }
 
 /** The steps from a position on, with a random change there: a step is replaced, inserted, advanced, delayed, or removed with another. */
-function mutated(best: BestWalk, at: number, random: (limit: number) => number): readonly Move[] {
+function mutatePlan(
+  best: BestWalk,
+  at: number,
+  random: (limit: number) => number,
+): readonly ReplayableStep[] {
   const rest = best.steps.slice(at + 1);
   const own = best.steps[at]!;
   const { steps } = best.graph.expand(own.before);

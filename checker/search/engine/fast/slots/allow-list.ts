@@ -9,23 +9,23 @@ import { everyPair, neverFalls, noTwo, onePer } from '../../../../language/prope
 import { allMaps, allOrders, allSubsets } from '../../../../language/values/combinations.ts';
 import { value } from '../../../../language/values/value.ts';
 
-const words = (list: string): ReadonlySet<string> => new globalThis.Set(list.split(/\s+/));
+const setOf = (list: string): ReadonlySet<string> => new globalThis.Set(list.split(/\s+/));
 
 /** Node types that have no effect beyond that of their children. */
-export const SYNTAX = words(`ArrayExpression ArrayPattern AssignmentPattern BinaryExpression
+export const SYNTAX = setOf(`ArrayExpression ArrayPattern AssignmentPattern BinaryExpression
   BlockStatement BreakStatement ChainExpression ConditionalExpression ContinueStatement
   EmptyStatement ExpressionStatement IfStatement LogicalExpression NewExpression ObjectExpression
   ObjectPattern Property RestElement ReturnStatement SequenceExpression SwitchCase SwitchStatement
   TemplateElement TemplateLiteral ThrowStatement VariableDeclaration VariableDeclarator`);
 
 /** Loops that might not terminate for a member that the set lacks. */
-export const OPEN_LOOPS = words('DoWhileStatement ForStatement WhileStatement');
+export const OPEN_LOOPS = setOf('DoWhileStatement ForStatement WhileStatement');
 
-export const GLOBALS = words(`Array Boolean Error Infinity JSON Math NaN Number Object RangeError
+export const GLOBALS = setOf(`Array Boolean Error Infinity JSON Math NaN Number Object RangeError
   String TypeError undefined`);
 
 /** The helpers that bundling adds: one preserves the names of functions, and the other records branch coverage. */
-export const HELPERS = words('__name $holdsRan');
+export const HELPERS = setOf('__name $holdsRan');
 
 export const FUNCTIONS: ReadonlySet<unknown> = new globalThis.Set([
   ...[is, isImmutable, List, Map, Range, Set],
@@ -33,7 +33,7 @@ export const FUNCTIONS: ReadonlySet<unknown> = new globalThis.Set([
 ]);
 
 /** Methods that return a new array, or a collection of Immutable.js. */
-export const COPYING_METHODS = words(`concat filter flat flatMap from map of slice toArray toList
+export const COPYING_METHODS = setOf(`concat filter flat flatMap from map of slice toArray toList
   toReversed toSorted toSpliced with`);
 
 /**
@@ -42,7 +42,7 @@ export const COPYING_METHODS = words(`concat filter flat flatMap from map of sli
  */
 export const METHODS: ReadonlySet<string> = new globalThis.Set([
   ...COPYING_METHODS,
-  ...words(`abs add at butLast ceil clear contains count countBy delete deleteIn endsWith entrySeq
+  ...setOf(`abs add at butLast ceil clear contains count countBy delete deleteIn endsWith entrySeq
     equals every filterNot find findEntry findIndex findKey findLast findLastIndex first floor
     forEach fromEntries get getIn groupBy has hasIn includes indexOf insert intersect isArray isEmpty
     isInteger isSubset isSuperset join keyOf keySeq last lastIndexOf max maxBy merge mergeIn min
@@ -52,10 +52,10 @@ export const METHODS: ReadonlySet<string> = new globalThis.Set([
 ]);
 
 /** Methods that return a new List, but change an array in place. */
-export const ARRAY_MUTATORS = words('pop push reverse shift sort splice unshift');
+export const ARRAY_MUTATORS = setOf('pop push reverse shift sort splice unshift');
 
 /** Methods that return a part of their receiver, with their numbers of arguments. */
 export const ACCESSORS: Map<string, number> = Map({ at: 1, first: 0, get: 1, last: 0 });
 
 /** Methods that return an iterator, which has state. The functions of `Object` with these names return arrays. */
-export const ITERATORS = words('entries keys values');
+export const ITERATORS = setOf('entries keys values');

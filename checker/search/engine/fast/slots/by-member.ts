@@ -10,8 +10,8 @@ type Act = SystemAction['act'];
  * stores that Set with a slot (an entry of the state vector) per member. Each part reads only what its member needs, so its memoised result
  * serves far more states. Any other action is returned as a single part.
  */
-export function partsOf({ act, each }: SystemAction, slots: Slots): readonly Act[] {
-  const field = each && slots.hasSplitSet ? selectedBy(each.members, slots) : undefined;
+export function splitAction({ act, each }: SystemAction, slots: Slots): readonly Act[] {
+  const field = each && slots.hasSplitSet ? fieldSelectedBy(each.members, slots) : undefined;
   if (each === undefined || field?.split?.kind !== SET) return [act];
   const { keys, capacity } = field.split;
   return Array.from({ length: capacity }, (_, index) => (state: never) => {
@@ -22,7 +22,7 @@ export function partsOf({ act, each }: SystemAction, slots: Slots): readonly Act
 }
 
 /** The field that a function returns in every state: it reads no other field, and does nothing with this one. */
-function selectedBy(members: (state: never) => unknown, slots: Slots): Field | undefined {
+function fieldSelectedBy(members: (state: never) => unknown, slots: Slots): Field | undefined {
   const { proxy: opaque, revoke } = Proxy.revocable({}, {});
   revoke();
   const read = new Set<string>();

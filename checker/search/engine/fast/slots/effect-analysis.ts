@@ -59,12 +59,12 @@ class Analysis {
     );
   }
 
-  isSafeFunction(run: object, isRoot: boolean): boolean {
-    if (allowed.FUNCTIONS.has(run)) return true;
-    const syntax = syntaxOf(run);
+  isSafeFunction(fn: object, isRoot: boolean): boolean {
+    if (allowed.FUNCTIONS.has(fn)) return true;
+    const syntax = syntaxOf(fn);
     // The factory of a Record, or a collection of another copy of Immutable.js. A subclass may have methods of its own.
-    if (isImmutable(Reflect.get(run, 'prototype'))) return syntax?.node.type !== 'ClassExpression';
-    return syntax !== undefined && new Source(syntax, this.#scopesOf(run), this, isRoot).isSafe;
+    if (isImmutable(Reflect.get(fn, 'prototype'))) return syntax?.node.type !== 'ClassExpression';
+    return syntax !== undefined && new Source(syntax, this.#scopesOf(fn), this, isRoot).isSafe;
   }
 }
 

@@ -11,31 +11,31 @@ import { toStateValue } from '../../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { noteInterned } from '../memo/intern-counter.ts';
 
-export type Entry = readonly [key: unknown, item: unknown];
+export type CollectionEntry = readonly [key: unknown, item: unknown];
 
 /** The item of a key that a collection lacks. */
 export const ABSENT = Symbol('absent');
 
 /** A kind of collection, seen as a function from keys to items. The keys of a Set are its members; those of a List or array are its indices. */
-export interface Kind {
-  make(entries: readonly Entry[]): object;
+export interface CollectionKind {
+  make(entries: readonly CollectionEntry[]): object;
 }
 
-export const SET: Kind = { make: (all) => Set(all.map(([key]) => key)) };
-export const MAP: Kind = { make: (all) => Map(all.map(([key, item]) => [key, item])) };
-export const LIST: Kind = { make: (all) => List(all.map(([, item]) => item)) };
-export const ARRAY: Kind = { make: (all) => toStateValue(all.map(([, item]) => item)) };
+export const SET: CollectionKind = { make: (all) => Set(all.map(([key]) => key)) };
+export const MAP: CollectionKind = { make: (all) => Map(all.map(([key, item]) => [key, item])) };
+export const LIST: CollectionKind = { make: (all) => List(all.map(([, item]) => item)) };
+export const ARRAY: CollectionKind = { make: (all) => toStateValue(all.map(([, item]) => item)) };
 
 /** Returns undefined for a value that cannot be split. */
-export function kindOf(value: unknown): Kind | undefined {
+export function kindOf(value: unknown): CollectionKind | undefined {
   if (Array.isArray(value)) return arrayProblem(value) ? undefined : ARRAY;
   const unordered = Set.isSet(value) ? SET : Map.isMap(value) ? MAP : undefined;
   const kind = List.isList(value) ? LIST : isOrdered(value) ? undefined : unordered;
   return kind && collectionProblem(Object(value)) === undefined ? kind : undefined;
 }
 
-/** The entries of a value that has a `Kind`. The item of each member of a Set is `true`. */
-export function entriesOf(value: unknown): readonly Entry[] {
+/** The entries of a value that has a `CollectionKind`. The item of each member of a Set is `true`. */
+export function entriesOf(value: unknown): readonly CollectionEntry[] {
   if (Set.isSet(value)) return value.toArray().map((member) => [member, true]);
   return Array.isArray(value) || List.isList(value) || Map.isMap(value) ? [...value.entries()] : [];
 }
@@ -46,7 +46,7 @@ export const UNSUITABLE = -2;
 
 /** Assigns a slot to each key that a split collection has in any state. A slot holds the id of the key's item, or 0 if the state lacks the key. */
 export class KeySlots {
-  readonly kind: Kind;
+  readonly kind: CollectionKind;
   /** The number of slots. Unassigned ones are 0 in every state. */
   readonly capacity: number;
   /** The keys, by index. */
@@ -57,7 +57,7 @@ export class KeySlots {
   readonly #indices = Map<unknown, number>().asMutable();
   readonly #counter: KeyCounter;
 
-  constructor(kind: Kind, capacity: number, counter: KeyCounter) {
+  constructor(kind: CollectionKind, capacity: number, counter: KeyCounter) {
     this.kind = kind;
     this.capacity = capacity;
     this.#counter = counter;
@@ -81,11 +81,11 @@ export class KeySlots {
     if (this.keys.length === this.capacity) return FULL;
     noteInterned(canonicalKey(key));
     if (isComparedByIdentity(key)) return UNSUITABLE;
-    const kept = toStateValue(key);
-    const index = this.keys.push(kept) - 1;
-    this.#indices.set(kept, index);
+    const stored = toStateValue(key);
+    const index = this.keys.push(stored) - 1;
+    this.#indices.set(stored, index);
     this.#counter.count++;
-    const failure = this.orbitOf(kept)
+    const failure = this.orbitOf(stored)
       .map((image) => this.assign(image))
       .find((one) => one < 0);
     return failure ?? index;

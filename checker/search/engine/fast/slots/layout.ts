@@ -12,7 +12,7 @@ import { familiesOf } from '../reduction/rising/windows.ts';
 import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { entriesOf, kindOf } from './key-slots.ts';
-import { familyKeys, type Layout, LayoutChange, type Slots } from './slots.ts';
+import { LayoutChange, processMapKeys, type SlotLayout, type Slots } from './slots.ts';
 
 /** A collection is split only if it has a distinct value for every this many states. */
 const STATES_PER_VALUE = 64;
@@ -29,12 +29,12 @@ const canSplit = (configuration: Configuration, options: SearchOptions): boolean
     groupSizeOf(configuration.model) <= MAX_GROUP);
 
 /** The layout with which a search starts. `--engine plain` at once splits every collection that has no slot per process. */
-export function initialLayout(configuration: Configuration, options: SearchOptions): Layout {
+export function initialLayout(configuration: Configuration, options: SearchOptions): SlotLayout {
   const { model } = configuration;
   const isForced = options.engine === 'plain' && canSplit(configuration, options);
   const fields = isForced && model.kind === 'system' ? Object.entries(model.initial[0] ?? {}) : [];
   const split = fields.flatMap(([name, value]) =>
-    kindOf(value) && !familyKeys(value) ? [[name, sizeLimits.minCapacity]] : [],
+    kindOf(value) && !processMapKeys(value) ? [[name, sizeLimits.minCapacity]] : [],
   );
   return { whole: [], split: Object.fromEntries(split) };
 }
@@ -74,7 +74,10 @@ const worthSplitting = ({ fields, layout }: Slots, minValues: number) =>
   });
 
 /** The layout with which a search restarts. A collection that needs too many slots becomes a single slot. */
-export function layoutAfter({ whole, split }: Layout, { capacities }: LayoutChange): Layout {
+export function layoutAfter(
+  { whole, split }: SlotLayout,
+  { capacities }: LayoutChange,
+): SlotLayout {
   const all = Object.entries({ ...split, ...capacities });
   const isSplit = ([, capacity]: readonly [string, number]) => capacity <= sizeLimits.maxCapacity;
   return {

@@ -5,10 +5,10 @@
 
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
-export type Method = (...given: readonly unknown[]) => unknown;
+export type Method = (...args: readonly unknown[]) => unknown;
 
 /** Returns a method that needs only some items, if there is one of this name. It may fall back to `onAll`. */
-type Shortcut = (name: string, onAll: (given: readonly unknown[]) => unknown) => Method | undefined;
+type Shortcut = (name: string, onAll: (args: readonly unknown[]) => unknown) => Method | undefined;
 
 /** The proxy handler of an array that is filled only when something other than a shortcut needs it. */
 export class LazyArray implements ProxyHandler<unknown[]> {
@@ -22,8 +22,8 @@ export class LazyArray implements ProxyHandler<unknown[]> {
       Reflect.set(
         LazyArray.prototype,
         trap,
-        function (this: LazyArray, _: unknown, ...given: readonly unknown[]) {
-          return Reflect.get(Reflect, trap)(this.#filled(), ...given);
+        function (this: LazyArray, _: unknown, ...args: readonly unknown[]) {
+          return Reflect.get(Reflect, trap)(this.#fill(), ...args);
         },
       );
   }
@@ -34,15 +34,15 @@ export class LazyArray implements ProxyHandler<unknown[]> {
   }
 
   get(array: unknown[], name: string | symbol): unknown {
-    if (name === PROXY_TARGET) return [...this.#filled()];
+    if (name === PROXY_TARGET) return [...this.#fill()];
     const method =
       !this.#isFilled && typeof name === 'string' && name in array
-        ? this.#shortcut(name, (given) => Reflect.get(this.#filled(), name).apply(array, given))
+        ? this.#shortcut(name, (args) => Reflect.get(this.#fill(), name).apply(array, args))
         : undefined;
-    return method ?? Reflect.get(this.#filled(), name);
+    return method ?? Reflect.get(this.#fill(), name);
   }
 
-  #filled(): unknown[] {
+  #fill(): unknown[] {
     if (!this.#isFilled) this.array.push(...this.#items());
     this.#isFilled = true;
     return this.array;

@@ -12,7 +12,15 @@ import { ProcessId } from '../../../../language/values/process-id.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { Interner } from '../memo/interner.ts';
-import { ABSENT, type Entry, entriesOf, FULL, KeySlots, kindOf, SET } from './key-slots.ts';
+import {
+  ABSENT,
+  type CollectionEntry,
+  entriesOf,
+  FULL,
+  KeySlots,
+  kindOf,
+  SET,
+} from './key-slots.ts';
 
 /** A field of a state-machine model's state. A Map keyed by process ids has one slot per key. */
 export interface Field {
@@ -30,22 +38,22 @@ export interface Field {
 type State = Readonly<Record<string, unknown>>;
 
 /** The fields whose slots do not follow from their initial values. */
-export interface Layout {
+export interface SlotLayout {
   /** The fields that are a single slot, whatever they contain. */
   readonly whole: readonly string[];
   /** The split collections, with their numbers of slots. */
   readonly split: Readonly<Record<string, number>>;
 }
 
-export const DEFAULT_LAYOUT: Layout = { whole: [], split: {} };
+export const DEFAULT_LAYOUT: SlotLayout = { whole: [], split: {} };
 
 /** Restarts a search with other slots for some fields. */
 export class LayoutChange extends ModelError {
   /** The number of slots that each of these fields needs; infinite if it must become a single slot. */
-  readonly capacities: Layout['split'];
+  readonly capacities: SlotLayout['split'];
 
   /** @param place starts the message, so that the error passes through a model call unchanged */
-  constructor(place: string, capacities: Layout['split']) {
+  constructor(place: string, capacities: SlotLayout['split']) {
     super(`${place} needs other slots for ${Object.keys(capacities).join(', ')}.`);
     this.capacities = capacities;
   }
@@ -58,7 +66,7 @@ export const toSingleSlot = (place: string, field: string): LayoutChange =>
 /** The slots of one model, and the interned values of each. */
 export class Slots {
   readonly model: string;
-  readonly layout: Layout;
+  readonly layout: SlotLayout;
   readonly fields: readonly Field[];
   readonly count: number;
   readonly keyCounter: KeyCounter = { count: 0 };
@@ -73,7 +81,7 @@ export class Slots {
     this.fields = Object.entries(first).map(([name, value]) => {
       const kind = Object.hasOwn(layout.split, name) ? kindOf(value) : undefined;
       const split = kind && new KeySlots(kind, layout.split[name]!, this.keyCounter);
-      const keys = split || layout.whole.includes(name) ? undefined : familyKeys(value);
+      const keys = split || layout.whole.includes(name) ? undefined : processMapKeys(value);
       const field = { name, slot, keys, split, values: new Interner() };
       // Id 0 stands for an absent key.
       if (split) field.values.reserve();
@@ -93,7 +101,7 @@ export class Slots {
   }
 
   /** Whether the field names, or the canonical key of any interned value, contain all these substrings. */
-  hasInKey(parts: readonly string[]): boolean {
+  hasKeyContaining(parts: readonly string[]): boolean {
     const own = this.fields.map(({ name }) => fieldInKey(name));
     return (
       parts.every((part) => own.includes(part)) ||
@@ -160,7 +168,7 @@ export class Slots {
   formOf(field: Field, idOf: (slot: number) => number): Json {
     const { keys, slot, values, split } = field;
     if (split !== undefined) {
-      const entries = split.keys.flatMap((key, index): Entry[] => {
+      const entries = split.keys.flatMap((key, index): CollectionEntry[] => {
         const id = idOf(slot + index);
         return id === 0 ? [] : [[key, values.valueOf(id)]];
       });
@@ -181,7 +189,11 @@ export const widthOf = ({ keys, split }: Field): number => split?.capacity ?? ke
  * The write that stores an entry in a split field.
  * @throws LayoutChange if there is no slot for the key
  */
-export function writeOf(place: string, field: Field, [key, item]: Entry): [number, number] {
+export function writeOf(
+  place: string,
+  field: Field,
+  [key, item]: CollectionEntry,
+): [number, number] {
   const { name, slot, values } = field;
   const split = field.split!;
   const index = split.assign(key);
@@ -194,7 +206,7 @@ const isUnorderedMap = (value: unknown): value is ImmutableMap<unknown, unknown>
   ImmutableMap.isMap(value) && !isOrdered(value);
 
 /** The keys of a non-empty Map whose keys are all process ids, in the order of the Map; undefined for any other value. */
-export function familyKeys(value: unknown): readonly ProcessId[] | undefined {
+export function processMapKeys(value: unknown): readonly ProcessId[] | undefined {
   if (!isUnorderedMap(value) || value.size === 0) return undefined;
   const keys: readonly unknown[] = [...value.keys()];
   const ids = keys.filter((key) => key instanceof ProcessId);

@@ -10,7 +10,7 @@ import { syntaxOf } from '../../function-syntax.ts';
 import { canSpeculate, currentCopier } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Interner } from '../memo/interner.ts';
-import { ABSENT, ARRAY, type Entry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
+import { ABSENT, ARRAY, type CollectionEntry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
 import { LazyArray, type Method } from './lazy-array.ts';
 
 /** The property through which a proxy exposes its `TrackedCollection`. */
@@ -92,13 +92,17 @@ export class TrackedCollection implements ProxyHandler<object> {
     if (name === 'size') return this.#entries().length;
     // Probing for a property that no collection has must not read the state.
     if (!(name in empty)) return undefined;
-    if (typeof name !== 'string') return this.#ofWhole(name);
+    if (typeof name !== 'string') return this.#memberOfWhole(name);
     const own =
-      kind === SET ? this.#ofSet(name) : kind === MAP ? this.#ofMap(name) : this.#ofList(name);
-    return own ?? (GENERIC.test(name) ? Reflect.get(empty, name) : this.#ofWhole(name));
+      kind === SET
+        ? this.#setMethod(name)
+        : kind === MAP
+          ? this.#mapMethod(name)
+          : this.#listMethod(name);
+    return own ?? (GENERIC.test(name) ? Reflect.get(empty, name) : this.#memberOfWhole(name));
   }
 
-  #ofSet(name: string): Method | undefined {
+  #setMethod(name: string): Method | undefined {
     switch (name) {
       case 'has':
       case 'includes':
@@ -121,16 +125,16 @@ export class TrackedCollection implements ProxyHandler<object> {
       case 'flatMap':
         return undefined;
       default:
-        return this.#speculative(name, Set, (given) => this.#onWhole(name, ...given));
+        return this.#speculative(name, Set, (args) => this.#callOnWhole(name, ...args));
     }
   }
 
-  #ofMap(name: string): Method | undefined {
+  #mapMethod(name: string): Method | undefined {
     switch (name) {
       case 'has':
         return (key) => this.#itemOf(key) !== ABSENT;
       case 'get':
-        return (key, otherwise) => orElse(this.#itemOf(key), otherwise);
+        return (key, fallback) => orElse(this.#itemOf(key), fallback);
       case 'set':
         return (key, item) => this.#with(key, item).proxy;
       case 'delete':
@@ -141,16 +145,18 @@ export class TrackedCollection implements ProxyHandler<object> {
     }
   }
 
-  #ofList(name: string): Method | undefined {
+  #listMethod(name: string): Method | undefined {
     switch (name) {
       case 'get':
-        return (key, otherwise) =>
-          isIndex(key) ? orElse(this.#itemOf(key), otherwise) : this.#onWhole(name, key, otherwise);
+        return (key, fallback) =>
+          isIndex(key)
+            ? orElse(this.#itemOf(key), fallback)
+            : this.#callOnWhole(name, key, fallback);
       case 'set':
         return (key, item) =>
           isIndex(key) && this.#itemOf(key) !== ABSENT
             ? this.#with(key, item).proxy
-            : this.#onWhole(name, key, item);
+            : this.#callOnWhole(name, key, item);
       default:
         return undefined;
     }
@@ -175,12 +181,12 @@ export class TrackedCollection implements ProxyHandler<object> {
   #speculative(
     name: string,
     collect: (members: unknown[]) => object,
-    onAll: (given: readonly unknown[]) => unknown,
+    onAll: (args: readonly unknown[]) => unknown,
   ): Method | undefined {
     if (!canSpeculate() || !Object.hasOwn(IS_RELEVANT, name)) return undefined;
-    return (...given) => {
-      const [callback] = given;
-      if (given.length !== 1 || !takesOnlyMember(callback)) return onAll(given);
+    return (...args) => {
+      const [callback] = args;
+      if (args.length !== 1 || !takesOnlyMember(callback)) return onAll(args);
       const isOneEnough = name === 'some' || name === 'every';
       const found = this.#relevant(callback, IS_RELEVANT[name]!, isOneEnough);
       const results = new globalThis.Map(found);
@@ -191,7 +197,7 @@ export class TrackedCollection implements ProxyHandler<object> {
 
   /** Returns the relevant members with the callback's results, stopping at the first one if `isOneEnough`. */
   #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
-    const found: Entry[] = [];
+    const found: CollectionEntry[] = [];
     for (const [key, index] of this.#candidates()) {
       const isRead = index in this.#seen.items;
       if (isRead && !this.#has(key, index)) continue;
@@ -242,7 +248,7 @@ export class TrackedCollection implements ProxyHandler<object> {
   }
 
   #itemAt(key: unknown, index: number): unknown {
-    for (const change of this.changes) if (isOf(change, key, index)) return change[1];
+    for (const change of this.changes) if (isChangeOf(change, key, index)) return change[1];
     return index < 0 ? ABSENT : this.#stored(index);
   }
 
@@ -258,7 +264,7 @@ export class TrackedCollection implements ProxyHandler<object> {
   /** As in Immutable.js, this is the same collection if nothing changes, and an equal member replaces the one that a Set has. */
   #with(key: unknown, item: unknown): TrackedCollection {
     const index = this.split.indexOf(key);
-    const last = this.changes.find((change) => isOf(change, key, index));
+    const last = this.changes.find((change) => isChangeOf(change, key, index));
     const isSame = this.#itemAt(key, index) === item;
     const isAdded = this.split.kind === SET && item !== ABSENT;
     if (isSame && (!isAdded || key === (last ? last[0] : this.keyAt(index)))) return this;
@@ -268,16 +274,16 @@ export class TrackedCollection implements ProxyHandler<object> {
   }
 
   /** Gives every member of some collections the same item. Immutable.js has special cases for other arguments, such as strings. */
-  #withEach(name: string, given: readonly unknown[], item: unknown): unknown {
+  #withEach(name: string, args: readonly unknown[], item: unknown): unknown {
     const isList = (one: unknown): one is Iterable<unknown> =>
       Array.isArray(one) || Set.isSet(one) || List.isList(one);
-    if (!given.every(isList)) return this.#onWhole(name, ...given);
-    const members = given.flatMap((one) => [...one]);
+    if (!args.every(isList)) return this.#callOnWhole(name, ...args);
+    const members = args.flatMap((one) => [...one]);
     return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this).proxy;
   }
 
-  #entries(): readonly Entry[] {
-    const entries: Entry[] = [];
+  #entries(): readonly CollectionEntry[] {
+    const entries: CollectionEntry[] = [];
     for (const [key, index] of this.#candidates()) {
       const item = this.#itemAt(key, index);
       if (item !== ABSENT) entries.push([key, item]);
@@ -294,16 +300,16 @@ export class TrackedCollection implements ProxyHandler<object> {
     return this.#real;
   }
 
-  #onWhole(name: string | symbol, ...given: readonly unknown[]): unknown {
+  #callOnWhole(name: string | symbol, ...args: readonly unknown[]): unknown {
     const whole = this.#whole();
-    const result: unknown = Reflect.get(whole, name).apply(whole, given);
+    const result: unknown = Reflect.get(whole, name).apply(whole, args);
     return result === whole ? this.proxy : result;
   }
 
-  #ofWhole(name: string | symbol): unknown {
+  #memberOfWhole(name: string | symbol): unknown {
     const member: unknown = Reflect.get(this.#whole(), name);
     return typeof member === 'function'
-      ? (...given: readonly unknown[]) => this.#onWhole(name, ...given)
+      ? (...args: readonly unknown[]) => this.#callOnWhole(name, ...args)
       : member;
   }
 }
@@ -329,7 +335,7 @@ function speculate(callback: Method, member: unknown, isPresent: () => boolean):
 
 const isIndex = (key: unknown): boolean => Number.isInteger(key) && Number(key) >= 0;
 
-const isOf = (change: Change, key: unknown, index: number): boolean =>
+const isChangeOf = (change: Change, key: unknown, index: number): boolean =>
   change[2] === index && (index >= 0 || is(change[0], key));
 
-const orElse = (item: unknown, otherwise: unknown): unknown => (item === ABSENT ? otherwise : item);
+const orElse = (item: unknown, fallback: unknown): unknown => (item === ABSENT ? fallback : item);

@@ -24,20 +24,20 @@ interface Source {
 }
 
 /** The field and the changes of a tracked Map, so that updating one key writes only one slot. */
-interface Family {
+interface ProcessMapChanges {
   readonly field: Field;
   /** Alternating slots and new ids. */
   writes(): readonly number[];
 }
 
 /** The property through which a proxy exposes its `ProcessMapChanges`. */
-const FAMILY = Symbol('changes');
+const CHANGES = Symbol('changes');
 
 /** Returns undefined unless the value derives from a tracked Map. */
-export const trackedFamilyOf = (value: unknown): Family | undefined =>
+export const processMapChangesOf = (value: unknown): ProcessMapChanges | undefined =>
   typeof value === 'object' && value !== null
     ? // Only tracked Maps have this symbol. Testing for a Map would read all keys.
-      (Reflect.get(value, FAMILY) as Family | undefined)
+      (Reflect.get(value, CHANGES) as ProcessMapChanges | undefined)
     : undefined;
 
 const EMPTY = Map<ProcessId, unknown>();
@@ -48,7 +48,7 @@ const UNCHANGED = Symbol('unchanged');
  * A Map keyed by process ids that reads as few slots as it can. An operation on a key reads one slot, and `every`, `some`, `includes` and
  * `forEach` stop as early as possible. Other methods, and the insertion of a new key, read all slots.
  */
-export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknown>> {
+export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<ProcessId, unknown>> {
   readonly #source: Source;
   readonly #changes: Changes;
   /** The real Map, built when a method first needs it. */
@@ -61,10 +61,10 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
   }
 
   static mapOf(source: Source, changes: Changes = NO_CHANGES): Map<ProcessId, unknown> {
-    const family = new TrackedFamily(source, changes);
+    const handler = new TrackedProcessMap(source, changes);
     // The handler covers every member of a Map.
-    const map = new Proxy(EMPTY, family) as Map<ProcessId, unknown>;
-    family.#map = map;
+    const map = new Proxy(EMPTY, handler) as Map<ProcessId, unknown>;
+    handler.#map = map;
     return map;
   }
 
@@ -89,7 +89,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     switch (name) {
       case PROXY_TARGET:
         return this.#realMap();
-      case FAMILY:
+      case CHANGES:
         return this;
       case 'get':
         return this.#get.bind(this);
@@ -119,9 +119,9 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     }
   }
 
-  #get(key: ProcessId, otherwise?: unknown): unknown {
+  #get(key: ProcessId, fallback?: unknown): unknown {
     const index = this.#indexOf(key);
-    return index < 0 ? otherwise : this.#at(index);
+    return index < 0 ? fallback : this.#at(index);
   }
 
   /** The purity checks wrap `indexOf` and `includes` of arrays during a search, which makes them slow. */
@@ -153,7 +153,7 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     const changes = this.#changes.slice();
     while (changes.length <= index) changes.push(UNCHANGED);
     changes[index] = value;
-    return TrackedFamily.mapOf(this.#source, changes);
+    return TrackedProcessMap.mapOf(this.#source, changes);
   }
 
   #mapped(visit: Visit, self?: unknown): Map<ProcessId, unknown> {
@@ -161,16 +161,16 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
       visit.call(self, this.#at(index), key, this.#map),
     );
     const isSame = values.every((value, index) => value === this.#at(index));
-    return isSame ? this.#map! : TrackedFamily.mapOf(this.#source, values);
+    return isSame ? this.#map! : TrackedProcessMap.mapOf(this.#source, values);
   }
 
   /** `update(updater)`, `update(key, updater)` or `update(key, otherwise, updater)`, as in Immutable.js. */
-  #update(...given: readonly unknown[]): unknown {
+  #update(...args: readonly unknown[]): unknown {
     // In these signatures, the first of several arguments is the key and the last is the updater.
-    const key = given[0] as ProcessId;
-    if (given.length === 1 || !this.#has(key))
-      return Reflect.apply(this.#realMap().update, this.#realMap(), given);
-    const updater = given.at(-1) as (value: unknown) => unknown;
+    const key = args[0] as ProcessId;
+    if (args.length === 1 || !this.#has(key))
+      return Reflect.apply(this.#realMap().update, this.#realMap(), args);
+    const updater = args.at(-1) as (value: unknown) => unknown;
     return this.#set(key, updater(this.#get(key)));
   }
 
@@ -199,8 +199,8 @@ export class TrackedFamily implements Family, ProxyHandler<Map<ProcessId, unknow
     const real = this.#realMap();
     const member: unknown = Reflect.get(real, name);
     if (typeof member !== 'function') return member;
-    return (...given: readonly unknown[]) => {
-      const result: unknown = Reflect.apply(member, real, given);
+    return (...args: readonly unknown[]) => {
+      const result: unknown = Reflect.apply(member, real, args);
       return result === real ? this.#map : result;
     };
   }

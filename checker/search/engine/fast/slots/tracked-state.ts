@@ -4,7 +4,7 @@ import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { Slots } from './slots.ts';
 import { trackedCollection } from './tracked-collection.ts';
-import { TrackedFamily } from './tracked-family.ts';
+import { TrackedProcessMap } from './tracked-family.ts';
 
 /**
  * The state that a function of a state-machine model receives: a read-only proxy that decodes each field from its slots in the state vector
@@ -53,7 +53,7 @@ class TrackedState extends TrackedObject {
     }
     return this.once(name, () => {
       const map = reader.objectOf(name, slot, keys.length, () =>
-        TrackedFamily.mapOf({ field, keys, reader, copies: [] }),
+        TrackedProcessMap.mapOf({ field, keys, reader, copies: [] }),
       );
       // Clones outlive the call, but the reader does not.
       return copier && this.#isForProperties

@@ -7,7 +7,7 @@ import { canonicalForm } from '../../../../language/values/canonical.ts';
 import type { Reader } from '../memo/components.ts';
 import { type Field, type Slots, writeOf } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
-import { trackedFamilyOf } from './tracked-family.ts';
+import { processMapChangesOf } from './tracked-family.ts';
 
 /** The changes that a transition makes to a state vector, as alternating slots and new ids. */
 export type Writes = readonly number[];
@@ -31,11 +31,11 @@ export function writesOf(slots: Slots, place: string, changes: object, reader?: 
 }
 
 function writesOfField(slots: Slots, place: string, name: string, value: unknown): Writes {
-  const family = trackedFamilyOf(value);
+  const tracked = processMapChangesOf(value);
   // A Map that comes from another field is written as a whole.
-  return family === undefined || family.field !== slots.fieldNamed(name)
+  return tracked === undefined || tracked.field !== slots.fieldNamed(name)
     ? slots.writes(place, name, value)
-    : family.writes();
+    : tracked.writes();
 }
 
 /** Writes only the slots that change. A collection that does not derive from the field therefore reads all its slots. */
@@ -58,7 +58,7 @@ export function pairsOf(writes: Writes): readonly (readonly [number, number])[] 
 }
 
 /** Formats writes for error messages. Equal writes give equal strings. */
-export const textOfWrites = (slots: Slots, writes: Writes): string =>
+export const formatWrites = (slots: Slots, writes: Writes): string =>
   pairsOf(writes)
     .map(([slot, id]) => {
       // Every slot belongs to a field.

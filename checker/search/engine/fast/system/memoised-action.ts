@@ -7,11 +7,11 @@ import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
 import { Memo, type ReadListener } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
-import { partsOf } from '../slots/by-member.ts';
+import { splitAction } from '../slots/by-member.ts';
 import { allowsSpeculation } from '../slots/effect-analysis.ts';
 import type { Slots } from '../slots/slots.ts';
 import { trackedState } from '../slots/tracked-state.ts';
-import { textOfWrites, type Writes, writesOf } from '../slots/writes.ts';
+import { formatWrites, type Writes, writesOf } from '../slots/writes.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 
 /** The writes of each step that an action can take from a state. */
@@ -94,7 +94,7 @@ function memoisedParts(
     keyOf: (all) => [all.length, ...all.map(String).sort()].join(';'),
     textOf: (all) =>
       all
-        .map((writes) => textOfWrites(slots, writes))
+        .map((writes) => formatWrites(slots, writes))
         .sort()
         .join(' or ') || 'nothing',
   };
@@ -103,7 +103,7 @@ function memoisedParts(
     validateAlternatives(place, act(trackedState(slots, reader) as never)).map((changes) =>
       writesOf(slots, place, changes, reader),
     );
-  return partsOf(action, slots).map(
+  return splitAction(action, slots).map(
     (act) =>
       new MemoisedAction(label, components, (reader) =>
         calls.call(

@@ -2,7 +2,7 @@ import { is, isCollection, List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { ProcessId } from '../../../../../checker/language/values/process-id.ts';
 import { Interner } from '../../../../../checker/search/engine/fast/memo/interner.ts';
-import { TrackedFamily } from '../../../../../checker/search/engine/fast/slots/tracked-family.ts';
+import { TrackedProcessMap } from '../../../../../checker/search/engine/fast/slots/tracked-family.ts';
 
 type Votes = Map<unknown, number>;
 
@@ -19,7 +19,7 @@ function tracked(): Votes {
   const values = new Interner();
   const ids = [0, 1, 2].map((vote) => values.idOf(vote));
   const read = (slot: number) => ids[slot] ?? -1;
-  return TrackedFamily.mapOf({
+  return TrackedProcessMap.mapOf({
     field: { name: 'votes', slot: 0, keys: [p, q, r], split: undefined, values },
     keys: [p, q, r],
     reader: {
