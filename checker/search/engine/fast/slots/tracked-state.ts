@@ -4,7 +4,7 @@ import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { Slots } from './slots.ts';
 import { trackedCollection } from './tracked-collection.ts';
-import { TrackedProcessMap } from './tracked-family.ts';
+import { TrackedProcessMap } from './tracked-process-map.ts';
 
 /**
  * The state that a function of a state-machine model receives: a read-only proxy that decodes each field from its slots in the state vector

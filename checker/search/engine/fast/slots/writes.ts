@@ -7,7 +7,7 @@ import { canonicalForm } from '../../../../language/values/canonical.ts';
 import type { Reader } from '../memo/components.ts';
 import { type Field, type Slots, writeOf } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
-import { processMapChangesOf } from './tracked-family.ts';
+import { processMapChangesOf } from './tracked-process-map.ts';
 
 /** The changes that a transition makes to a state vector, as alternating slots and new ids. */
 export type Writes = readonly number[];

@@ -2,7 +2,7 @@ import { is, isCollection, List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { ProcessId } from '../../../../../checker/language/values/process-id.ts';
 import { Interner } from '../../../../../checker/search/engine/fast/memo/interner.ts';
-import { TrackedProcessMap } from '../../../../../checker/search/engine/fast/slots/tracked-family.ts';
+import { TrackedProcessMap } from '../../../../../checker/search/engine/fast/slots/tracked-process-map.ts';
 
 type Votes = Map<unknown, number>;
 
