@@ -1,3 +1,9 @@
+/**
+ * Part of the search for `network: 'any'`, in which every sent message stays deliverable. A move of a process is silent if it sends nothing
+ * new and no other process can notice it. One search state stands for all local states (nodes) that each process reaches silently from a
+ * starting node (its anchor). This file computes these closures, which spares the search their interleavings.
+ */
+
 import { checkDeadline } from '../../limits/deadline.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import type { Draft } from './draft.ts';
@@ -21,10 +27,10 @@ type Memo = Closure | { readonly effect: Effect; silent: Memo | undefined; loud:
 /** The memo is cleared when it has this many effects and exits. */
 const MAX_MEMO_SIZE = 2 ** 22;
 
-/** The most nodes that are visited to find the exits that others make needless. */
+/** The maximum number of nodes that are visited to find the exits that others make redundant. */
 const MAX_COMPARED = 500;
 
-/** Computes the closures of the processes in a draft. They are memoised by anchor, by inbox and by the effects that are silent. */
+/** Computes the closures of the processes in the state that is being expanded. They are memoised by anchor, by inbox and by the effects that are silent. */
 export class Closures {
   /** Every move of a closure so far, for the coverage of actions and bounds. */
   readonly taken = new Set<Move>();
@@ -91,7 +97,7 @@ export class Closures {
   }
 
   /**
-   * @param asked receives each effect that the result depends on, with whether it is silent
+   * @param dependencies receives each effect that the result depends on, with whether it is silent
    * @returns undefined if the closure is too large
    */
   #compute(
@@ -178,7 +184,7 @@ function withEntry(root: Memo | undefined, path: readonly [Effect, boolean][], c
     at === path.length ? closure : { effect: path[at]![0], silent: undefined, loud: undefined };
   const first = root ?? nodeAt(0);
   for (let memo = first, at = 0; 'effect' in memo; at++) {
-    const branch: 'silent' | 'loud' = path[at]![1] ? 'silent' : 'loud';
+    const branch: 'silent' | 'visible' = path[at]![1] ? 'silent' : 'visible';
     const next: Memo = memo[branch] ?? nodeAt(at + 1);
     memo[branch] = next;
     memo = next;

@@ -1,3 +1,8 @@
+/**
+ * Computes the strongly connected components of one process's graph of local states (nodes). The search for `network: 'any'` uses them to
+ * find the messages to which the process can never react again.
+ */
+
 import { StrongComponents } from '../../../liveness/strong-components.ts';
 import type { LocalGraph } from './local-graph.ts';
 

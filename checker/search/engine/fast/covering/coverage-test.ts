@@ -3,7 +3,11 @@ import type { ProtocolParts } from '../compiled-model.ts';
 import { UP } from '../protocol/conditions.ts';
 import type { CoveringSearch } from './search.ts';
 
-/** Returns a test of whether a complete search has evaluated the properties on the local states and the history of a state. */
+/**
+ * Supports the audit of a search with `network: 'any'`, each of whose states stands for a product of sets of local states. Returns a test
+ * of whether some product contains the local states and the history of a concrete state, up to symmetry, so that the properties were
+ * evaluated on it.
+ */
 export function coverageTest(
   { store, group, graph, sets, histories }: CoveringSearch,
   { values }: ProtocolParts,

@@ -1,3 +1,9 @@
+/**
+ * Builds the states of the search for `network: 'any'`. Such a covering state holds every message sent so far, and so stands for all states
+ * with fewer. For each process it has an anchor: a local state (node) from which the process may also take silent moves, which nobody else
+ * can notice.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import type { Histories } from './histories.ts';
@@ -12,7 +18,7 @@ export interface Contents {
   /** One node for each process. The state stands for all nodes that these reach by silent moves. */
   readonly anchors: readonly number[];
   readonly history: number;
-  /** The representatives of all messages that have been sent and are not dead. */
+  /** The representatives of all messages that have been sent and to which their receivers can still react. */
   readonly messages: readonly number[];
   readonly crashes: number;
   readonly restarts: number;
@@ -39,7 +45,7 @@ export class Draft implements Contents {
     this.#histories = histories;
   }
 
-  /** Becomes a state, with other anchors if they are given. Its messages are classified again, at those anchors. */
+  /** Becomes a state, optionally with other anchors. Its messages are classified again, at those anchors. */
   load(state: Contents, anchors = state.anchors): void {
     this.history = state.history;
     this.crashes = state.crashes;

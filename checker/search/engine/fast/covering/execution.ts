@@ -1,3 +1,8 @@
+/**
+ * Turns a finding of the search for `network: 'any'` into a real execution for the trace. That search merges equivalent messages, applies
+ * symmetry, and skips the moves that no other process can notice (silent moves), so this file undoes all three.
+ */
+
 import type { ProtocolParts } from '../compiled-model.ts';
 import type { Contents } from './draft.ts';
 import type { Group } from './group.ts';
@@ -6,7 +11,7 @@ import type { LocalGraph, Move } from './local-graph.ts';
 import { DEAD, type MessageClasses } from './message-classes.ts';
 import type { CoveringState } from './store.ts';
 
-/** A place in a covering state: a move to take there, or one to make possible, or some nodes to reach. */
+/** A goal within a state of the search: a move to take there, a move to enable, or some local states (nodes) to reach. */
 export interface Target {
   readonly state: CoveringState;
   readonly take?: Move;
@@ -20,7 +25,7 @@ export interface Execution {
   readonly labels: readonly number[];
 }
 
-/** What is needed to undo the reductions. */
+/** The data that is needed to undo the reductions. */
 export interface Reductions {
   readonly parts: ProtocolParts;
   readonly graph: LocalGraph;

@@ -1,3 +1,8 @@
+/**
+ * Symmetry reduction for the search for `network: 'any'`: enumerates the permutations of interchangeable processes, and caches the images
+ * of local states (nodes), messages and histories under them.
+ */
+
 import type { ProtocolParts } from '../compiled-model.ts';
 import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Histories } from './histories.ts';

@@ -3,7 +3,10 @@ import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
 import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
 
-/** Numbers the values of the history variable, which the fast engine divides into slots. */
+/**
+ * Interns the values of the history variable for the search for `network: 'any'`, and memoises how each event changes them. The rest of the
+ * engine spreads a history over several entries (slots) of the state vector, whereas this search needs a single id.
+ */
 export class Histories {
   readonly #parts: ProtocolParts;
   readonly #isMonotonic: boolean;

@@ -1,3 +1,9 @@
+/**
+ * The entry point of the covering search, which verifies a protocol under `network: 'any'`: unlimited loss, duplication and reordering. It
+ * keeps every sent message deliverable, so one of its states covers all states with fewer messages. This file selects the properties that
+ * it can decide, runs it, and builds the result.
+ */
+
 import type { Subject } from '../../../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
@@ -140,7 +146,7 @@ function findingsOf(
   const { found, stopped, isComplete, properties } = search;
   const graph = new LazyGraph(compiled);
   let failure: { error: NonNullable<Exploration['failure']>['error']; walk: StateWalk } | undefined;
-  /** Undefined if a function throws on the way, because no trace can pass such a state. */
+  /** Undefined if a function throws along the path, because no trace can pass such a state. */
   const walkOf = ({ start, labels }: Execution): StateWalk | undefined => {
     const walk = { start: compiled.initial[start]!, steps: [] as StateWalk['steps'][number][] };
     for (const label of labels) {

@@ -1,3 +1,8 @@
+/**
+ * The transition graph of each single process, built on demand by running its handlers. The search for `network: 'any'` composes global
+ * states from these graphs.
+ */
+
 import { FunctionFailed } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isAmong } from '../../../../language/spec/faults.ts';
@@ -5,7 +10,7 @@ import type { ProtocolParts } from '../compiled-model.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import type { LocalTransition } from '../protocol/local-transitions.ts';
 
-/** What the other processes, the history and the fault budgets see of a move. Equal effects are one object. */
+/** The part of a move that the other processes, the history and the fault budgets can observe. Equal effects are one object. */
 export interface Effect {
   readonly id: number;
   readonly sends: readonly number[];
@@ -35,10 +40,7 @@ export const NO_EFFECT: Effect = { id: 0, sends: [], event: -1, fault: undefined
 
 const NONE: readonly never[] = [];
 
-/**
- * The transitions of single processes, learned on demand. A **node** is a process with a local state, and a **message** is an envelope with its
- * receiver. Both are numbered.
- */
+/** A **node** is a process with a local state, and a **message** is an envelope with its receiver. Both are numbered. */
 export class LocalGraph {
   readonly processes: number;
   readonly #parts: ProtocolParts;

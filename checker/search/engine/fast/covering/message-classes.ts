@@ -1,3 +1,8 @@
+/**
+ * Shrinks the states of the search for `network: 'any'`, which hold every message ever sent. It finds the messages to which a process can
+ * never react again (dead ones), and those to which it always reacts identically. A node is a process with a local state.
+ */
+
 import { checkDeadline } from '../../limits/deadline.ts';
 import { type Condensation, condensationOf } from './condensation.ts';
 import type { Group } from './group.ts';
@@ -6,11 +11,14 @@ import type { Effect, LocalGraph } from './local-graph.ts';
 /** The class of a message to which no later local state of its receiver reacts. */
 export const DEAD = -1;
 
-/** What a search has seen so far. */
+/** The nodes and messages that a search has encountered so far. */
 export interface Seen {
   readonly nodes: Set<number>;
   readonly messages: Set<number>;
-  /** The processes that have had an exit. Analysing the others, such as learners, would cost much and merge no states. */
+  /**
+   * The processes that have had a move to another search state. Analysing the others, such as learners, would cost much and merge no
+   * states.
+   */
   readonly active: Set<number>;
 }
 

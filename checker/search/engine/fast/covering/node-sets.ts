@@ -2,7 +2,10 @@ import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
 import type { ProtocolComponents } from '../protocol/protocol-components.ts';
 import type { LocalGraph } from './local-graph.ts';
 
-/** Numbers non-empty sets of the nodes of one process. */
+/**
+ * Interns non-empty sets of the local states (nodes) of one process. A state of the search for `network: 'any'` has one such set for each
+ * process, and properties are evaluated on it by splitting the sets by the fields that they read.
+ */
 export class NodeSets {
   readonly #graph: LocalGraph;
   readonly #components: ProtocolComponents;

@@ -1,3 +1,8 @@
+/**
+ * Checks invariants, witnesses and bounds in the search for `network: 'any'`. Each of its states stands for a product: every combination of
+ * one local state (node) from a set for each process.
+ */
+
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isWitness } from '../../../semantics/evaluate-predicate.ts';
@@ -45,7 +50,7 @@ interface Instance {
   passed: PairTable;
 }
 
-/** What a world offers besides the history. A covering state represents none of it. */
+/** The members of a property's `world` argument other than the history. A covering state represents none of them. */
 const UNKNOWN = [
   'inFlight',
   'faults',

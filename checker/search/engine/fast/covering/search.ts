@@ -1,3 +1,9 @@
+/**
+ * The main loop of the covering search, which verifies a protocol under `network: 'any'`. Every sent message stays deliverable, so a state
+ * covers all states with fewer messages. The search guesses which messages are irrelevant or equivalent, confirms the guess at the end, and
+ * restarts if it was wrong. A node is a process with a local state.
+ */
+
 import { FunctionFailed } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
@@ -33,7 +39,7 @@ export const tuning = {
 const MAX_WALKS = 2000;
 const WALK_LENGTH = 60;
 
-/** The most pairs of a node and a message that are analysed for one process, in all and for each state that the search may store. */
+/** The maximum number of pairs of a node and a message that are analysed for one process, in all and for each state that the search may store. */
 const MAX_PAIRS = 2 ** 20;
 const PAIRS_PER_STATE = 10;
 
@@ -133,7 +139,7 @@ export class CoveringSearch implements Stoppable {
     }
   }
 
-  /** A real execution that leads to a place in a stored state; undefined if a guess is wrong. */
+  /** A real execution that leads to a target in a stored state; undefined if a guess is wrong. */
   executionTo(target: Target): Execution | undefined {
     const { graph, group, histories } = this;
     const [parts, initial] = [this.#parts, this.#initial];

@@ -1,3 +1,8 @@
+/**
+ * The visited set and the queue of the search for `network: 'any'`. A state covers another if it has the same local states (anchors) and
+ * history, at least its messages, and no more faults. Covered states are dropped, since they can reach nothing new.
+ */
+
 import { BucketQueue } from '../guided/bucket-queue.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import type { Contents, Draft } from './draft.ts';

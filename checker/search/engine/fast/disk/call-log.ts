@@ -1,3 +1,8 @@
+/**
+ * Lets a `--disk` search resume in a new process. The states on disk consist of the ids of interned values, so this log records the calls
+ * that assigned those ids, and replays them on resumption.
+ */
+
 import { crc32 } from 'node:zlib';
 import type { CompiledModel } from '../compiled-model.ts';
 import { internCounter } from '../memo/intern-counter.ts';

@@ -5,7 +5,10 @@ import type { GrowingFile } from './growing-file.ts';
 const STEPS = 2 ** 21;
 export const PARENT_BYTES = 8;
 
-/** The parent pointers of a search on disk. All but the newest are in a file. */
+/**
+ * Records how each state of a `--disk` search was first reached, so that a counterexample can be reconstructed. All but the newest pointers
+ * are in a file.
+ */
 export class DiskParentPointers {
   readonly #file: GrowingFile;
   #new: number[] = [];

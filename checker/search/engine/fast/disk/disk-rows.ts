@@ -1,3 +1,5 @@
+/** The queue of a breadth-first `--disk` search. Each state is a row of bytes: its fingerprint and the ids of its values. */
+
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import { Rows } from '../search/rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';

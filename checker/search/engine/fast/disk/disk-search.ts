@@ -1,3 +1,8 @@
+/**
+ * Implements `--disk`: keeps the states of a breadth-first search in files and writes checkpoints, so that the search can outgrow memory
+ * and resume after it was stopped.
+ */
+
 import type { Exploration } from '../../engine.ts';
 import { hasMemoryFor, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
@@ -27,9 +32,9 @@ const MIN_NEW = 2 ** 18;
 const MIN_HELD = 2 ** 20;
 
 /**
- * The disk storage of a breadth-first search. Files hold the fingerprints and parent pointers of all states, and the rows of two levels.
- * Memory holds the states that are not yet stored, and a visited set that is emptied when memory is full. After that, the search takes some
- * old states for new ones, and `#store` removes these duplicates (delayed duplicate detection).
+ * Files hold the fingerprints and parent pointers of all states, and the rows (encoded states) of two levels. Memory holds the states that
+ * are not yet stored, and a visited set that is emptied when memory is full. After that, the search takes some old states for new ones, and
+ * `#store` removes these duplicates (delayed duplicate detection).
  */
 export class DiskSearch {
   readonly #layout: SlotLayout;
@@ -61,7 +66,7 @@ export class DiskSearch {
   /** The level being expanded, with the position and time at which it was first seen. */
   #level = { at: 0, end: 0, seconds: 0 };
 
-  /** @param searchIn creates the search, given a factory for its store */
+  /** @param createSearch creates the search, given a factory for its store */
   constructor(
     compiled: CompiledModel,
     { layout = DEFAULT_LAYOUT }: EngineConfiguration,
@@ -110,9 +115,9 @@ export class DiskSearch {
     yield* search.checkNewStates();
     if (search.isAborted) return;
     const isDue = this.#isDue();
-    const { isFull, isCrowded } = this.#memoryLeft();
+    const { isFull, hasTooManyNew } = this.#memoryLeft();
     const isUncertain = this.#evicted > 0 && (search.isOver || search.size < FIXED_ROUNDS);
-    if (at === end || isDue || isFull || isCrowded || isUncertain) yield* this.#store();
+    if (at === end || isDue || isFull || hasTooManyNew || isUncertain) yield* this.#store();
     if (search.isAborted) return;
     if (isFull) {
       this.#visited.clear();
@@ -134,19 +139,19 @@ export class DiskSearch {
     return this.#seconds() - this.#savedAt >= Math.min(pause, max);
   }
 
-  /** Decides whether to free memory by emptying the visited set (`isFull`) or by storing the new states (`isCrowded`). */
-  #memoryLeft(): { readonly isFull: boolean; readonly isCrowded: boolean } {
+  /** Decides whether to free memory by emptying the visited set (`isFull`) or by storing the new states (`hasTooManyNew`). */
+  #memoryLeft(): { readonly isFull: boolean; readonly hasTooManyNew: boolean } {
     const { search } = this;
     const added = search.size - this.#stored;
     this.#held += search.size - this.#size;
     this.#size = search.size;
     const { mostKeys } = this.#options.disk ?? {};
-    if (mostKeys !== undefined) return { isFull: this.#held >= mostKeys, isCrowded: false };
+    if (mostKeys !== undefined) return { isFull: this.#held >= mostKeys, hasTooManyNew: false };
     if (!hasMemoryFor(this.#options, 0))
-      return { isFull: this.#held >= this.#maxHeld, isCrowded: added >= this.#maxNew };
+      return { isFull: this.#held >= this.#maxHeld, hasTooManyNew: added >= this.#maxNew };
     this.#maxNew = Math.max(this.#maxNew, added);
     this.#maxHeld = Math.max(this.#maxHeld, this.#held);
-    return { isFull: false, isCrowded: false };
+    return { isFull: false, hasTooManyNew: false };
   }
 
   /** Writes the new states to the files, except duplicates of evicted states. @param depth the depth of the new states */

@@ -5,7 +5,10 @@ import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { SearchOptions } from '../../result.ts';
 import { Folder, PROGRAM, type SearchInputs } from './folder.ts';
 
-/** Opens the folder of a search on disk. @throws UsageError if the search cannot run on disk, or not in this folder */
+/**
+ * Opens the folder in which a `--disk` search stores its states and checkpoints. Returns undefined for a search in memory.
+ * @throws UsageError if the search cannot run on disk, or not in this folder
+ */
 export async function folderOf(
   configuration: Configuration,
   options: SearchOptions,

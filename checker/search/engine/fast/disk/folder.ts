@@ -1,3 +1,8 @@
+/**
+ * The folder of a `--disk` search: its data files and its checkpoint. It verifies that a search resumes only from intact files that the
+ * same model and options produced.
+ */
+
 import {
   closeSync,
   existsSync,

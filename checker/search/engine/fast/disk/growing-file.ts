@@ -13,12 +13,12 @@ const NOTHING: Written = { bytes: 0, sum: 0 };
 /** The number of bytes that are read at once to verify the checksum. */
 const CHUNK = 2 ** 22;
 
-/** An append-only file. A checkpoint only needs to record its length and checksum. */
+/** An append-only data file of a `--disk` search. A checkpoint only needs to record its length and checksum. */
 export class GrowingFile {
   written: Written;
   readonly #file: number;
 
-  /** @param written the prefix that an earlier run wrote. Anything after it is overwritten */
+  /** @param extent the prefix that an earlier run wrote. Anything after it is overwritten */
   constructor(path: string, written?: Written) {
     this.written = written ?? NOTHING;
     this.#file = writing(() => openSync(path, written === undefined ? 'w+' : 'r+'));

@@ -1,4 +1,5 @@
-// Touches a file periodically. It runs in its own thread, because the search may block the main thread for minutes.
+// Touches the lock file of a `--disk` folder periodically, to show other processes that its owner is alive. It runs in its own thread,
+// because the search may block the main thread for minutes.
 import { utimesSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
 

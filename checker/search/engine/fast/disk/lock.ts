@@ -1,3 +1,7 @@
+/**
+ * Keeps two processes from running a `--disk` search in the same folder, while allowing a search to resume after its process was killed.
+ */
+
 import {
   existsSync,
   readdirSync,

@@ -1,3 +1,8 @@
+/**
+ * Delayed duplicate detection for a `--disk` search: finds out which new states were visited before, in one sequential pass over the file
+ * of stored fingerprints.
+ */
+
 import type { GrowingFile } from './growing-file.ts';
 
 /** The file stores 96 bits of each fingerprint. */

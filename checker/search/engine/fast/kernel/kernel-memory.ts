@@ -1,3 +1,8 @@
+/**
+ * Manages the memory of the kernel, which is the search's inner loop in WebAssembly. It holds states as rows (a fingerprint, then one slot
+ * for each value id), and memo tables, which map the slots that a function reads (its read set) to its result.
+ */
+
 import { sizeLimits } from '../size-limits.ts';
 import { type Kernel, type KernelHost, kernelIn, newMemory } from './kernel.ts';
 
@@ -25,7 +30,7 @@ const ARRAYS: Readonly<Record<SlotSize, new (memory: SharedArrayBuffer) => Slots
 /** An id does not fit into a slot. The search restarts with wider slots, and reuses the model's memoised results. */
 export class SlotOverflow extends Error {}
 
-/** An allocator for the kernel's memory, which holds rows, read sets and memo entries. Addresses are in bytes, and nothing moves. */
+/** A bump allocator. Addresses are in bytes, and nothing moves. */
 export class KernelMemory {
   readonly kernel: Kernel;
   /** The kernel calls this on a memo miss. */
@@ -161,7 +166,7 @@ export class KernelMemory {
 
   /**
    * Writes a memo table's result for a row, and returns the address of the result.
-   * @param isKept whether to memoise it for all rows that agree with this one on the table's read set
+   * @param isMemoised whether to memoise it for all rows that agree with this one on the table's read set
    */
   addResult(table: number, row: number, result: ArrayLike<number>, isKept = true): number {
     if (!isKept) {

@@ -1,3 +1,7 @@
+/**
+ * Loads the kernel: the search's inner loop (successor generation, memo look-ups and the visited set), compiled to WebAssembly for speed.
+ */
+
 import { readFileSync } from 'node:fs';
 import { checkDeadline } from '../../limits/deadline.ts';
 
@@ -6,8 +10,8 @@ interface Variable {
 }
 
 /**
- * The kernel is the search's inner loop, compiled to WebAssembly from `source/`, where these exports are documented. Addresses are in bytes.
- * Those above 2 GB reach JavaScript as negative numbers, so callers convert them with `>>> 0`.
+ * The exports of the kernel, which are documented in `source/`. Addresses are in bytes. Those above 2 GB reach JavaScript as negative
+ * numbers, so callers convert them with `>>> 0`.
  */
 export interface Kernel {
   readonly rowSize: Variable;

@@ -1,3 +1,8 @@
+/**
+ * Schedules the liveness check that follows a search, within the time and memory limits. Even a search that was stopped gets one, since a
+ * violation may lie among the states that it found.
+ */
+
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import {

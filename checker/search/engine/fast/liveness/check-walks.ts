@@ -1,3 +1,8 @@
+/**
+ * Checks liveness under the strategy `random`, which builds no state graph: it looks for a fair cycle that violates a property within each
+ * single walk.
+ */
+
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { decide } from '../../../liveness/decide.ts';

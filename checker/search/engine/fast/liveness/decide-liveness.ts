@@ -1,3 +1,8 @@
+/**
+ * Decides the liveness properties after a search by the fast engine. It evaluates their predicates in each state, builds the state graph,
+ * and passes both to the algorithms that look for a fair cycle.
+ */
+
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { Bits } from '../../../liveness/bits.ts';

@@ -3,7 +3,11 @@ import type { Fairness as FairClasses } from '../../../liveness/graph.ts';
 import type { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 
-/** Assigns transition labels (by default all of them) to fairness classes, under the fairness assumptions of a property. */
+/**
+ * Translates the fairness assumptions of a liveness property for the cycle search. A fairness class is a set of transitions that an
+ * execution must not postpone forever, such as the steps of one process. This assigns transition labels (by default all of them) to their
+ * classes.
+ */
 export function fairClasses(
   compiled: CompiledModel,
   fairness: readonly Fairness[],

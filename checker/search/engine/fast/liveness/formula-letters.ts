@@ -4,7 +4,10 @@ import type { Letters } from '../../../liveness/product.ts';
 import type { FormulaPredicates } from '../properties/formula-predicates.ts';
 import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 
-/** Evaluates the predicates of a formula once for each state and each transition, yielding regularly. */
+/**
+ * Evaluates the predicates of a temporal formula once for each state and each transition of the graph, yielding regularly. The truth values
+ * are the letters that the formula's automaton reads.
+ */
 export function* lettersOf(
   search: Search,
   graph: Graph,

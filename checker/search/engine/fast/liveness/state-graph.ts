@@ -1,3 +1,5 @@
+/** Builds the explicit state graph that liveness checking needs. The search itself stores no edges, to save memory. */
+
 import { BEYOND, type Graph } from '../../../liveness/graph.ts';
 import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import { INFO, PARENT } from '../search/expander.ts';

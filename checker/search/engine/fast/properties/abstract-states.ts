@@ -4,7 +4,10 @@ import { describeAction, validateAlternatives } from '../../../semantics/state-m
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 
-/** Interns the states of an abstract system and memoises its transitions. */
+/**
+ * The state graph of the abstract system in a refinement property (`refines`), built on demand. It interns the abstract states and memoises
+ * their transitions, so that checking a step of the model is a look-up.
+ */
 export class AbstractStates {
   readonly #abstract: SystemInstance;
   readonly #calls: ModelCalls;

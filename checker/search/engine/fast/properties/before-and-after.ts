@@ -1,3 +1,8 @@
+/**
+ * Presents a state and its successor as a single input, so that a property over steps can be memoised like one over states: by the
+ * components (interned parts of a state) that it reads.
+ */
+
 import { currentCopier } from '../memo/call-context.ts';
 import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';

@@ -1,3 +1,7 @@
+/**
+ * Prepares the atomic predicates of temporal formulas for the liveness check, which evaluates them on every state and step of the graph.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import type { Subject } from '../../../../language/model/subject.ts';
 import { type Formula, predicatesIn } from '../../../../language/property/formula.ts';

@@ -1,3 +1,8 @@
+/**
+ * Prepares the goals and triggers of liveness properties such as `leadsTo`, as memoised predicates that the liveness check evaluates on
+ * every state.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import type { Subject } from '../../../../language/model/subject.ts';
 import {

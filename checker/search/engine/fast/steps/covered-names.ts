@@ -1,6 +1,9 @@
 import type { CoverageFunction, TakenTransition } from '../../coverage-items.ts';
 
-/** The coverage targets of a search. Each name gets a property number, so that it is decided like a property. */
+/**
+ * Numbers the coverage targets of a search that generates test cases. Each target is treated as an extra witness property, so the search
+ * records a shortest path to it.
+ */
 export class CoveredNames {
   readonly numbers = new Map<string, number>();
   readonly #covers: CoverageFunction;

@@ -1,3 +1,8 @@
+/**
+ * Whether a protocol's step is enabled also depends on the remaining fault budgets (the fault state) and on the bound on messages in
+ * flight. These conditions are evaluated separately, so that the memoised steps of a process do not depend on the rest of the state.
+ */
+
 import { internCounter } from '../memo/intern-counter.ts';
 
 interface Faults {

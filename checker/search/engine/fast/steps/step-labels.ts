@@ -1,3 +1,8 @@
+/**
+ * The search identifies each kind of transition by an integer label. This table maps a label back to its description for traces, the action
+ * under which it is counted, and the step properties that it violates or witnesses (decides).
+ */
+
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { TakenTransition } from '../../coverage-items.ts';
@@ -17,7 +22,7 @@ interface LabelInfo {
   readonly taken?: Omit<TakenTransition, 'name'> | undefined;
 }
 
-/** The table of transition labels. There is one label for each thing that can happen in a local state. */
+/** There is one label for each thing that can happen in a local state. */
 export class StepLabels {
   readonly #transitions: (() => Transition)[] = [];
   readonly #actions: string[] = [];

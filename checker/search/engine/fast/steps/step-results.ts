@@ -1,3 +1,8 @@
+/**
+ * Encodes memoised steps in the binary format that the WebAssembly kernel reads (see `kernel/source/expand.ts`), so that it can generate
+ * successors without calling the model. A step is a label with writes to the slots of a row, which is the kernel's form of a state.
+ */
+
 import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 
 export type Write = readonly [slot: number, id: number];
@@ -52,8 +57,8 @@ export class StepResults {
 
   /**
    * Stores the steps from a row as the result of a step table.
-   * @param waiting the number of messages in the inbox that the table reads
-   * @param isKept see `KernelMemory.addResult`
+   * @param inboxSize the number of messages in the inbox that the table reads
+   * @param isMemoised see `KernelMemory.addResult`
    */
   steps(table: number, row: number, runs: readonly Run[], waiting = 0, isKept = true): number {
     const memory = this.#memory;

@@ -1,3 +1,8 @@
+/**
+ * The interface through which protocols and state-machine models supply their transitions to the WebAssembly kernel. The kernel stores a
+ * state as a row of slots, each of which holds the id of an interned value.
+ */
+
 import type { KernelHost } from '../kernel/kernel.ts';
 import type { StepResults } from './step-results.ts';
 

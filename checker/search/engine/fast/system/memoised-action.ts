@@ -1,3 +1,8 @@
+/**
+ * Memoises the actions of a state-machine model. An action runs on a proxy that records which slots (entries of the state vector) it reads,
+ * and its writes are reused for every state that agrees on those.
+ */
+
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { canonicalForm } from '../../../../language/values/canonical.ts';
 import { formatModelValue } from '../../../../language/values/format.ts';
@@ -69,7 +74,7 @@ interface Context {
   readonly labels: StepLabels;
 }
 
-/** The memoised parts of each action of a model; see `partsOf`. */
+/** The memoised parts of each action of a model; see `splitAction`. */
 export const memoisedActions = (model: SystemInstance, context: Context) =>
   model.actions.map((action) => memoisedParts(model, action, context));
 

@@ -1,3 +1,8 @@
+/**
+ * The inner loop of the search, in AssemblyScript: generates the successors of a block of states from memoised steps, and updates their
+ * fingerprints incrementally. A state is a row of value ids (see `rows.ts`).
+ */
+
 import { findResults, resultOf, wordAt } from './memo';
 import { deltaOf, FINGERPRINT, fingerprintRow, get, rowSize, set, slotHash, WORD } from './rows';
 
@@ -22,7 +27,7 @@ export let firstStepTable: i32 = 0;
 export let endStepTable: i32 = 0;
 export let results: usize = 0;
 
-/** The bound on messages in flight, the most that one step adds, and the evaluated conditions by fault state and headroom. */
+/** The bound on messages in flight, the maximum that one step adds, and the evaluated conditions by fault state and headroom. */
 export let maxInFlight: i32 = 0x40000000;
 export let maxHeadroom: i32 = 0;
 export let conditions: usize = 0;

@@ -1,4 +1,5 @@
-// The kernel works only on its linear memory, which JavaScript fills. It calls back into JavaScript on a memo miss.
+// The exports of the kernel: the search's inner loop, written in AssemblyScript and compiled to `kernel.wasm`. It works only on its linear
+// memory, which JavaScript fills, and calls back into JavaScript when a model function's result is not memoised yet.
 
 export * from './expand';
 export {

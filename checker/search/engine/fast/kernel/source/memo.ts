@@ -1,7 +1,9 @@
 import { FINGERPRINT, rowSize, WORD } from './rows';
 
-// A memo table maps the values of a read set of slots to a result. All memo tables share one hash table with linear probing.
-// An entry consists of the number of its memo table, the masked bytes of the row, and the result.
+// The kernel's cache of the results of model functions, in AssemblyScript, which lets the search expand most states without calling
+// JavaScript. A state is a row of slots (value ids), and a memo table maps the slots that a function reads (its read set) to its result.
+// All memo tables share one hash table with linear probing. An entry consists of the number of its memo table, the masked bytes of the row,
+// and the result.
 
 /** Has the model compute and store the result for a row after a miss. Returns the address of the result. */
 declare function computeResult(table: i32, row: usize): usize;

@@ -1,3 +1,5 @@
+/** The layout of a state in the WebAssembly kernel, and its fingerprint: the hash by which the search recognises visited states. */
+
 /**
  * A row is a state in kernel memory: its 128-bit fingerprint, followed by its state vector, with one id in each slot of one, two or four
  * bytes. The first slot holds the fault state. The kernel refers to a slot by its byte offset within the row.

@@ -1,4 +1,5 @@
-// One shard of the visited set, in its own memory. The top 11 bits of a fingerprint select a region, and a shard holds consecutive regions of
+// The hash table in which a search stores the fingerprints of visited states, in AssemblyScript.
+// Each shard of this set has its own memory. The top 11 bits of a fingerprint select a region, and a shard holds consecutive regions of
 // equal size. A region consists of 64-byte cache lines. Each line holds six fingerprints: their lower 64 bits, followed by a 16-bit tag for
 // each. Fingerprints are therefore compared by 11 + 64 + 16 = 91 bits.
 
