@@ -2,7 +2,7 @@ import type { Configuration } from '../../../checker/language/spec/configuration
 import { combinationsOf } from '../../../checker/language/values/combinations.ts';
 import { replay } from '../../../checker/search/confirm.ts';
 import { compile } from '../../../checker/search/engine/fast/compile.ts';
-import { explorationOf } from '../../../checker/search/engine/fast/covering/index.ts';
+import { buildExploration } from '../../../checker/search/engine/fast/covering/index.ts';
 import { CoveringSearch, tuning } from '../../../checker/search/engine/fast/covering/search.ts';
 import { Deadline } from '../../../checker/search/engine/limits/deadline.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
@@ -63,7 +63,7 @@ export function differencesFrom(
   for (const _ of search.run());
   if (!search.isComplete) return ['The covering search does not end.'];
   const views = viewsOf(search, compiled);
-  const exploration = explorationOf(search, compiled, configuration, options, 0, false);
+  const exploration = buildExploration(search, compiled, configuration, options, 0, false);
   const results = replay(configuration, exploration, new Deadline());
   return [
     ...[...expected.views].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),

@@ -16,7 +16,7 @@ import { compile } from './compile.ts';
 import type { EngineConfiguration } from './compiled-model.ts';
 import type { DiskSearch } from './disk/disk-search.ts';
 import { Episodes } from './guided/episodes.ts';
-import { checkLiveness, reservingForLiveness } from './liveness/check-liveness.ts';
+import { checkLiveness, reserveForLiveness } from './liveness/check-liveness.ts';
 import { walkChecker } from './liveness/check-walks.ts';
 import type { LivenessDecision } from './liveness/decide-liveness.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
@@ -48,7 +48,7 @@ export async function runSearch(
 ): Promise<Exploration> {
   const { compiled } = search;
   const results = new Map<number, LivenessDecision>();
-  const options = reservingForLiveness(configuration, originalOptions);
+  const options = reserveForLiveness(configuration, originalOptions);
   let failure: FunctionFailed | undefined;
   const untilFailure = async (running: Promise<void>) => {
     try {
@@ -91,7 +91,7 @@ export async function runSearch(
       unfinishedStatistics(search)),
     samples:
       failure || search.isAborted || options.strategy === 'random' ? [] : samplePaths(search),
-    ...disk?.figures,
+    ...disk?.statistics,
     hasInKey: compiled.hasKeyContaining,
     sent: compiled.sent,
     ...(complete && { searched: () => searchedStates(search, disk === undefined) }),

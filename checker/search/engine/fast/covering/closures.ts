@@ -7,7 +7,7 @@
 import { checkDeadline } from '../../limits/deadline.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import type { Draft } from './draft.ts';
-import { type Effect, type LocalGraph, type Move, NO_EFFECT } from './local-graph.ts';
+import { type LocalGraph, type LocalMove, type MoveEffect, NO_EFFECT } from './local-graph.ts';
 import type { Seen } from './message-classes.ts';
 import type { NodeSets } from './node-sets.ts';
 
@@ -16,13 +16,15 @@ export interface Closure {
   /** An id in `NodeSets`. */
   readonly set: number;
   /** The moves that lead to other covering states. */
-  readonly exits: readonly Move[];
+  readonly exits: readonly LocalMove[];
   /** The moves that decide a step property, or in which a function throws. */
-  readonly decisive: readonly Move[];
+  readonly decisive: readonly LocalMove[];
 }
 
 /** A decision tree over the effects that a closure depends on. */
-type Memo = Closure | { readonly effect: Effect; silent: Memo | undefined; loud: Memo | undefined };
+type Memo =
+  | Closure
+  | { readonly effect: MoveEffect; silent: Memo | undefined; visible: Memo | undefined };
 
 /** The memo is cleared when it has this many effects and exits. */
 const MAX_MEMO_SIZE = 2 ** 22;
@@ -33,7 +35,7 @@ const MAX_COMPARED = 500;
 /** Computes the closures of the processes in the state that is being expanded. They are memoised by anchor, by inbox and by the effects that are silent. */
 export class Closures {
   /** Every move of a closure so far, for the coverage of actions and bounds. */
-  readonly taken = new Set<Move>();
+  readonly taken = new Set<LocalMove>();
   readonly seen: Seen = { nodes: new Set(), messages: new Set(), active: new Set() };
   readonly #graph: LocalGraph;
   readonly #draft: Draft;
@@ -75,17 +77,18 @@ export class Closures {
     }
     let memo = this.#memos.get(key);
     while (memo !== undefined && 'effect' in memo)
-      memo = draft.isSilent(memo.effect) ? memo.silent : memo.loud;
+      memo = draft.isSilent(memo.effect) ? memo.silent : memo.visible;
     if (memo !== undefined) return memo;
-    const asked = new Map<Effect, boolean>();
-    const closure = this.#compute(anchor, inbox, asked);
+    const dependencies = new Map<MoveEffect, boolean>();
+    const closure = this.#compute(anchor, inbox, dependencies);
     if (closure === undefined) {
       this.maxDepth = 0;
       return this.of(process);
     }
-    this.#memos.set(key, withEntry(this.#memos.get(key), [...asked], closure));
-    this.#size += asked.size + closure.exits.length + inbox.length;
-    for (const { sends } of asked.keys()) for (const one of sends) this.seen.messages.add(one);
+    this.#memos.set(key, withEntry(this.#memos.get(key), [...dependencies], closure));
+    this.#size += dependencies.size + closure.exits.length + inbox.length;
+    for (const { sends } of dependencies.keys())
+      for (const one of sends) this.seen.messages.add(one);
     if (closure.exits.length > 0) this.seen.active.add(process);
     return closure;
   }
@@ -103,18 +106,19 @@ export class Closures {
   #compute(
     anchor: number,
     inbox: readonly number[],
-    asked: Map<Effect, boolean>,
+    dependencies: Map<MoveEffect, boolean>,
   ): Closure | undefined {
     const depths = new Map([[anchor, 0]]);
-    const loud = new Map<Effect, Move[]>();
-    const [exits, decisive]: [Move[], Move[]] = [[], []];
-    const visit = (move: Move) => {
+    const visibleMoves = new Map<MoveEffect, LocalMove[]>();
+    const [exits, decisive]: [LocalMove[], LocalMove[]] = [[], []];
+    const visit = (move: LocalMove) => {
       const { from, to, effect } = move;
       this.taken.add(move);
       if (move.decides.length > 0 || move.failure) decisive.push(move);
-      if (effect !== NO_EFFECT && !asked.has(effect))
-        asked.set(effect, this.#draft.isSilent(effect));
-      if (asked.get(effect) === false) loud.get(effect)?.push(move) ?? loud.set(effect, [move]);
+      if (effect !== NO_EFFECT && !dependencies.has(effect))
+        dependencies.set(effect, this.#draft.isSilent(effect));
+      if (dependencies.get(effect) === false)
+        visibleMoves.get(effect)?.push(move) ?? visibleMoves.set(effect, [move]);
       else if (depths.has(to)) return;
       else if (depths.get(from)! < this.#maxDepth) depths.set(to, depths.get(from)! + 1);
       else exits.push(move);
@@ -126,25 +130,27 @@ export class Closures {
     }
     for (const node of depths.keys()) this.seen.nodes.add(node);
     // The moves of a node that may be silent after an exit. They are listed once, since many exits have the same target.
-    const quiet = new Map<number, readonly Move[]>();
-    const quietAt = (node: number) => {
-      if (quiet.has(node)) return quiet.get(node)!;
-      const moves: Move[] = [];
+    const silentMoves = new Map<number, readonly LocalMove[]>();
+    const silentMovesAt = (node: number) => {
+      if (silentMoves.has(node)) return silentMoves.get(node)!;
+      const moves: LocalMove[] = [];
       this.#forEachMove(node, inbox, (move) => {
-        if (move.to !== node && (move.effect === NO_EFFECT || asked.has(move.effect)))
+        if (move.to !== node && (move.effect === NO_EFFECT || dependencies.has(move.effect)))
           moves.push(move);
       });
-      quiet.set(node, moves);
+      silentMoves.set(node, moves);
       return moves;
     };
-    for (const moves of loud.values())
+    for (const moves of visibleMoves.values())
       exits.push(
-        ...(moves.length > 1 && this.#maxDepth > 0 ? needed(moves, quietAt, asked) : moves),
+        ...(moves.length > 1 && this.#maxDepth > 0
+          ? withoutRedundantMoves(moves, silentMovesAt, dependencies)
+          : moves),
       );
     return { set: this.#sets.idOf([...depths.keys()]), exits, decisive };
   }
 
-  #forEachMove(node: number, inbox: readonly number[], visit: (move: Move) => void): void {
+  #forEachMove(node: number, inbox: readonly number[], visit: (move: LocalMove) => void): void {
     for (const move of this.#graph.own(node)) visit(move);
     for (const message of inbox)
       for (const move of this.#graph.deliveries(node, message)) visit(move);
@@ -152,14 +158,14 @@ export class Closures {
 }
 
 /** Of some moves with one effect, those whose target no earlier target reaches silently once the effect has happened. */
-function needed(
-  moves: readonly Move[],
-  movesAt: (node: number) => readonly Move[],
-  asked: ReadonlyMap<Effect, boolean>,
-): readonly Move[] {
+function withoutRedundantMoves(
+  moves: readonly LocalMove[],
+  movesAt: (node: number) => readonly LocalMove[],
+  dependencies: ReadonlyMap<MoveEffect, boolean>,
+): readonly LocalMove[] {
   const { effect: own } = moves[0]!;
-  const isSilent = (effect: Effect) =>
-    effect === own ? own.event < 0 && !own.fault : effect === NO_EFFECT || asked.get(effect);
+  const isSilent = (effect: MoveEffect) =>
+    effect === own ? own.event < 0 && !own.fault : effect === NO_EFFECT || dependencies.get(effect);
   const open = new Set(moves.map(({ to }) => to));
   const reached = new Set<number>();
   return moves.filter((move) => {
@@ -179,9 +185,13 @@ function needed(
 }
 
 /** Adds a path to a decision tree, and returns its root. */
-function withEntry(root: Memo | undefined, path: readonly [Effect, boolean][], closure: Closure) {
+function withEntry(
+  root: Memo | undefined,
+  path: readonly [MoveEffect, boolean][],
+  closure: Closure,
+) {
   const nodeAt = (at: number): Memo =>
-    at === path.length ? closure : { effect: path[at]![0], silent: undefined, loud: undefined };
+    at === path.length ? closure : { effect: path[at]![0], silent: undefined, visible: undefined };
   const first = root ?? nodeAt(0);
   for (let memo = first, at = 0; 'effect' in memo; at++) {
     const branch: 'silent' | 'visible' = path[at]![1] ? 'silent' : 'visible';

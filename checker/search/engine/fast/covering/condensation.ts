@@ -21,7 +21,7 @@ interface Component {
 }
 
 /** Condenses the moves between some nodes of one process, with any of some messages. Yields after each node, since this runs the handlers. */
-export function* condensationOf(
+export function* condense(
   graph: LocalGraph,
   nodes: readonly number[],
   messages: readonly number[],

@@ -7,14 +7,14 @@
 import { ModelError } from '../../../../language/errors.ts';
 import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import type { Histories } from './histories.ts';
-import type { Effect, LocalGraph, Move } from './local-graph.ts';
+import type { LocalGraph, LocalMove, MoveEffect } from './local-graph.ts';
 import { DEAD, MessageClasses } from './message-classes.ts';
 
 /** More messages than this in one state mean that processes reply to each other forever without changing their states. */
 const MAX_MESSAGES = 20_000;
 
 /** The contents of a covering state. */
-export interface Contents {
+export interface CoveringContents {
   /** One node for each process. The state stands for all nodes that these reach by silent moves. */
   readonly anchors: readonly number[];
   readonly history: number;
@@ -25,7 +25,7 @@ export interface Contents {
 }
 
 /** The covering state that is being built or expanded. It is reused, so that testing for a message is one array access. */
-export class Draft implements Contents {
+export class Draft implements CoveringContents {
   anchors: readonly number[] = [];
   history = 0;
   messages: number[] = [];
@@ -46,7 +46,7 @@ export class Draft implements Contents {
   }
 
   /** Becomes a state, optionally with other anchors. Its messages are classified again, at those anchors. */
-  load(state: Contents, anchors = state.anchors): void {
+  load(state: CoveringContents, anchors = state.anchors): void {
     this.history = state.history;
     this.crashes = state.crashes;
     this.restarts = state.restarts;
@@ -65,7 +65,7 @@ export class Draft implements Contents {
    * @returns the number of messages that were there before the move
    * @throws FunctionFailed if recording its event throws
    */
-  take(state: Contents, { to, effect }: Move): number {
+  take(state: CoveringContents, { to, effect }: LocalMove): number {
     this.load(state, state.anchors.with(this.#graph.processOf(to), to));
     const known = this.messages.length;
     this.history = this.#histories.after(this.history, effect.event);
@@ -83,11 +83,12 @@ export class Draft implements Contents {
   saturate(known: number, moved: number): void {
     const graph = this.#graph;
     const { anchors, messages } = this;
-    for (const anchor of moved < 0 ? anchors : [anchors[moved]!]) this.#echo(graph.own(anchor));
+    for (const anchor of moved < 0 ? anchors : [anchors[moved]!])
+      this.#addSentByLoops(graph.own(anchor));
     for (let at = 0; at < messages.length; at++) {
       const receiver = graph.receiverOf(messages[at]!);
       if (at >= known || receiver === moved)
-        this.#echo(graph.deliveries(anchors[receiver]!, messages[at]!));
+        this.#addSentByLoops(graph.deliveries(anchors[receiver]!, messages[at]!));
       if (at > MAX_MESSAGES)
         throw new ModelError(
           `${this.#model}: the processes send endlessly many different messages without changing their local states, so a search with network=any cannot end. Limit the contents of the messages, or use another network with messagesInFlight.`,
@@ -100,7 +101,7 @@ export class Draft implements Contents {
   }
 
   /** Whether an effect changes nothing, in this state or in any later one. */
-  isSilent({ sends, event, fault }: Effect): boolean {
+  isSilent({ sends, event, fault }: MoveEffect): boolean {
     if (fault !== undefined) return false;
     for (const message of sends) {
       const representative = this.#representativeOf(message);
@@ -109,7 +110,7 @@ export class Draft implements Contents {
     return this.#histories.absorbs(this.history, event);
   }
 
-  #echo(moves: readonly Move[]): void {
+  #addSentByLoops(moves: readonly LocalMove[]): void {
     for (const { from, to, effect } of moves)
       if (from === to && effect.fault === undefined) for (const one of effect.sends) this.#add(one);
   }

@@ -4,23 +4,23 @@
  */
 
 import type { ProtocolParts } from '../compiled-model.ts';
-import type { Contents } from './draft.ts';
-import type { Group } from './group.ts';
+import type { CoveringContents } from './draft.ts';
+import type { SymmetryGroup } from './group.ts';
 import type { Histories } from './histories.ts';
-import type { LocalGraph, Move } from './local-graph.ts';
+import type { LocalGraph, LocalMove } from './local-graph.ts';
 import { DEAD, type MessageClasses } from './message-classes.ts';
 import type { CoveringState } from './store.ts';
 
 /** A goal within a state of the search: a move to take there, a move to enable, or some local states (nodes) to reach. */
-export interface Target {
+export interface ExecutionTarget {
   readonly state: CoveringState;
-  readonly take?: Move;
-  readonly enable?: Move;
+  readonly take?: LocalMove;
+  readonly enable?: LocalMove;
   readonly nodes?: readonly number[];
 }
 
 /** An execution without reductions: the index of its initial state, and the labels of its transitions. */
-export interface Execution {
+export interface ConcreteExecution {
   readonly start: number;
   readonly labels: readonly number[];
 }
@@ -29,10 +29,10 @@ export interface Execution {
 export interface Reductions {
   readonly parts: ProtocolParts;
   readonly graph: LocalGraph;
-  readonly group: Group;
+  readonly group: SymmetryGroup;
   readonly histories: Histories;
   readonly classes: MessageClasses;
-  readonly initial: readonly Contents[];
+  readonly initial: readonly CoveringContents[];
   /** The maximum length of a silent path within a covering state. */
   readonly maxDepth: number;
 }
@@ -41,7 +41,10 @@ export interface Reductions {
 const MAX_ROUNDS = 100;
 
 /** The execution that leads to a target; undefined if there is none, because the search has merged messages that are not equivalent. */
-export function executionTo(target: Target, reductions: Reductions): Execution | undefined {
+export function executionTo(
+  target: ExecutionTarget,
+  reductions: Reductions,
+): ConcreteExecution | undefined {
   const states = [target.state];
   let { origin } = target.state;
   for (; typeof origin !== 'number'; origin = origin.parent.origin) states.unshift(origin.parent);
@@ -62,7 +65,7 @@ class Unfolding {
   readonly #start: number;
   readonly #nodes: number[];
   #history: number;
-  readonly #moves: Move[] = [];
+  readonly #moves: LocalMove[] = [];
   /** For each message that has been sent, the index of the first move that sent it, or -1. */
   readonly #senders: Map<number, number>;
   /** The message that must still be in flight at the end, or -1. */
@@ -86,21 +89,23 @@ class Unfolding {
   }
 
   /** Takes a real move that stands for a stored one, and sends equivalent messages. Returns false if there is none. */
-  follow(stored: Move): boolean {
+  follow(stored: LocalMove): boolean {
     const { graph, group, classes } = this.#reductions;
-    const move = this.#movesLike(stored).find(({ to, effect }) => {
+    const move = this.#matchingMoves(stored).find(({ to, effect }) => {
       const after = this.#nodes.with(graph.processOf(to), to);
       const classOf = (message: number) => classes.of(after[graph.receiverOf(message)]!, message);
       const sent = new Set([DEAD, ...[...effect.sends, ...this.#senders.keys()].map(classOf)]);
-      return stored.effect.sends.every((one) => sent.has(classOf(this.#real(group.messages, one))));
+      return stored.effect.sends.every((one) =>
+        sent.has(classOf(this.#unpermute(group.messages, one))),
+      );
     });
     if (move !== undefined) this.#take(move);
     return move !== undefined;
   }
 
   /** Ends with a real move that stands for a stored one, or just before it. Returns false if there is none. */
-  end(stored: Move, isTaken: boolean): boolean {
-    const [move] = this.#movesLike(stored);
+  end(stored: LocalMove, isTaken: boolean): boolean {
+    const [move] = this.#matchingMoves(stored);
     if (move === undefined) return false;
     // A crash decides a step property, and not the restart that follows it.
     if (isTaken) this.#take({ ...move, labels: move.labels.slice(0, 1) });
@@ -109,13 +114,13 @@ class Unfolding {
   }
 
   /** Goes to the source of a stored move, and returns the real moves that differ from it at most in their messages. */
-  #movesLike({ from, to, effect, decides, failure }: Move): readonly Move[] {
+  #matchingMoves({ from, to, effect, decides, failure }: LocalMove): readonly LocalMove[] {
     const { nodes, events } = this.#reductions.group;
     if (!this.goTo(from)) return [];
-    return this.#enabledAt(this.#real(nodes, from)).filter(
+    return this.#enabledAt(this.#unpermute(nodes, from)).filter(
       (move) =>
-        move.to === this.#real(nodes, to) &&
-        move.effect.event === this.#real(events, effect.event) &&
+        move.to === this.#unpermute(nodes, to) &&
+        move.effect.event === this.#unpermute(events, effect.event) &&
         move.effect.fault === effect.fault &&
         `${move.decides} ${!move.failure}` === `${decides} ${!failure}`,
     );
@@ -124,8 +129,10 @@ class Unfolding {
   /** Takes a shortest silent path to a stored node. Returns false if there is none. */
   goTo(stored: number): boolean {
     const { graph, group, histories, maxDepth } = this.#reductions;
-    const target = this.#real(group.nodes, stored);
-    const paths = new Map<number, readonly Move[]>([[this.#nodes[graph.processOf(target)]!, []]]);
+    const target = this.#unpermute(group.nodes, stored);
+    const paths = new Map<number, readonly LocalMove[]>([
+      [this.#nodes[graph.processOf(target)]!, []],
+    ]);
     for (const [node, path] of paths) {
       if (node === target) {
         for (const move of path) this.#take(move);
@@ -141,7 +148,7 @@ class Unfolding {
   }
 
   /** The moves so far, without those that only send what nobody receives. A message is duplicated if its last copy is needed again. */
-  execution(): Execution {
+  execution(): ConcreteExecution {
     const { parts, graph, initial } = this.#reductions;
     const needed = new Set([this.#senders.get(this.#awaited)]);
     for (const [at, { from, to, effect, message }] of [...this.#moves.entries()].reverse())
@@ -171,13 +178,13 @@ class Unfolding {
   }
 
   /** Undoes the permutations of the stored states. */
-  #real(images: Group['nodes'], id: number): number {
+  #unpermute(images: SymmetryGroup['nodes'], id: number): number {
     return id < 0
       ? id
       : this.#permutations.reduce((image, inverse) => images.of(image, inverse), id);
   }
 
-  #enabledAt(node: number): readonly Move[] {
+  #enabledAt(node: number): readonly LocalMove[] {
     const { graph } = this.#reductions;
     const inbox = [...this.#senders.keys()].filter(
       (one) => graph.receiverOf(one) === graph.processOf(node),
@@ -185,7 +192,7 @@ class Unfolding {
     return [...graph.own(node), ...inbox.flatMap((message) => graph.deliveries(node, message))];
   }
 
-  #take(move: Move): void {
+  #take(move: LocalMove): void {
     const { graph, histories } = this.#reductions;
     this.#nodes[graph.processOf(move.to)] = move.to;
     this.#history = histories.after(this.#history, move.effect.event);
@@ -193,7 +200,7 @@ class Unfolding {
     this.#saturate();
   }
 
-  #note(move: Move): void {
+  #note(move: LocalMove): void {
     for (const message of move.effect.sends)
       if (!this.#senders.has(message)) this.#senders.set(message, this.#moves.length);
     this.#moves.push(move);

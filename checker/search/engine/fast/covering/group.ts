@@ -25,12 +25,12 @@ interface Element {
 
 /** The images of one kind of id. Only transpositions touch values; all other images are composed from theirs. */
 export class Images {
-  readonly #group: Group;
+  readonly #group: SymmetryGroup;
   readonly #transposed: (id: number, generator: number) => number;
   readonly #byGenerator = pairTable();
   readonly #orbits: (Int32Array | undefined)[] = [];
 
-  constructor(group: Group, transposed: (id: number, generator: number) => number) {
+  constructor(group: SymmetryGroup, transposed: (id: number, generator: number) => number) {
     this.#group = group;
     this.#transposed = transposed;
   }
@@ -68,7 +68,7 @@ export class Images {
 }
 
 /** The permutations by which a covering search reduces its states. Without symmetry, there is only the identity. */
-export class Group {
+export class SymmetryGroup {
   readonly generators: number[] = [];
   readonly elements: Element[];
   readonly nodes: Images;

@@ -20,11 +20,11 @@ import { endOf, type StateWalk, walkToPath } from '../search/path.ts';
 import { LazyGraph } from '../shortening/lazy-graph.ts';
 import { ShortPaths } from '../shortening/short-paths.ts';
 import { coverageTest } from './coverage-test.ts';
-import type { Execution } from './execution.ts';
+import type { ConcreteExecution } from './execution.ts';
 import { CoveringSearch } from './search.ts';
 
 /** Why a covering search does not decide a property; undefined if it does, unless the property turns out to read the network. */
-function obstacleTo({ kind, predicate }: Property<Subject>): string | undefined {
+function whyUndecidable({ kind, predicate }: Property<Subject>): string | undefined {
   if (isLiveness(kind)) return 'it is a liveness property';
   if (kind === 'deadlock-free') return 'it is about deadlocks';
   if (kind === 'refinement') return 'it is a refinement';
@@ -40,14 +40,14 @@ export async function exploreDecidable(
   { limits: { depth: _, ...limits }, disk: __, ...options }: SearchOptions,
   explore: (configuration: Configuration, options: SearchOptions) => Promise<Exploration>,
 ): Promise<Exploration> {
-  const properties = configuration.properties.filter((one) => obstacleTo(one) === undefined);
+  const properties = configuration.properties.filter((one) => whyUndecidable(one) === undefined);
   // A message stays in flight anyway, so the engine need not build the steps that ignore one.
   const environment = { ...configuration.environment, ignored: 'kept' } as const;
   // Where a spec has other scopes too, these options are meant for those.
   const own: SearchOptions = { ...options, limits, strategy: 'bfs' };
   const exploration = await explore({ ...configuration, environment, properties }, own);
   const decisions = configuration.properties.map(
-    (one) => exploration.decisions[properties.indexOf(one)] ?? skipped(obstacleTo(one)!),
+    (one) => exploration.decisions[properties.indexOf(one)] ?? skipped(whyUndecidable(one)!),
   );
   return { ...exploration, decisions, isCovering: true };
 }
@@ -73,14 +73,16 @@ export async function runCoveringSearch(
   };
   const search = new CoveringSearch(compiled, parts, configuration, goal);
   await runWithin(options, search, search.run(), seconds);
-  return runInMacrotask(() => explorationOf(search, compiled, configuration, options, seconds()));
+  return runInMacrotask(() =>
+    buildExploration(search, compiled, configuration, options, seconds()),
+  );
 }
 
 /**
  * @param elapsed the seconds that count towards the time limit so far
  * @param shortens whether to shorten the paths
  */
-export function explorationOf(
+export function buildExploration(
   search: CoveringSearch,
   compiled: CompiledModel,
   configuration: Configuration,
@@ -105,19 +107,19 @@ export function explorationOf(
     // The states that covering states stand for are not counted.
     symmetry: group > 1 && { group, unreduced: states, isProven: parts.symmetry?.untested === 0 },
     whyUnreduced: whyUnreduced(configuration, options),
-    ...movesTaken(search, compiled, configuration),
+    ...countMoves(search, compiled, configuration),
     ...(isComplete && {
       unsentFields: compiled.unsentFields(),
       isCovered: coverageTest(search, parts),
     }),
     hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
-    ...findingsOf(search, compiled, configuration, options, elapsed, shortens),
+    ...collectFindings(search, compiled, configuration, options, elapsed, shortens),
   };
 }
 
 /** A move counts once, in however many states it is possible. Loss and duplication are no steps of this search. */
-function movesTaken(
+function countMoves(
   { closures, cuts: ofStates }: CoveringSearch,
   { labels }: CompiledModel,
   configuration: Configuration,
@@ -135,7 +137,7 @@ function movesTaken(
 }
 
 /** The decision on each property, the exception that ended the search, and the path to its last state as a sample. */
-function findingsOf(
+function collectFindings(
   search: CoveringSearch,
   compiled: CompiledModel,
   configuration: Configuration,
@@ -147,7 +149,7 @@ function findingsOf(
   const graph = new LazyGraph(compiled);
   let failure: { error: NonNullable<Exploration['failure']>['error']; walk: StateWalk } | undefined;
   /** Undefined if a function throws along the path, because no trace can pass such a state. */
-  const walkOf = ({ start, labels }: Execution): StateWalk | undefined => {
+  const walkOf = ({ start, labels }: ConcreteExecution): StateWalk | undefined => {
     const walk = { start: compiled.initial[start]!, steps: [] as StateWalk['steps'][number][] };
     for (const label of labels) {
       const { steps, failure: error } = withoutGuards(() => graph.expand(endOf(walk)));

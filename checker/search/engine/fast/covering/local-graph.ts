@@ -11,7 +11,7 @@ import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-intern
 import type { LocalTransition } from '../protocol/local-transitions.ts';
 
 /** The part of a move that the other processes, the history and the fault budgets can observe. Equal effects are one object. */
-export interface Effect {
+export interface MoveEffect {
   readonly id: number;
   readonly sends: readonly number[];
   /** The id of the event for the history, or -1. */
@@ -21,10 +21,10 @@ export interface Effect {
 }
 
 /** An edge of the local graph. A transition that a bound prunes, or in which a function throws, is a loop without an effect. */
-export interface Move {
+export interface LocalMove {
   readonly from: number;
   readonly to: number;
-  readonly effect: Effect;
+  readonly effect: MoveEffect;
   /** The message that it receives, or -1. */
   readonly message: number;
   /** The labels of its transitions. There are two if a restart follows a crash at once. */
@@ -36,7 +36,7 @@ export interface Move {
   readonly failure: FunctionFailed | undefined;
 }
 
-export const NO_EFFECT: Effect = { id: 0, sends: [], event: -1, fault: undefined };
+export const NO_EFFECT: MoveEffect = { id: 0, sends: [], event: -1, fault: undefined };
 
 const NONE: readonly never[] = [];
 
@@ -49,7 +49,7 @@ export class LocalGraph {
   readonly #messages = pairInterner();
   readonly #effects = new Map([['', NO_EFFECT]]);
   /** The moves of each node: first its own, and then those for each message to its process. */
-  readonly #moves: (readonly Move[] | undefined)[][] = [];
+  readonly #moves: (readonly LocalMove[] | undefined)[][] = [];
   /** For each message its index in those lists, and for each process the last index. */
   readonly #columns: number[] = [];
   readonly #lastColumns: number[];
@@ -94,18 +94,18 @@ export class LocalGraph {
   }
 
   /** The moves that need no message: actions, crashes and restarts. */
-  own(node: number): readonly Move[] {
-    return this.#moves[node]![0] ?? this.#learn(node, -1, 0);
+  own(node: number): readonly LocalMove[] {
+    return this.#moves[node]![0] ?? this.#computeMoves(node, -1, 0);
   }
 
   /** The moves that receive a message. There are none if the process ignores it. */
-  deliveries(node: number, message: number): readonly Move[] {
+  deliveries(node: number, message: number): readonly LocalMove[] {
     const column = this.#columns[message]!;
-    return this.#moves[node]![column] ?? this.#learn(node, message, column);
+    return this.#moves[node]![column] ?? this.#computeMoves(node, message, column);
   }
 
-  #learn(node: number, message: number, column: number): readonly Move[] {
-    let moves: readonly Move[];
+  #computeMoves(node: number, message: number, column: number): readonly LocalMove[] {
+    let moves: readonly LocalMove[];
     try {
       moves = message < 0 ? this.#ownMoves(node) : this.#deliver(node, message);
     } catch (failure) {
@@ -119,7 +119,7 @@ export class LocalGraph {
     return moves;
   }
 
-  #deliver(node: number, message: number): readonly Move[] {
+  #deliver(node: number, message: number): readonly LocalMove[] {
     if (this.#isDown(node)) return NONE;
     return this.#parts.local
       .deliveries(this.processOf(node), this.localOf(node), this.envelopeOf(message))
@@ -127,7 +127,7 @@ export class LocalGraph {
       .filter(({ to, effect, cut }) => to !== node || effect !== NO_EFFECT || cut >= 0);
   }
 
-  #ownMoves(node: number): readonly Move[] {
+  #ownMoves(node: number): readonly LocalMove[] {
     const { local, values } = this.#parts;
     const { budget, crashing } = this.#configuration.environment;
     const [process, state] = [this.processOf(node), this.localOf(node)];
@@ -150,7 +150,7 @@ export class LocalGraph {
     ];
   }
 
-  #withRestart(crash: Move): Move {
+  #withRestart(crash: LocalMove): LocalMove {
     const { to, labels } = this.own(crash.to)[0]!;
     return { ...crash, to, labels: [...crash.labels, ...labels] };
   }
@@ -159,7 +159,12 @@ export class LocalGraph {
     return this.#parts.values.conditionOf(this.localOf(node)).is === 'down';
   }
 
-  #move(from: number, transition: LocalTransition, message: number, fault?: Effect['fault']): Move {
+  #move(
+    from: number,
+    transition: LocalTransition,
+    message: number,
+    fault?: MoveEffect['fault'],
+  ): LocalMove {
     const { label, local, own, others, event, cut } = transition;
     const { labels, values } = this.#parts;
     if (cut >= 0) return { ...loopAt(from, message), cut, failure: labels.failureOf(label) };
@@ -178,7 +183,7 @@ export class LocalGraph {
     };
   }
 
-  #effect(sends: readonly number[], event: number, fault: Effect['fault']): Effect {
+  #effect(sends: readonly number[], event: number, fault: MoveEffect['fault']): MoveEffect {
     const key = `${sends}${event < 0 ? '' : ` ${event}`}${fault ?? ''}`;
     const effect = this.#effects.get(key) ?? { id: this.#effects.size, sends, event, fault };
     this.#effects.set(key, effect);
@@ -186,7 +191,7 @@ export class LocalGraph {
   }
 }
 
-const loopAt = (node: number, message: number): Move => ({
+const loopAt = (node: number, message: number): LocalMove => ({
   from: node,
   to: node,
   effect: NO_EFFECT,

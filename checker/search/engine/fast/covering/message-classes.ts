@@ -4,9 +4,9 @@
  */
 
 import { checkDeadline } from '../../limits/deadline.ts';
-import { type Condensation, condensationOf } from './condensation.ts';
-import type { Group } from './group.ts';
-import type { Effect, LocalGraph } from './local-graph.ts';
+import { type Condensation, condense } from './condensation.ts';
+import type { SymmetryGroup } from './group.ts';
+import type { LocalGraph, MoveEffect } from './local-graph.ts';
 
 /** The class of a message to which no later local state of its receiver reacts. */
 export const DEAD = -1;
@@ -63,7 +63,7 @@ export class MessageClasses {
    */
   static *analyse(
     graph: LocalGraph,
-    group: Group,
+    group: SymmetryGroup,
     seen: Seen,
     maxPairs: number,
   ): Generator<void, MessageClasses, void> {
@@ -73,7 +73,7 @@ export class MessageClasses {
     // The first pass finds the messages that are equivalent at all nodes. The second no longer distinguishes moves by sending those.
     const everywhere = unmerged.slice();
     const first = partitionsOf(graph, analysed, unmerged);
-    for (const one of analysed) merge(first.get(one.future)!.reduce(refined), one, everywhere);
+    for (const one of analysed) merge(first.get(one.future)!.reduce(refine), one, everywhere);
     yield;
     const second = partitionsOf(graph, analysed, everywhere);
     for (const one of analysed) {
@@ -104,7 +104,7 @@ interface AnalysedProcess {
   readonly toFirst: number;
 }
 
-function* analysedProcesses(graph: LocalGraph, group: Group, seen: Seen, maxPairs: number) {
+function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen, maxPairs: number) {
   const { elements } = group;
   const isActive = (process: number) => elements.some(({ to }) => seen.active.has(to[process]!));
   const active = new Set(elements[0]!.to.filter(isActive));
@@ -120,7 +120,7 @@ function* analysedProcesses(graph: LocalGraph, group: Group, seen: Seen, maxPair
     if (nodes.length === 0 || nodes.length * messages.length > maxPairs) continue;
     const first = Math.min(...elements.map(({ to }) => to[process]!));
     if (first === process)
-      futures.set(first, { ...(yield* condensationOf(graph, nodes, messages)), messages });
+      futures.set(first, { ...(yield* condense(graph, nodes, messages)), messages });
     const future = futures.get(first)!;
     const toFirst = elements.findIndex(({ to }) => to[process] === first);
     const columns = new Map(future.messages.map((message, column) => [message, column]));
@@ -141,8 +141,8 @@ function partitionsOf(
   analysed: readonly AnalysedProcess[],
   sent: Representatives,
 ): ReadonlyMap<Future, readonly Partition[]> {
-  const outputs = new Map<Effect, string>();
-  const outputOf = (effect: Effect): string => {
+  const outputs = new Map<MoveEffect, string>();
+  const outputOf = (effect: MoveEffect): string => {
     if (!outputs.has(effect)) {
       const sends = new Set(effect.sends.map((one) => sent[one] ?? one));
       sends.delete(DEAD);
@@ -167,7 +167,7 @@ function partitionsOf(
     const all: Partition[] = [];
     for (const { nodes, next } of components) {
       const own = nodes.map((node) => reactionsAt(node, messages));
-      all.push([...own, ...next.map((later) => all[later]!)].reduce(refined));
+      all.push([...own, ...next.map((later) => all[later]!)].reduce(refine));
     }
     return all;
   };
@@ -176,7 +176,7 @@ function partitionsOf(
 }
 
 /** The coarsest partition that refines two others. A message is dead in it only if it is dead in both. */
-function refined(one: Partition, other: Partition): Partition {
+function refine(one: Partition, other: Partition): Partition {
   // For each class of `one`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
   const latest: number[] = Array(one.length + 1).fill(-1);
   latest[0] = 0;
@@ -194,10 +194,10 @@ function refined(one: Partition, other: Partition): Partition {
 
 /** Lets the least message of each class stand for the others. */
 function merge(partition: Partition, { messages }: AnalysedProcess, into: Representatives) {
-  const least = new Map([[0, DEAD]]);
+  const representatives = new Map([[0, DEAD]]);
   for (const [message, column] of messages) {
-    if (!least.has(partition[column]!)) least.set(partition[column]!, message);
-    into[message] = least.get(partition[column]!)!;
+    if (!representatives.has(partition[column]!)) representatives.set(partition[column]!, message);
+    into[message] = representatives.get(partition[column]!)!;
   }
   return into;
 }

@@ -27,7 +27,7 @@ import {
 } from '../properties/predicate-view.ts';
 import { StateBounds } from '../properties/state-bounds.ts';
 import { SymmetryCheck } from '../reduction/symmetry-check.ts';
-import type { Contents } from './draft.ts';
+import type { CoveringContents } from './draft.ts';
 import type { Histories } from './histories.ts';
 import type { LocalGraph } from './local-graph.ts';
 import type { NodeSets } from './node-sets.ts';
@@ -44,14 +44,14 @@ interface Instance {
   readonly property: number;
   readonly memo: { readonly tree: DecisionTree; ask(state: Int32Array): number };
   /** The number of components that the memo had read when `passed` was emptied, and those components. */
-  countOfReads: number;
+  readCount: number;
   reads: readonly number[];
   /** The products that do not decide it, identified by their sets and history in `reads`. */
   passed: PairTable;
 }
 
 /** The members of a property's `world` argument other than the history. A covering state represents none of them. */
-const UNKNOWN = [
+const UNREPRESENTED = [
   'inFlight',
   'faults',
   'isUp',
@@ -141,7 +141,7 @@ export class ProductProperties {
    * The index of a bound on whole states that the anchors and the history exceed, or -1.
    * @throws ModelError if a bound reads the network or the faults
    */
-  boundOn({ anchors, history }: Contents): number {
+  boundOn({ anchors, history }: CoveringContents): number {
     for (let index = 0; index < this.#bounds.count; index++) {
       try {
         const bound = this.#bounds.boundOn(
@@ -217,8 +217,8 @@ export class ProductProperties {
 
   #notePassed(instance: Instance, sets: readonly number[], history: number): void {
     const { tree } = instance.memo;
-    if (countComponentsReadBy(tree) !== instance.countOfReads) {
-      instance.countOfReads = countComponentsReadBy(tree);
+    if (countComponentsReadBy(tree) !== instance.readCount) {
+      instance.readCount = countComponentsReadBy(tree);
       // All slots of the history count as one component, the one after the processes.
       const reads = new Set(componentsReadBy(tree).map((one) => Math.min(one, sets.length)));
       instance.reads = [...reads].sort((a, b) => a - b);
@@ -246,14 +246,16 @@ export class ProductProperties {
           return predicate.askWithReads(image, processes, note) === 1 ? 'decided' : 'not decided';
         },
       });
-    let asked: Int32Array;
+    let currentState: Int32Array;
     const memo = new Memo(components, (reader) =>
-      predicate.askWithReads(asked, tuple, (component, field) => reader.field(component, field)),
+      predicate.askWithReads(currentState, tuple, (component, field) =>
+        reader.field(component, field),
+      ),
     );
     return {
       tree: memo.tree,
       ask: (state) => {
-        asked = state;
+        currentState = state;
         return memo.ask(state);
       },
     };
@@ -263,7 +265,8 @@ export class ProductProperties {
   #viewWithoutNetwork(): PredicateView {
     const { view } = this.#parts;
     const get = (world: object, name: string | symbol) => {
-      if (typeof name !== 'string' || !UNKNOWN.includes(name)) return Reflect.get(world, name);
+      if (typeof name !== 'string' || !UNREPRESENTED.includes(name))
+        return Reflect.get(world, name);
       // The function may catch the error, so the read is noted first.
       this.#unknownRead = name;
       throw new ModelError(`reads ${name}`);

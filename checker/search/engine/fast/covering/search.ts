@@ -11,15 +11,15 @@ import type { Stoppable } from '../../limits/run-within.ts';
 import type { Stop } from '../../result.ts';
 import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
 import { type Closure, Closures } from './closures.ts';
-import { type Contents, Draft } from './draft.ts';
-import { type Execution, executionTo, type Target } from './execution.ts';
-import { Group } from './group.ts';
+import { type CoveringContents, Draft } from './draft.ts';
+import { type ConcreteExecution, type ExecutionTarget, executionTo } from './execution.ts';
+import { SymmetryGroup } from './group.ts';
 import { Histories } from './histories.ts';
-import { LocalGraph, type Move } from './local-graph.ts';
+import { LocalGraph, type LocalMove } from './local-graph.ts';
 import { MessageClasses } from './message-classes.ts';
 import { NodeSets } from './node-sets.ts';
 import { ProductProperties } from './product-properties.ts';
-import { type CoveringState, Store } from './store.ts';
+import { type CoveringState, CoveringStore } from './store.ts';
 
 /** These counts affect the speed of a search, but never what it reaches. Tests lower them, so that tiny models take every path. */
 export const tuning = {
@@ -44,7 +44,7 @@ const MAX_PAIRS = 2 ** 20;
 const PAIRS_PER_STATE = 10;
 
 /** The conditions under which a search ends early. */
-interface Goal {
+interface StopCondition {
   readonly maxStates: number;
   readonly isEnough: (properties: readonly number[]) => boolean;
 }
@@ -56,22 +56,22 @@ export class CoveringSearch implements Stoppable {
   /** Whether every state has been expanded, and all guesses are confirmed. */
   isComplete = false;
   /** The real executions that decide properties. They are kept when the search restarts. */
-  readonly found = new Map<number, Execution>();
-  failure: { readonly error: FunctionFailed; readonly execution: Execution } | undefined;
+  readonly found = new Map<number, ConcreteExecution>();
+  failure: { readonly error: FunctionFailed; readonly execution: ConcreteExecution } | undefined;
   /** For each bound on whole states, the number of moves that it has pruned. */
   cuts: number[] = [];
-  store: Store;
+  store: CoveringStore;
   readonly graph: LocalGraph;
-  readonly group: Group;
+  readonly group: SymmetryGroup;
   readonly histories: Histories;
   readonly sets: NodeSets;
   readonly closures: Closures;
   readonly properties: ProductProperties;
   readonly #parts: ProtocolParts;
   readonly #configuration: Configuration;
-  readonly #goal: Goal;
+  readonly #goal: StopCondition;
   readonly #draft: Draft;
-  readonly #initial: readonly Contents[];
+  readonly #initial: readonly CoveringContents[];
   /** The amount of seen nodes and messages from which the current classes were guessed; undefined before the first guess. */
   #analysed: number | undefined;
   /** Set if the states so far cannot be trusted, so that the search must restart. */
@@ -81,7 +81,7 @@ export class CoveringSearch implements Stoppable {
     compiled: CompiledModel,
     parts: ProtocolParts,
     configuration: Configuration,
-    goal: Goal,
+    goal: StopCondition,
   ) {
     const { model, spec } = configuration;
     const graph = new LocalGraph(parts, configuration);
@@ -91,18 +91,18 @@ export class CoveringSearch implements Stoppable {
     this.#goal = goal;
     this.graph = graph;
     this.histories = new Histories(compiled, parts, isMonotonic);
-    this.group = new Group(parts, graph, this.histories);
+    this.group = new SymmetryGroup(parts, graph, this.histories);
     this.sets = new NodeSets(graph, parts.components);
     this.#draft = new Draft(spec, graph, this.histories);
     this.closures = new Closures(graph, this.#draft, this.sets, tuning.closureSize);
     this.properties = new ProductProperties(configuration, parts, this);
-    this.store = new Store(this.group);
+    this.store = new CoveringStore(this.group);
     this.#initial = compiled.initial.map((state) => this.#contentsOf(state));
   }
 
   /** A search that the limit has stopped counts the covered states too, as the limit does. */
   get states(): number {
-    return this.stopped === 'states' ? this.#goal.maxStates : this.store.kept;
+    return this.stopped === 'states' ? this.#goal.maxStates : this.store.uncovered;
   }
 
   get depth(): number {
@@ -140,7 +140,7 @@ export class CoveringSearch implements Stoppable {
   }
 
   /** A real execution that leads to a target in a stored state; undefined if a guess is wrong. */
-  executionTo(target: Target): Execution | undefined {
+  executionTo(target: ExecutionTarget): ConcreteExecution | undefined {
     const { graph, group, histories } = this;
     const [parts, initial] = [this.#parts, this.#initial];
     const [{ classes }, { maxDepth }] = [this.#draft, this.closures];
@@ -148,7 +148,7 @@ export class CoveringSearch implements Stoppable {
   }
 
   #restart(): void {
-    this.store = new Store(this.group);
+    this.store = new CoveringStore(this.group);
     this.transitions = 0;
     this.cuts = this.#configuration.bounds.map(() => 0);
     this.#isStale = false;
@@ -214,19 +214,22 @@ export class CoveringSearch implements Stoppable {
     return closures;
   }
 
-  #exitsOf(state: CoveringState, closures: readonly Closure[]): readonly Move[] {
-    const all: Move[] = [];
+  #exitsOf(state: CoveringState, closures: readonly Closure[]): readonly LocalMove[] {
+    const all: LocalMove[] = [];
     for (const { exits } of closures)
       for (const move of exits) if (this.#isAffordable(state, move)) all.push(move);
     return all;
   }
 
-  #isAffordable({ crashes, restarts }: Contents, { effect: { fault } }: Move): boolean {
+  #isAffordable(
+    { crashes, restarts }: CoveringContents,
+    { effect: { fault } }: LocalMove,
+  ): boolean {
     const { budget } = this.#configuration.environment;
     return fault === undefined || (fault === 'crash' ? crashes : restarts) < budget[fault];
   }
 
-  #checkMove(state: CoveringState, move: Move): void {
+  #checkMove(state: CoveringState, move: LocalMove): void {
     if (!this.#isAffordable(state, move)) return;
     if (move.failure) this.#decide(move.failure, { state, enable: move });
     for (const property of move.decides) {
@@ -241,7 +244,7 @@ export class CoveringSearch implements Stoppable {
     }
   }
 
-  #take(parent: CoveringState, move: Move): void {
+  #take(parent: CoveringState, move: LocalMove): void {
     const draft = this.#draft;
     const known = draft.take(parent, move);
     const bound = this.#boundOn(draft);
@@ -254,7 +257,7 @@ export class CoveringSearch implements Stoppable {
     this.store.add(draft, { parent, move });
   }
 
-  #boundOn(contents: Contents): number {
+  #boundOn(contents: CoveringContents): number {
     const bound = this.properties.boundOn(contents);
     if (this.closures.maxDepth > 0 && this.properties.boundsReadLocals) {
       this.closures.maxDepth = 0;
@@ -264,10 +267,10 @@ export class CoveringSearch implements Stoppable {
   }
 
   /** Records a finding if a real execution leads to it. */
-  #decide(finding: number | FunctionFailed, target: Target): void {
+  #decide(finding: number | FunctionFailed, target: ExecutionTarget): void {
     if (this.#isStale) return;
     const execution = this.executionTo(target);
-    if (execution === undefined) this.#doubt();
+    if (execution === undefined) this.#rejectGuess();
     else if (finding instanceof FunctionFailed) this.failure ??= { error: finding, execution };
     else {
       this.found.set(finding, execution);
@@ -276,7 +279,7 @@ export class CoveringSearch implements Stoppable {
   }
 
   /** Only a guess that the latest nodes or messages refute can lead to a state that has no real execution. */
-  #doubt(): void {
+  #rejectGuess(): void {
     if (this.#analysed === undefined || this.#analysed === this.#amountSeen)
       throw new Error('no execution leads to a state of the covering search');
     this.#isStale = true;
@@ -318,8 +321,8 @@ export class CoveringSearch implements Stoppable {
     for (let walks = 0, idle = 0, seen = 0; idle < maxIdle && walks < MAX_WALKS; walks++) {
       this.#restart();
       // Each walk has its own chance of taking an action, such as a timeout, while it could receive or only send.
-      const patience = random(8);
-      for (let steps = 0; steps < WALK_LENGTH && this.#step(random, patience); steps++);
+      const deliveryBias = random(8);
+      for (let steps = 0; steps < WALK_LENGTH && this.#step(random, deliveryBias); steps++);
       if (this.#amountSeen > 1.01 * seen) [idle, seen] = [0, this.#amountSeen];
       else idle++;
       yield;
@@ -328,21 +331,22 @@ export class CoveringSearch implements Stoppable {
   }
 
   /** Takes a random exit from the next state. Returns false if there is none. */
-  #step(random: (limit: number) => number, patience: number): boolean {
+  #step(random: (limit: number) => number, deliveryBias: number): boolean {
     const state = this.store.pop();
     const exits = state ? this.#exitsOf(state, this.#closuresOf(state)) : [];
     if (state === undefined || exits.length === 0) return false;
-    const calm = exits.filter(({ message, from, to }) => message >= 0 || from === to);
-    const among = calm.length > 0 && random(8) < patience ? calm : exits;
+    const withoutActions = exits.filter(({ message, from, to }) => message >= 0 || from === to);
+    const candidates =
+      withoutActions.length > 0 && random(8) < deliveryBias ? withoutActions : exits;
     try {
-      this.#take(state, among[random(among.length)]!);
+      this.#take(state, candidates[random(candidates.length)]!);
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
     }
     return true;
   }
 
-  #contentsOf(state: Int32Array): Contents {
+  #contentsOf(state: Int32Array): CoveringContents {
     const { processStates, values } = this.#parts;
     const { graph } = this;
     return {

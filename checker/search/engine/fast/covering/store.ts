@@ -5,15 +5,15 @@
 
 import { BucketQueue } from '../guided/bucket-queue.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
-import type { Contents, Draft } from './draft.ts';
-import type { Group } from './group.ts';
-import type { Move } from './local-graph.ts';
+import type { CoveringContents, Draft } from './draft.ts';
+import type { SymmetryGroup } from './group.ts';
+import type { LocalMove } from './local-graph.ts';
 
 /** How a state was reached: by a move from a stored state, or as the initial state with this index. */
-export type Origin = { readonly parent: CoveringState; readonly move: Move } | number;
+export type CoveringOrigin = { readonly parent: CoveringState; readonly move: LocalMove } | number;
 
-export interface CoveringState extends Contents {
-  readonly origin: Origin;
+export interface CoveringState extends CoveringContents {
+  readonly origin: CoveringOrigin;
   /** The permutation that was applied to the result of the move. */
   readonly permutation: number;
   /** The number of moves that led to it. */
@@ -24,10 +24,10 @@ export interface CoveringState extends Contents {
 }
 
 /** The covering states of one search, one for each orbit, and the queue of those to expand. */
-export class Store {
+export class CoveringStore {
   /** The number of states that were ever stored, and of those that no later one covers. */
   stored = 0;
-  kept = 0;
+  uncovered = 0;
   queued = 0;
   depth = 0;
   /** The uncovered states, by the id of their history and anchors. */
@@ -35,9 +35,9 @@ export class Store {
   readonly #keys = pairInterner();
   readonly #all: CoveringState[] = [];
   readonly #queue = new BucketQueue((size) => size - 1);
-  readonly #group: Group;
+  readonly #group: SymmetryGroup;
 
-  constructor(group: Group) {
+  constructor(group: SymmetryGroup) {
     this.#group = group;
   }
 
@@ -56,7 +56,7 @@ export class Store {
   }
 
   /** Stores a draft unless a stored state covers it, and marks those that it covers. The draft becomes an image of itself. */
-  add(draft: Draft, origin: Origin): void {
+  add(draft: Draft, origin: CoveringOrigin): void {
     const { history, permutations } = this.#group.leastImageOf(draft.history);
     const { anchors, ties } = this.#leastAnchors(draft.anchors, permutations);
     let key = internPair(this.#keys, 0, history);
@@ -88,7 +88,7 @@ export class Store {
     };
     for (const one of covered) one.isCovered = true;
     const remaining = covered.length === 0 ? bucket : bucket.filter(({ isCovered }) => !isCovered);
-    this.kept += remaining.length + 1 - bucket.length;
+    this.uncovered += remaining.length + 1 - bucket.length;
     this.#buckets[key] = [state, ...remaining];
     this.depth = Math.max(this.depth, state.depth);
     // Early local states come first, so that a state is usually covered before it is expanded.
@@ -132,5 +132,5 @@ function isCoveredIn(bucket: readonly CoveringState[], draft: Draft, covered: Co
   return false;
 }
 
-const hasNoMoreFaults = (one: Contents, other: Contents): boolean =>
+const hasNoMoreFaults = (one: CoveringContents, other: CoveringContents): boolean =>
   one.crashes <= other.crashes && one.restarts <= other.restarts;

@@ -6,7 +6,7 @@
 import { crc32 } from 'node:zlib';
 import type { CompiledModel } from '../compiled-model.ts';
 import { internCounter } from '../memo/intern-counter.ts';
-import type { GrowingFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './growing-file.ts';
 
 type Args = readonly unknown[];
 type Callable = (...args: unknown[]) => unknown;
@@ -47,23 +47,23 @@ export class CallLog {
       for (const name of WATCHED) this.#watch(one as unknown as Record<string, Callable>, name);
   }
 
-  #watch(of: Record<string, Callable> | undefined, name: string): void {
-    const original = of?.[name]?.bind(of);
-    if (of === undefined || original === undefined) return;
+  #watch(target: Record<string, Callable> | undefined, name: string): void {
+    const original = target?.[name]?.bind(target);
+    if (target === undefined || original === undefined) return;
     const { calls, orbits, propertyChecker } = this.#compiled;
     const index = this.#functions.push(original) - 1;
     const isOfSuccessors = orbits !== undefined && /^(begin|canonicalize)$/.test(name);
     const isChanged = name === 'canonicalize';
-    of[name] = (...args) => {
+    target[name] = (...args) => {
       if (this.#isInside) return original(...args);
-      const before = isChanged ? args.map(copied) : args;
+      const before = isChanged ? args.map(copyArgument) : args;
       const known = calls.runs + internCounter.count;
       const result = this.#invoke(original, args);
       const isNew = calls.runs + internCounter.count > known || name === 'drop';
       if (name === 'begin') this.#successors = [];
       if (!isNew && !(isOfSuccessors && propertyChecker.checksTransitions)) return result;
       const sum = this.#sumOf(result, args);
-      this.#successors.push({ index, sum, args: before.map(copied) });
+      this.#successors.push({ index, sum, args: before.map(copyArgument) });
       if (isNew) this.#new.push(...this.#successors.splice(0));
       return result;
     };
@@ -93,30 +93,30 @@ export class CallLog {
     return crc32(JSON.stringify([output, args]), internCounter.sum);
   }
 
-  store(file: GrowingFile): void {
+  store(file: AppendOnlyFile): void {
     const lines = this.#new.map(({ index, sum, args }) => JSON.stringify([index, sum, ...args]));
     file.add(Buffer.from(lines.map((line) => `${line}\n`).join('')));
     this.#new = [];
   }
 
   /** Replays the calls that an earlier run stored. Yields the fraction that is done, or undefined if a result differs. */
-  *replay(file: GrowingFile): Generator<number | undefined, void, void> {
+  *replay(file: AppendOnlyFile): Generator<number | undefined, void, void> {
     const text = Buffer.alloc(file.written.bytes);
     file.read(0, text);
     for (let at = 0, end = 0; at < text.length; at = end + 1) {
       end = text.indexOf('\n', at);
       const [index, sum, ...stored] = JSON.parse(text.toString('utf8', at, end));
-      const args = stored.map(restored);
+      const args = stored.map(restoreArgument);
       const result = this.#invoke(this.#functions[index]!, args);
       yield this.#sumOf(result, args) === sum ? end / text.length : undefined;
     }
   }
 }
 
-const copied = (one: unknown): unknown => (one instanceof Int32Array ? one.slice() : one);
+const copyArgument = (one: unknown): unknown => (one instanceof Int32Array ? one.slice() : one);
 
 /** In JSON, a state vector appears as an object, any other list as an array, and a callback as null. */
-function restored(one: unknown): unknown {
+function restoreArgument(one: unknown): unknown {
   if (one === null) return () => 0;
   return typeof one === 'object' && !Array.isArray(one) ? Int32Array.from(Object.values(one)) : one;
 }

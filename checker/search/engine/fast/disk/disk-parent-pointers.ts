@@ -1,5 +1,5 @@
 import type { IndexPath } from '../search/parent-pointers.ts';
-import type { GrowingFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './growing-file.ts';
 
 /** A parent pointer is one number: parent * STEPS + step index, or -1 - index for an initial state. */
 const STEPS = 2 ** 21;
@@ -10,10 +10,10 @@ export const PARENT_BYTES = 8;
  * are in a file.
  */
 export class DiskParentPointers {
-  readonly #file: GrowingFile;
+  readonly #file: AppendOnlyFile;
   #new: number[] = [];
 
-  constructor(file: GrowingFile) {
+  constructor(file: AppendOnlyFile) {
     this.#file = file;
   }
 
@@ -43,19 +43,23 @@ export class DiskParentPointers {
 
   indexPathTo(state: number): IndexPath {
     return this.statesTo(state).map((one) => {
-      const pointer = this.#of(one);
+      const pointer = this.#pointerOf(one);
       return pointer < 0 ? -1 - pointer : pointer % STEPS;
     });
   }
 
   statesTo(state: number): readonly number[] {
     const states = [state];
-    for (let pointer = this.#of(state); pointer >= 0; pointer = this.#of(states.at(-1)!))
+    for (
+      let pointer = this.#pointerOf(state);
+      pointer >= 0;
+      pointer = this.#pointerOf(states.at(-1)!)
+    )
       states.push(Math.floor(pointer / STEPS));
     return states.reverse();
   }
 
-  #of(state: number): number {
+  #pointerOf(state: number): number {
     const stored = this.#file.written.bytes / PARENT_BYTES;
     if (state >= stored) return this.#new[state - stored]!;
     const pointer = new Float64Array(1);

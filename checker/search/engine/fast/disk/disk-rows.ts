@@ -3,7 +3,7 @@
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import { Rows } from '../search/rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
-import type { GrowingFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './growing-file.ts';
 
 /** The number of rows that are written at once. */
 const BUFFERED_ROWS = 2 ** 10;
@@ -11,7 +11,7 @@ const BUFFERED_ROWS = 2 ** 10;
 /** The rows of the states at one depth. `first` is the number of the first state. */
 interface Level {
   readonly name: string;
-  readonly file: GrowingFile;
+  readonly file: AppendOnlyFile;
   readonly first: number;
 }
 
@@ -73,7 +73,7 @@ export class DiskRows {
   }
 
   /** There is nothing to do, because a checkpoint deletes the files that are no longer needed. */
-  forget(): void {}
+  release(): void {}
 
   /** Appends the new rows that are kept to the file for a depth. */
   store(depth: number, isKept: (index: number) => boolean): void {

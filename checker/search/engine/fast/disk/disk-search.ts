@@ -60,7 +60,7 @@ export class DiskSearch {
   #maxNew = MIN_NEW;
   #maxHeld = MIN_HELD;
   /** The number of findings whose index paths have been computed, and so survive a renumbering of states. */
-  #pinned = 0;
+  #fixedPaths = 0;
   #savedAt = 0;
   #saving = 0;
   /** The level being expanded, with the position and time at which it was first seen. */
@@ -73,7 +73,7 @@ export class DiskSearch {
     options: SearchOptions,
     folder: Folder,
     seconds: () => number,
-    searchIn: (storeIn: (memory: KernelMemory) => StateStore) => Search,
+    createSearch: (storeIn: (memory: KernelMemory) => StateStore) => Search,
   ) {
     this.#layout = layout;
     this.#options = options;
@@ -83,7 +83,7 @@ export class DiskSearch {
     this.#parents = new DiskParentPointers(folder.file('origins'));
     this.savedStates = folder.saved?.states ?? 0;
     let rows: DiskRows | undefined;
-    this.search = searchIn((memory) => {
+    this.search = createSearch((memory) => {
       rows = new DiskRows(memory, folder);
       return { visited: this.#visited, rows, parents: this.#parents };
     });
@@ -107,7 +107,7 @@ export class DiskSearch {
   *endRound(at: number, end: number): Generator<void, void, void> {
     const { search } = this;
     const { maxStates } = search.goal;
-    const begun = this.#seconds();
+    const startedAt = this.#seconds();
     if (search.size > maxStates && this.#evicted > 0) {
       yield* this.#store();
       if (search.stopped === 'states' && search.size <= maxStates) search.stopped = undefined;
@@ -115,7 +115,7 @@ export class DiskSearch {
     yield* search.checkNewStates();
     if (search.isAborted) return;
     const isDue = this.#isDue();
-    const { isFull, hasTooManyNew } = this.#memoryLeft();
+    const { isFull, hasTooManyNew } = this.#checkMemory();
     const isUncertain = this.#evicted > 0 && (search.isOver || search.size < FIXED_ROUNDS);
     if (at === end || isDue || isFull || hasTooManyNew || isUncertain) yield* this.#store();
     if (search.isAborted) return;
@@ -127,7 +127,7 @@ export class DiskSearch {
     if ((isDue || at === search.size) && !search.isOver) {
       this.#save(at, end);
       this.#savedAt = this.#seconds();
-      this.#saving = this.#savedAt - begun;
+      this.#saving = this.#savedAt - startedAt;
     }
     this.#showProgress(at, end);
   }
@@ -140,7 +140,7 @@ export class DiskSearch {
   }
 
   /** Decides whether to free memory by emptying the visited set (`isFull`) or by storing the new states (`hasTooManyNew`). */
-  #memoryLeft(): { readonly isFull: boolean; readonly hasTooManyNew: boolean } {
+  #checkMemory(): { readonly isFull: boolean; readonly hasTooManyNew: boolean } {
     const { search } = this;
     const added = search.size - this.#stored;
     this.#held += search.size - this.#size;
@@ -170,8 +170,8 @@ export class DiskSearch {
     }
     this.#folder.requireLock();
     // These paths depend on state numbers, which are about to change.
-    for (; this.#pinned < found.length; this.#pinned++)
-      found[this.#pinned] = withFixedPath(found[this.#pinned]!);
+    for (; this.#fixedPaths < found.length; this.#fixedPaths++)
+      found[this.#fixedPaths] = withFixedPath(found[this.#fixedPaths]!);
     const numbers = new Set(search.undecided);
     search.undecided = [];
     let number = first;
@@ -270,10 +270,10 @@ export class DiskSearch {
     this.#size = states;
     this.#unreduced = unreduced;
     this.#evicted = states;
-    this.#pinned = found.length;
+    this.#fixedPaths = found.length;
   }
 
-  get figures(): Pick<Exploration, 'bytesPerState' | 'restored' | 'lacking' | 'isOutdated'> {
+  get statistics(): Pick<Exploration, 'bytesPerState' | 'restored' | 'lacking' | 'isOutdated'> {
     const { restored, stopped } = this.search;
     return {
       restored,

@@ -9,7 +9,7 @@ import { Folder, PROGRAM, type SearchInputs } from './folder.ts';
  * Opens the folder in which a `--disk` search stores its states and checkpoints. Returns undefined for a search in memory.
  * @throws UsageError if the search cannot run on disk, or not in this folder
  */
-export async function folderOf(
+export async function openFolder(
   configuration: Configuration,
   options: SearchOptions,
 ): Promise<Folder | undefined> {

@@ -22,7 +22,7 @@ import { UsageError } from '../../../../language/errors.ts';
 import { readingsSoFar } from '../../../diagnostics/hidden-state/outside-world.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { SlotLayout } from '../slots/slots.ts';
-import { GrowingFile, type Written, writing } from './growing-file.ts';
+import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './growing-file.ts';
 import { Lock } from './lock.ts';
 
 /** The version of the file format. Increase it whenever the layout or the meaning of the files changes. */
@@ -71,7 +71,7 @@ interface Manifest {
   /** See `readingsSoFar`. */
   readonly readings: Readonly<Record<string, string>>;
   readonly progress: Checkpoint;
-  readonly files: Readonly<Record<string, Written>>;
+  readonly files: Readonly<Record<string, FileExtent>>;
 }
 
 /** The folder of one search. Each checkpoint replaces the previous one atomically, so the folder is valid at all times. */
@@ -84,7 +84,7 @@ export class Folder {
   saved: Checkpoint | undefined;
   /** Whether the search restarts because another version of Holds wrote the folder. */
   isOutdated: true | undefined;
-  readonly #files = new Map<string, GrowingFile>();
+  readonly #files = new Map<string, AppendOnlyFile>();
   #readings: Manifest['readings'] = {};
 
   private constructor(path: string, inputs: SearchInputs, holds: string, lock: Lock) {
@@ -105,7 +105,7 @@ export class Folder {
     inputs: SearchInputs,
     { holds = '', isAlone = false }: { holds?: string | undefined; isAlone?: boolean } = {},
   ): Promise<Folder> {
-    const folder = new Folder(path, inputs, holds, await lockOf(path, isAlone));
+    const folder = new Folder(path, inputs, holds, await lockFolder(path, isAlone));
     try {
       folder.#read();
       return folder;
@@ -135,10 +135,10 @@ export class Folder {
   }
 
   /** Returns the data file of this name from the last checkpoint, or creates it. */
-  file(name: string): GrowingFile {
+  file(name: string): AppendOnlyFile {
     const known = this.#files.get(name);
     if (known !== undefined) return known;
-    const file = new GrowingFile(join(this.#path, name));
+    const file = new AppendOnlyFile(join(this.#path, name));
     this.#files.set(name, file);
     return file;
   }
@@ -179,7 +179,7 @@ export class Folder {
     };
     const text = JSON.stringify(manifest);
     const path = join(this.#path, CHECKPOINT);
-    writing(() =>
+    detectingDiskFull(() =>
       writeFileSync(`${path}.next`, `${FORMAT} ${crc32(text)}\n${text}`, { flush: true }),
     );
     renameSync(`${path}.next`, path);
@@ -211,8 +211,8 @@ export class Folder {
     this.requireSameReadings();
     this.#keepOnly([CHECKPOINT, ...Object.keys(manifest.files)]);
     for (const [name, written] of Object.entries(manifest.files)) {
-      const place = join(this.#path, name);
-      const file = existsSync(place) ? new GrowingFile(place, written) : undefined;
+      const filePath = join(this.#path, name);
+      const file = existsSync(filePath) ? new AppendOnlyFile(filePath, written) : undefined;
       if (file !== undefined) this.#files.set(name, file);
       if (!file?.isIntact) throw this.#damaged(name);
     }
@@ -249,7 +249,7 @@ const unusable = (path: string, reason: string): UsageError =>
   new UsageError(`--disk ${path} cannot be used: ${reason}.`);
 
 /** Creates a folder if necessary, and locks it. @throws UsageError if it contains unrelated files, is in use or is unwritable */
-async function lockOf(path: string, isAlone: boolean): Promise<Lock> {
+async function lockFolder(path: string, isAlone: boolean): Promise<Lock> {
   let lock: Awaited<ReturnType<typeof Lock.of>>;
   try {
     create(path);
@@ -285,7 +285,7 @@ function syncFolder(path: string): void {
   if (process.platform === 'win32') return;
   const folder = openSync(path, 'r');
   try {
-    writing(() => fsyncSync(folder));
+    detectingDiskFull(() => fsyncSync(folder));
   } finally {
     closeSync(folder);
   }

@@ -3,25 +3,25 @@ import { crc32 } from 'node:zlib';
 import { DiskFull } from '../../../../language/errors.ts';
 
 /** The length and checksum of a file's contents. */
-export interface Written {
+export interface FileExtent {
   readonly bytes: number;
   readonly sum: number;
 }
 
-const NOTHING: Written = { bytes: 0, sum: 0 };
+const NOTHING: FileExtent = { bytes: 0, sum: 0 };
 
 /** The number of bytes that are read at once to verify the checksum. */
 const CHUNK = 2 ** 22;
 
 /** An append-only data file of a `--disk` search. A checkpoint only needs to record its length and checksum. */
-export class GrowingFile {
-  written: Written;
+export class AppendOnlyFile {
+  written: FileExtent;
   readonly #file: number;
 
   /** @param extent the prefix that an earlier run wrote. Anything after it is overwritten */
-  constructor(path: string, written?: Written) {
-    this.written = written ?? NOTHING;
-    this.#file = writing(() => openSync(path, written === undefined ? 'w+' : 'r+'));
+  constructor(path: string, extent?: FileExtent) {
+    this.written = extent ?? NOTHING;
+    this.#file = detectingDiskFull(() => openSync(path, extent === undefined ? 'w+' : 'r+'));
   }
 
   get isIntact(): boolean {
@@ -41,7 +41,7 @@ export class GrowingFile {
     const more = bytesOf(ints);
     const { bytes, sum } = this.written;
     for (let at = 0; at < more.length; )
-      at += writing(() => writeSync(this.#file, more, at, more.length - at, bytes + at));
+      at += detectingDiskFull(() => writeSync(this.#file, more, at, more.length - at, bytes + at));
     if (more.length > 0) this.written = { bytes: bytes + more.length, sum: crc32(more, sum) };
   }
 
@@ -58,7 +58,7 @@ export class GrowingFile {
 
   /** Waits until all data has reached the disk. @throws DiskFull, which some file systems report only at this point */
   sync(): void {
-    writing(() => fsyncSync(this.#file));
+    detectingDiskFull(() => fsyncSync(this.#file));
   }
 
   close(): void {
@@ -70,7 +70,7 @@ const bytesOf = ({ buffer, byteOffset, byteLength }: ArrayBufferView): Uint8Arra
   new Uint8Array(buffer, byteOffset, byteLength);
 
 /** Runs a function that writes files. @throws DiskFull if the disk is full */
-export function writing<Result>(write: () => Result): Result {
+export function detectingDiskFull<Result>(write: () => Result): Result {
   try {
     return write();
   } catch (error) {

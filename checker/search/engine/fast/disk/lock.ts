@@ -72,7 +72,7 @@ export class Lock {
         process.stderr.write(
           `Process ${owner.pid} on ${owner.host} may still be using ${folder}. Waiting up to ${TIMEOUT / 1000} seconds for its heartbeat.\n`,
         );
-        if (await changes(folder)) return ownerIn(folder) ?? owner;
+        if (await changesWithinTimeout(folder)) return ownerIn(folder) ?? owner;
       }
       const name = `process-${1 + Math.max(0, ...names.map(numberIn))}`;
       const text = JSON.stringify({
@@ -82,7 +82,7 @@ export class Lock {
         since: Date.now(),
       } satisfies Owner);
       // If several processes take over at once, only one of them succeeds in creating the file.
-      if (isCreated(join(folder, name), text)) return new Lock(folder, name, text);
+      if (tryCreate(join(folder, name), text)) return new Lock(folder, name, text);
     }
   }
 
@@ -121,7 +121,7 @@ function ownerIn(folder: string, names = readdirSync(folder)): Owner | undefined
 }
 
 /** Creates a lock file. Returns false if it already exists. */
-function isCreated(path: string, text: string): boolean {
+function tryCreate(path: string, text: string): boolean {
   try {
     writeFileSync(path, text, { flag: 'wx' });
     return true;
@@ -132,7 +132,7 @@ function isCreated(path: string, text: string): boolean {
 }
 
 /** Whether any file in a folder changes within `TIMEOUT`. */
-async function changes(folder: string): Promise<boolean> {
+async function changesWithinTimeout(folder: string): Promise<boolean> {
   const state = () =>
     readdirSync(folder)
       .map((name) => {

@@ -3,7 +3,7 @@
  * of stored fingerprints.
  */
 
-import type { GrowingFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './growing-file.ts';
 
 /** The file stores 96 bits of each fingerprint. */
 const INTS = 3;
@@ -48,7 +48,7 @@ export class NewFingerprints {
   }
 
   /** Marks the fingerprints that occur among the first `count` in a file, yielding regularly. */
-  *compare(file: GrowingFile, count: number): Generator<void, void, void> {
+  *compare(file: AppendOnlyFile, count: number): Generator<void, void, void> {
     const old = new Uint32Array(INTS * Math.min(CHUNK, count));
     for (let first = 0; first < count; first += CHUNK) {
       const part = old.subarray(0, INTS * Math.min(CHUNK, count - first));
@@ -83,7 +83,7 @@ export class NewFingerprints {
   }
 
   /** Appends the fingerprints that `compare` did not find to the file. */
-  store(file: GrowingFile): void {
+  store(file: AppendOnlyFile): void {
     const ints = this.#ints;
     let to = 0;
     for (let position = 0; position < this.#areKnown.length; position++) {

@@ -4,7 +4,7 @@
  */
 
 import { sizeLimits } from '../size-limits.ts';
-import { type Kernel, type KernelHost, kernelIn, newMemory } from './kernel.ts';
+import { instantiateKernel, type Kernel, type KernelHost, newMemory } from './kernel.ts';
 
 /** Sizes in bytes. */
 export const FINGERPRINT = 16;
@@ -62,7 +62,7 @@ export class KernelMemory {
     this.rowSize = FINGERPRINT + FINGERPRINT * Math.ceil((slotSize * slots) / FINGERPRINT);
     // Empty buckets point to address 0, which must not look like an entry of any memo table.
     this.ints[0] = -1;
-    this.kernel = kernelIn(memory, () => this.model!);
+    this.kernel = instantiateKernel(memory, () => this.model!);
     this.kernel.slotSize.value = slotSize;
     this.kernel.rowSize.value = this.rowSize;
     this.kernel.slotsEnd.value = this.offsetOf(slots);
@@ -71,7 +71,7 @@ export class KernelMemory {
   }
 
   /** Empties the cache of recent fingerprints, which must hold only states that are in the visited set. */
-  forgetRecent(): void {
+  clearRecent(): void {
     const first = this.kernel.recent.value >>> 0;
     this.bytes.fill(0, first, first + 8 * RECENT);
   }
@@ -168,8 +168,8 @@ export class KernelMemory {
    * Writes a memo table's result for a row, and returns the address of the result.
    * @param isMemoised whether to memoise it for all rows that agree with this one on the table's read set
    */
-  addResult(table: number, row: number, result: ArrayLike<number>, isKept = true): number {
-    if (!isKept) {
+  addResult(table: number, row: number, result: ArrayLike<number>, isMemoised = true): number {
+    if (!isMemoised) {
       const address = this.allocateResult(result.length);
       this.ints.set(result, address / WORD);
       return address;

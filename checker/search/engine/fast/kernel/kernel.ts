@@ -73,7 +73,7 @@ const FILE = new URL('kernel.wasm', import.meta.url);
 let compiled: WebAssembly.Module | undefined;
 
 /** @param hostOf is called on each memo miss. A kernel that only holds a shard of the visited set never has one */
-export function kernelIn(memory: WebAssembly.Memory, hostOf?: () => KernelHost): Kernel {
+export function instantiateKernel(memory: WebAssembly.Memory, hostOf?: () => KernelHost): Kernel {
   compiled ??= new WebAssembly.Module(readFileSync(FILE));
   const computeResult = (table: number, row: number) => {
     checkDeadline();

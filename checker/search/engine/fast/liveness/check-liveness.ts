@@ -26,7 +26,7 @@ export const needsGraph = ({ properties }: Configuration, { strategy }: SearchOp
   (strategy === 'bfs' || strategy === 'dfs') && properties.some(({ kind }) => isLiveness(kind));
 
 /** Tightens the limits of a search, so that time and memory remain for checking liveness. */
-export const reservingForLiveness = (
+export const reserveForLiveness = (
   configuration: Configuration,
   options: SearchOptions,
 ): SearchOptions =>
@@ -51,15 +51,15 @@ export async function checkLiveness(
   // The model's results for these states are memoised, so it need not run again.
   const expanded = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {
-    const turns = until(decideLiveness(configuration, search, results), () => search.isAborted);
-    await runWithin(reservingForLiveness(configuration, options), search, turns, seconds);
+    const slices = until(decideLiveness(configuration, search, results), () => search.isAborted);
+    await runWithin(reserveForLiveness(configuration, options), search, slices, seconds);
   }
   if (search.isAborted && expanded > 0 && options.signal?.reason !== RESULT_NOT_NEEDED)
     await checkAfterAbort(configuration, options, search, expanded, results);
 }
 
-function* until(turns: Generator<void, void, void>, isOver: () => boolean) {
-  for (const _ of turns) {
+function* until(slices: Generator<void, void, void>, isOver: () => boolean) {
+  for (const _ of slices) {
     yield;
     if (isOver()) return;
   }
@@ -74,7 +74,7 @@ async function checkAfterAbort(
   results: Map<number, LivenessDecision>,
 ): Promise<void> {
   const isInterrupted = search.stopped === 'interrupted';
-  const lastWork = isInterrupted ? beginFinalWork() : undefined;
+  const finalWork = isInterrupted ? beginFinalWork() : undefined;
   let isOver = false;
   const check: Stoppable = {
     isCheckingLiveness: true,
@@ -86,9 +86,9 @@ async function checkAfterAbort(
       isOver = true;
     },
   };
-  const turns = until(
+  const slices = until(
     checkPrefixes(configuration, search, states, results),
-    () => isOver || lastWork?.isEnded() === true,
+    () => isOver || finalWork?.isEnded() === true,
   );
   const options = {
     limits: limitsOfLivenessCheck(limits, search.stopped),
@@ -96,9 +96,9 @@ async function checkAfterAbort(
     ...(onProgress && { onProgress }),
   };
   try {
-    await runWithin(options, check, turns);
+    await runWithin(options, check, slices);
   } finally {
-    lastWork?.done();
+    finalWork?.done();
   }
 }
 

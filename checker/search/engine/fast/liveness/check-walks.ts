@@ -16,7 +16,7 @@ import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
 import { walkToPath } from '../search/path.ts';
 import type { RecordedWalk } from '../search/random-walk.ts';
 import type { Search } from '../search/search.ts';
-import type { Successor } from '../steps/steps.ts';
+import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LivenessDecision } from './decide-liveness.ts';
 import { fairClasses } from './fair-classes.ts';
 
@@ -49,7 +49,9 @@ function checkWalk(
   walked: RecordedWalk,
   results: Map<number, LivenessDecision>,
 ): boolean {
-  const open = compiled.propertyChecker.demands.filter(({ property }) => !results.has(property));
+  const open = compiled.propertyChecker.obligations.filter(
+    ({ property }) => !results.has(property),
+  );
   if (open.length === 0 || walked.states.length === 0) return false;
   const { graph, edges, states } = graphOf(walked);
   const fairTerms = new FairTerms(model);
@@ -80,7 +82,7 @@ function checkWalk(
 /** The graph of the states that a walk expanded. An extra last state, about which nothing is known, stands for all other states. */
 function graphOf({ states: walked }: RecordedWalk): {
   readonly graph: Graph;
-  readonly edges: readonly Successor[];
+  readonly edges: readonly VectorSuccessor[];
   readonly states: readonly Int32Array[];
 } {
   const numbers = new Map<string, number>();
@@ -91,7 +93,7 @@ function graphOf({ states: walked }: RecordedWalk): {
   const targets: number[] = [];
   const labels: number[] = [];
   const starts: number[] = [];
-  const edges: Successor[] = [];
+  const edges: VectorSuccessor[] = [];
   for (const [number, { successors, pruned }] of distinct.entries()) {
     starts.push(targets.length);
     for (const successor of successors) {

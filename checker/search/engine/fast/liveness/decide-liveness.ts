@@ -16,8 +16,8 @@ import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
 import { type LassoPath, lassoPathOf } from '../search/path.ts';
 import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 import { fairClasses } from './fair-classes.ts';
-import { lettersOf } from './formula-letters.ts';
-import { stateGraph } from './state-graph.ts';
+import { evaluateLetters } from './formula-letters.ts';
+import { buildStateGraph } from './state-graph.ts';
 
 export type LivenessDecision =
   | Exclude<PropertyDecision, { kind: 'found' }>
@@ -44,7 +44,7 @@ export function* decideLiveness(
   const { formulas } = compiled.propertyChecker;
   const isWanted = (state: number) =>
     formulas.length > 0 || obligations.some((obligation) => mayBeOpen(obligation, state));
-  const graph = yield* stateGraph(search, states, isWanted);
+  const graph = yield* buildStateGraph(search, states, isWanted);
   for (const [property, { name, kind, fairness = [] }] of configuration.properties.entries()) {
     if (!isLiveness(kind) || isDecided(results, property)) continue;
     const fair = fairClasses(compiled, fairness, new FairTerms(configuration.model));
@@ -58,7 +58,7 @@ export function* decideLiveness(
             fair,
             name,
             formula.formula,
-            yield* lettersOf(search, graph, formula),
+            yield* evaluateLetters(search, graph, formula),
           );
     results.set(property, decisionOf(configuration, search, graph, decision));
   }
@@ -86,7 +86,7 @@ function* evaluateObligations(
   search: Search,
   states: number,
 ): Generator<void, readonly EvaluatedObligation[], void> {
-  const obligations = search.compiled.propertyChecker.demands.map(
+  const obligations = search.compiled.propertyChecker.obligations.map(
     (predicate) =>
       new EvaluatedObligation(predicate, operatorOf(properties, predicate.property), states),
   );
@@ -148,14 +148,17 @@ function decisionOf(
     case 'holds':
       return { kind: search.stopped === undefined ? 'nothing' : 'undecided' };
     case 'undecided':
-      return { kind: 'undecided', ...reasonFor(configuration, search, verdict.isEverRaised) };
+      return {
+        kind: 'undecided',
+        ...explainUndecided(configuration, search, verdict.isEverRaised),
+      };
     case 'violated':
       return { kind: 'found', ...lassoPathOf(search, graph, verdict.lasso) };
   }
 }
 
 /** Explains why bounds leave a property undecided. A search that ended early needs no reason here, because the report gives it once. */
-function reasonFor(
+function explainUndecided(
   { bounds }: Configuration,
   { expander, stopped }: Search,
   isEverRaised: boolean,
@@ -165,7 +168,7 @@ function reasonFor(
   const pruning = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
   const names = pruning.map(({ name }) => name).join(' or ');
   const hasGuard = pruning.some(({ measure }) => ['each', 'state'].includes(measure.over));
-  const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD : ''}`;
+  const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD_ADVICE : ''}`;
   return {
     reason: isEverRaised
       ? `before it is settled, ${cause}`
@@ -173,5 +176,5 @@ function reasonFor(
   };
 }
 
-const GUARD =
+const GUARD_ADVICE =
   '. To make it decidable, replace the bound with a guard in the action (next <= limit && …), so that executions end at the limit';

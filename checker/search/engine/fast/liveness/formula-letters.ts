@@ -8,7 +8,7 @@ import { PREDICATE_SLICE, type Search } from '../search/search.ts';
  * Evaluates the predicates of a temporal formula once for each state and each transition of the graph, yielding regularly. The truth values
  * are the letters that the formula's automaton reads.
  */
-export function* lettersOf(
+export function* evaluateLetters(
   search: Search,
   graph: Graph,
   { predicates }: FormulaPredicates,
@@ -26,9 +26,9 @@ export function* lettersOf(
   const both = new Int32Array(2 * width);
   for (let state = 0; state < graph.size; state++) {
     if (state % PREDICATE_SLICE === 0) yield;
-    const here = search.moveTo(state, graph.size - state);
-    evaluate('state', state, here);
-    both.set(here);
+    const vector = search.moveTo(state, graph.size - state);
+    evaluate('state', state, vector);
+    both.set(vector);
     for (let edge = starts[state]!; hasSteps && edge < starts[state + 1]!; edge++) {
       if (targets[edge]! < 0) continue;
       both.set(search.stateAt(targets[edge]!), width);

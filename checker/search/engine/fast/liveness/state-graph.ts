@@ -11,7 +11,7 @@ import { sizeLimits } from '../size-limits.ts';
  * pruned or if its target is not among these states.
  * @param isWanted whether the graph needs the transitions from a state
  */
-export function* stateGraph(
+export function* buildStateGraph(
   search: Search,
   size: number,
   isWanted: (state: number) => boolean,

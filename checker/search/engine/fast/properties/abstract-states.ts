@@ -13,7 +13,7 @@ export class AbstractStates {
   readonly #calls: ModelCalls;
   readonly #states = new Interner();
   /** Maps each interned state to the first one with the same canonical form. */
-  readonly #firsts: number[] = [];
+  readonly #canonicalIds: number[] = [];
   readonly #byKey = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
     next
@@ -32,12 +32,12 @@ export class AbstractStates {
   /** States with equal canonical forms share an id, because the model and the abstract system may use different Record classes. */
   idOf(state: object): number {
     const id = this.#states.idOf(state);
-    const known = this.#firsts[id];
+    const known = this.#canonicalIds[id];
     if (known !== undefined) return known;
     const key = this.textOf(id);
     const first = this.#byKey.get(key) ?? id;
     this.#byKey.set(key, first);
-    this.#firsts[id] = first;
+    this.#canonicalIds[id] = first;
     return first;
   }
 
@@ -58,12 +58,14 @@ export class AbstractStates {
   #successorsOf(id: number): ReadonlySet<number> {
     const known = this.#successors.get(id);
     if (known !== undefined) return known;
-    const successors = new Set(this.#abstract.actions.flatMap((action) => this.#after(id, action)));
+    const successors = new Set(
+      this.#abstract.actions.flatMap((action) => this.#applyAction(id, action)),
+    );
     this.#successors.set(id, successors);
     return successors;
   }
 
-  #after(id: number, action: SystemAction): readonly number[] {
+  #applyAction(id: number, action: SystemAction): readonly number[] {
     const place = describeAction(this.#abstract.name, action);
     return this.#calls.call(
       { place, keyOf: this.#keyOf },

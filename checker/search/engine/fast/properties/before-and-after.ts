@@ -53,16 +53,16 @@ export class BeforeAndAfter implements Components {
    * same object in both. A purity test keeps the two apart, and so rejects a predicate whose result depends on their identity.
    */
   readers(reader: Reader): readonly [before: Reader, after: Reader] {
-    const made: Map<string, unknown>[] = [new Map(), new Map()];
+    const objects: Map<string, unknown>[] = [new Map(), new Map()];
     const objectOf = <Value>(side: number, name: string, span: Span, make: () => Value): Value => {
       if (currentCopier() !== undefined) return make();
       const unchanged = this.#componentOf(span);
       const key = name + unchanged;
-      const other = made[1 - side]!.get(key);
+      const other = objects[1 - side]!.get(key);
       // The objects of one name and span have the same type.
       const value =
         other !== undefined && reader.whole(unchanged) === 1 ? (other as Value) : make();
-      if (typeof value === 'object') made[side]!.set(key, value);
+      if (typeof value === 'object') objects[side]!.set(key, value);
       return value;
     };
     return [new SideOfStep(reader, 0, objectOf), new SideOfStep(reader, 1, objectOf)];

@@ -9,7 +9,7 @@ import type { Property } from '../../../../language/property/property.ts';
 import type { Components } from '../memo/components.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';
-import { evaluationOf } from './liveness-predicates.ts';
+import { memoiseStatePredicate } from './liveness-predicates.ts';
 import { memoisedPredicate, type PredicateView } from './predicate-view.ts';
 
 /** The predicates of a formula, in the order of `predicatesIn`. */
@@ -42,7 +42,7 @@ export const formulaPredicatesOf = (
     const { formula } = predicate;
     const predicates = predicatesIn(formula).map((one) => {
       if (one.over === 'state') {
-        const isTrue = evaluationOf(place, one, view, calls, transformed);
+        const isTrue = memoiseStatePredicate(place, one, view, calls, transformed);
         return { over: one.over, isTrue: (state: Int32Array) => isTrue(state, []) };
       }
       if (transformed.length > 0)

@@ -32,7 +32,7 @@ export interface LivenessPredicate {
 type Evaluate = (state: Int32Array, tuple: readonly number[]) => boolean;
 
 /** Memoises a state predicate, and checks that it is invariant under the transformations by which states are reduced. */
-export function evaluationOf(
+export function memoiseStatePredicate(
   place: string,
   predicate: Predicate,
   view: PredicateView,
@@ -60,9 +60,10 @@ export const livenessPredicatesOf = (
     ({ kind, name, predicate, trigger }, property): readonly LivenessPredicate[] => {
       if (!isLiveness(kind) || kind === 'formula') return [];
       const place = `${model}: property "${name}"`;
-      const evaluated = (one: Predicate) => evaluationOf(place, one, view, calls, transformed);
-      const met = evaluated(predicate);
-      const raised = trigger === undefined ? () => true : evaluated(trigger);
+      const memoise = (one: Predicate) =>
+        memoiseStatePredicate(place, one, view, calls, transformed);
+      const met = memoise(predicate);
+      const raised = trigger === undefined ? () => true : memoise(trigger);
       return subjectsOf(place, predicate, trigger ?? predicate, view).map((tuple) => ({
         property,
         isMet: (state) => met(state, tuple),
@@ -85,7 +86,7 @@ function subjectsOf(
   if (one === undefined) return [[]];
   if (other !== undefined && (other.over !== one.over || roleOf(one) !== roleOf(other)))
     throw new ModelError(
-      `${place} leads from ${subjectText(trigger)} to ${subjectText(goal)}. The trigger and the goal must refer to the same processes.`,
+      `${place} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
     );
   return processTuplesOf(one, view);
 }
@@ -93,5 +94,5 @@ function subjectsOf(
 const roleOf = (predicate: Predicate): string | undefined =>
   'role' in predicate ? predicate.role : undefined;
 
-const subjectText = (predicate: Predicate): string =>
+const describeSubject = (predicate: Predicate): string =>
   `${predicate.over === 'pair' ? 'each two' : 'each'} ${roleOf(predicate)}`;

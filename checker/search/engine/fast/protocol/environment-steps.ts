@@ -1,7 +1,7 @@
 import { ModelError } from '../../../../language/errors.ts';
 import { type Environment, FAULTS } from '../../../../language/spec/faults.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
-import type { Successor } from '../steps/steps.ts';
+import type { VectorSuccessor } from '../steps/steps.ts';
 import type { FaultStates } from './fault-states.ts';
 import { MAX_PROCESSES } from './partitions.ts';
 import type { ProcessStates } from './process-states.ts';
@@ -82,8 +82,8 @@ export class EnvironmentSteps {
   }
 
   /** The steps from a state, in the order given in docs/semantics.md. This is hot, since it runs in every state. */
-  from(state: Int32Array): readonly Successor[] {
-    const steps: Successor[] = [];
+  from(state: Int32Array): readonly VectorSuccessor[] {
+    const steps: VectorSuccessor[] = [];
     const tick = this.#isTimed ? this.#passTime(state) : undefined;
     if (tick !== undefined) steps.push(tick);
     if (this.#clocks.length > 0) steps.push(...this.#tickClocks(state));
@@ -94,7 +94,7 @@ export class EnvironmentSteps {
   }
 
   /** Each independent clock can tick unless it is too far ahead of the slowest. */
-  #tickClocks(state: Int32Array): readonly Successor[] {
+  #tickClocks(state: Int32Array): readonly VectorSuccessor[] {
     const clocks = this.#clocks.map(
       (_, process) => this.#parts.ticks.of(process, state[process]!).clock,
     );
@@ -107,7 +107,7 @@ export class EnvironmentSteps {
   }
 
   /** The global tick, if time can pass. On a synchronous network, a tick that overtakes deliverable messages is a `late` fault. */
-  #passTime(state: Int32Array): Successor | undefined {
+  #passTime(state: Int32Array): VectorSuccessor | undefined {
     const { ticks, faultStates } = this.#parts;
     const faults = state[this.#processes]!;
     const { synchronous } = this.#environment;

@@ -201,7 +201,7 @@ export class ProtocolSteps implements Steps {
     return this.results.writes(table, row, writes, !this.#isStale);
   }
 
-  settle(): void {
+  beforeBlock(): void {
     if (!this.#isStale) return;
     this.#isStale = false;
     const tables = new Set(this.#eventTables.values());

@@ -9,7 +9,7 @@ import { type Graph, risesIn } from '../../../liveness/graph.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { SearchPath } from '../../../trace/trace.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import type { Successor } from '../steps/steps.ts';
+import type { VectorSuccessor } from '../steps/steps.ts';
 import type { Expander, IndexedStep } from './expander.ts';
 import type { IndexPath } from './parent-pointers.ts';
 import type { Search, SearchFinding } from './search.ts';
@@ -17,7 +17,7 @@ import type { Search, SearchFinding } from './search.ts';
 /** A path through concrete, unreduced states, each a vector of value ids. */
 export interface StateWalk {
   readonly start: Int32Array;
-  readonly steps: readonly Successor[];
+  readonly steps: readonly VectorSuccessor[];
 }
 
 /** The counterexample of a liveness property. */
@@ -71,7 +71,7 @@ export function lassoPathOf(
     const edgeLabel = graph.labels[edge]!;
     const shape = shapeOf(labels.transitionOf(edgeLabel));
     const target = search.stateAt(graph.targets[edge]!);
-    const isOfEdge = ({ label, state }: Successor): boolean =>
+    const isOfEdge = ({ label, state }: VectorSuccessor): boolean =>
       orbits === undefined
         ? label === edgeLabel
         : orbits.risenBetween(before, state) === risesIn(graph, edge) &&
@@ -102,7 +102,7 @@ export function walkAlong(
 ): StateWalk {
   const { orbits } = compiled;
   const start = compiled.initial[first]!;
-  const steps: Successor[] = [];
+  const steps: VectorSuccessor[] = [];
   let reached = representative(compiled, start);
   for (const number of numbers) {
     const taken = findStep(expander, reached, (one) => one.number === number);

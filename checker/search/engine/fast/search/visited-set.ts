@@ -3,7 +3,7 @@
  * memory, divided into regions of 64-byte cache lines, and into several shards once it outgrows one memory.
  */
 
-import { kernelIn, newMemory } from '../kernel/kernel.ts';
+import { instantiateKernel, newMemory } from '../kernel/kernel.ts';
 import { sizeLimits } from '../size-limits.ts';
 
 /** The total number of regions in all shards, and the size of a line in bytes; see `kernel/source/visited-set.ts`. */
@@ -76,7 +76,7 @@ export class VisitedSet {
 /** Consecutive regions of the set, in their own WebAssembly memory. */
 class Shard {
   readonly #memory = newMemory();
-  readonly #kernel = kernelIn(this.#memory);
+  readonly #kernel = instantiateKernel(this.#memory);
   readonly #ints = new Int32Array(this.#memory.buffer);
   /** The number of fingerprints, which is only an estimate after a split. */
   size = 0;

@@ -5,19 +5,19 @@
 
 import { FunctionFailed } from '../../../../language/errors.ts';
 import { areEqual } from '../search/path.ts';
-import type { Successor } from '../steps/steps.ts';
+import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
 /** Says where a walk may end. */
 export interface ShorteningGoal {
   readonly isState: (state: Int32Array) => boolean;
-  readonly isStep?: (before: Int32Array, step: Successor) => boolean;
+  readonly isStep?: (before: Int32Array, step: VectorSuccessor) => boolean;
 }
 
 export const isReachedBy = (
   { isState, isStep }: ShorteningGoal,
   before: Int32Array,
-  step: Successor,
+  step: VectorSuccessor,
 ) => isStep?.(before, step) === true || isState(step.state);
 
 /** The goal of violating or witnessing a property. It is not reached where the property throws. */

@@ -8,11 +8,11 @@ import { checkDeadline } from '../../limits/deadline.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { type Expander, separateExpander } from '../search/expander.ts';
 import { LayoutChange } from '../slots/slots.ts';
-import type { Successor } from '../steps/steps.ts';
+import type { VectorSuccessor } from '../steps/steps.ts';
 
 export interface Expansion {
   /** The steps within the bounds. There are none if the model throws, because a trace cannot continue from such a state. */
-  readonly steps: readonly Successor[];
+  readonly steps: readonly VectorSuccessor[];
   readonly isDeadlock: boolean;
   readonly failure?: FunctionFailed | undefined;
 }

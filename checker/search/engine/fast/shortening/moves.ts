@@ -5,15 +5,15 @@
 
 import { stringifyForm } from '../../../../language/values/canonical.ts';
 import { shapeOf } from '../search/path.ts';
-import type { Successor } from '../steps/steps.ts';
+import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
 /** A step with its source. In another state, it stands for the most similar step that is enabled there. */
-export interface ReplayableStep extends Successor {
+export interface ReplayableStep extends VectorSuccessor {
   readonly before: Int32Array;
 }
 
-export const moveOf = (before: Int32Array, { label, state }: Successor): ReplayableStep => ({
+export const moveOf = (before: Int32Array, { label, state }: VectorSuccessor): ReplayableStep => ({
   before,
   label,
   state,
@@ -37,8 +37,8 @@ export class MoveMatcher {
   match(
     move: ReplayableStep,
     state: Int32Array,
-    steps: readonly Successor[],
-  ): Successor | undefined {
+    steps: readonly VectorSuccessor[],
+  ): VectorSuccessor | undefined {
     const candidates = this.#withShapeOf(move, steps);
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
@@ -51,7 +51,10 @@ export class MoveMatcher {
     return candidates[scores.indexOf(scores.reduce((one, other) => Math.max(one, other)))];
   }
 
-  #withShapeOf({ label }: ReplayableStep, steps: readonly Successor[]): readonly Successor[] {
+  #withShapeOf(
+    { label }: ReplayableStep,
+    steps: readonly VectorSuccessor[],
+  ): readonly VectorSuccessor[] {
     const shape = this.#shapeOf(label);
     return steps.filter((one) => this.#shapeOf(one.label) === shape);
   }

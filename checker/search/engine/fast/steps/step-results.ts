@@ -5,10 +5,10 @@
 
 import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 
-export type Write = readonly [slot: number, id: number];
+export type SlotWrite = readonly [slot: number, id: number];
 
 /** Consecutive steps that share a condition, given by the addresses that `payload` returned. */
-export interface Run {
+export interface StepGroup {
   readonly condition: number;
   readonly payloads: readonly number[];
 }
@@ -32,7 +32,7 @@ export class StepResults {
   }
 
   /** Encodes the payload of a step, and returns its tagged address. @param tables the effect tables that supply further writes */
-  payload(label: number, writes: readonly Write[], tables: readonly number[] = []): number {
+  payload(label: number, writes: readonly SlotWrite[], tables: readonly number[] = []): number {
     const { ints } = this.#memory;
     const address = this.#memory.allocateResult(3 + 2 * writes.length + tables.length);
     let at = address / WORD;
@@ -45,7 +45,7 @@ export class StepResults {
   }
 
   /** Encodes writes as offsets and ids, starting at an index of `ints`. Returns the index that follows them. */
-  #encodeWrites(writes: readonly Write[], index: number): number {
+  #encodeWrites(writes: readonly SlotWrite[], index: number): number {
     const memory = this.#memory;
     let at = index;
     for (const [slot, id] of writes) {
@@ -60,14 +60,20 @@ export class StepResults {
    * @param inboxSize the number of messages in the inbox that the table reads
    * @param isMemoised see `KernelMemory.addResult`
    */
-  steps(table: number, row: number, runs: readonly Run[], waiting = 0, isKept = true): number {
+  steps(
+    table: number,
+    row: number,
+    runs: readonly StepGroup[],
+    inboxSize = 0,
+    isMemoised = true,
+  ): number {
     const memory = this.#memory;
     const count = runs.reduce((sum, { payloads }) => sum + payloads.length, 0);
     const first = HEADER + RUN * runs.length;
     const size = first + STEP * count;
     if (size > this.#scratch.length) this.#scratch = new Int32Array(2 * size);
     const result = this.#scratch.subarray(0, size).fill(0);
-    result.set([waiting, runs.length, count]);
+    result.set([inboxSize, runs.length, count]);
     let run = HEADER;
     let step = first;
     for (const { condition, payloads } of runs) {
@@ -78,16 +84,16 @@ export class StepResults {
         step += STEP;
       }
     }
-    const address = memory.addResult(table, row, result, isKept);
+    const address = memory.addResult(table, row, result, isMemoised);
     memory.kernel.fillStepDeltas(address, row);
     this.#all.push(address);
     return address;
   }
 
   /** Stores writes as the result of an effect table. */
-  writes(table: number, row: number, writes: readonly Write[], isKept = true): number {
+  writes(table: number, row: number, writes: readonly SlotWrite[], isMemoised = true): number {
     const memory = this.#memory;
-    const address = memory.addResult(table, row, new Int32Array(5 + 2 * writes.length), isKept);
+    const address = memory.addResult(table, row, new Int32Array(5 + 2 * writes.length), isMemoised);
     memory.ints[address / WORD + 4] = writes.length;
     this.#encodeWrites(writes, address / WORD + 5);
     memory.kernel.fillEffectDelta(address, row);
@@ -119,8 +125,8 @@ export class StepResults {
   prunedIn(results: readonly number[], faults: number): readonly number[] {
     const { ints, kernel } = this.#memory;
     const max = kernel.maxHeadroom.value;
-    const waiting = results.reduce((sum, result) => sum + ints[result / WORD]!, 0);
-    const headroom = Math.min(kernel.maxInFlight.value - waiting, max);
+    const inboxSize = results.reduce((sum, result) => sum + ints[result / WORD]!, 0);
+    const headroom = Math.min(kernel.maxInFlight.value - inboxSize, max);
     const row = (kernel.conditions.value >>> 0) + WORD * (faults * (max + 1) + headroom);
     const conditions = this.#memory.addressAt(row) / WORD;
     const labels: number[] = [];

@@ -7,7 +7,7 @@ import type { KernelHost } from '../kernel/kernel.ts';
 import type { StepResults } from './step-results.ts';
 
 /** The label of a step, and the state vector of its target. */
-export interface Successor {
+export interface VectorSuccessor {
   readonly label: number;
   readonly state: Int32Array;
 }
@@ -21,5 +21,5 @@ export interface Steps extends KernelHost {
   /** The slot of a row that holds a component of the state. */
   slotOf(component: number): number;
   /** Called between two blocks, which is the only time at which read sets may change. */
-  settle(): void;
+  beforeBlock(): void;
 }
