@@ -5,11 +5,11 @@
 
 import type { ProtocolParts } from '../compiled-model.ts';
 import type { CoveringContents } from './draft.ts';
-import type { SymmetryGroup } from './group.ts';
 import type { Histories } from './histories.ts';
 import type { LocalGraph, LocalMove } from './local-graph.ts';
 import { DEAD, type MessageClasses } from './message-classes.ts';
 import type { CoveringState } from './store.ts';
+import type { SymmetryGroup } from './symmetry-group.ts';
 
 /** A goal within a state of the search: a move to take there, a move to enable, or some local states (nodes) to reach. */
 export interface ExecutionTarget {

@@ -5,8 +5,8 @@
 
 import { checkDeadline } from '../../limits/deadline.ts';
 import { type Condensation, condense } from './condensation.ts';
-import type { SymmetryGroup } from './group.ts';
 import type { LocalGraph, MoveEffect } from './local-graph.ts';
+import type { SymmetryGroup } from './symmetry-group.ts';
 
 /** The class of a message to which no later local state of its receiver reacts. */
 export const DEAD = -1;

@@ -13,13 +13,13 @@ import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
 import { type Closure, Closures } from './closures.ts';
 import { type CoveringContents, Draft } from './draft.ts';
 import { type ConcreteExecution, type ExecutionTarget, executionTo } from './execution.ts';
-import { SymmetryGroup } from './group.ts';
 import { Histories } from './histories.ts';
 import { LocalGraph, type LocalMove } from './local-graph.ts';
 import { MessageClasses } from './message-classes.ts';
 import { NodeSets } from './node-sets.ts';
 import { ProductProperties } from './product-properties.ts';
 import { type CoveringState, CoveringStore } from './store.ts';
+import { SymmetryGroup } from './symmetry-group.ts';
 
 /** These counts affect the speed of a search, but never what it reaches. Tests lower them, so that tiny models take every path. */
 export const tuning = {

@@ -6,8 +6,8 @@
 import { BucketQueue } from '../guided/bucket-queue.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import type { CoveringContents, Draft } from './draft.ts';
-import type { SymmetryGroup } from './group.ts';
 import type { LocalMove } from './local-graph.ts';
+import type { SymmetryGroup } from './symmetry-group.ts';
 
 /** How a state was reached: by a move from a stored state, or as the initial state with this index. */
 export type CoveringOrigin = { readonly parent: CoveringState; readonly move: LocalMove } | number;

@@ -6,7 +6,7 @@
 import { crc32 } from 'node:zlib';
 import type { CompiledModel } from '../compiled-model.ts';
 import { internCounter } from '../memo/intern-counter.ts';
-import type { AppendOnlyFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './append-only-file.ts';
 
 type Args = readonly unknown[];
 type Callable = (...args: unknown[]) => unknown;

@@ -1,5 +1,5 @@
 import type { IndexPath } from '../search/parent-pointers.ts';
-import type { AppendOnlyFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './append-only-file.ts';
 
 /** A parent pointer is one number: parent * STEPS + step index, or -1 - index for an initial state. */
 const STEPS = 2 ** 21;

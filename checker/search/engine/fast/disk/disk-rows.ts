@@ -2,8 +2,8 @@
 
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import { Rows } from '../search/rows.ts';
+import type { AppendOnlyFile } from './append-only-file.ts';
 import type { Checkpoint, Folder } from './folder.ts';
-import type { AppendOnlyFile } from './growing-file.ts';
 
 /** The number of rows that are written at once. */
 const BUFFERED_ROWS = 2 ** 10;

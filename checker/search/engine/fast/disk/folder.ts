@@ -22,7 +22,7 @@ import { UsageError } from '../../../../language/errors.ts';
 import { readingsSoFar } from '../../../diagnostics/hidden-state/outside-world.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { SlotLayout } from '../slots/slots.ts';
-import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './growing-file.ts';
+import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './append-only-file.ts';
 import { Lock } from './lock.ts';
 
 /** The version of the file format. Increase it whenever the layout or the meaning of the files changes. */

@@ -3,7 +3,7 @@
  * of stored fingerprints.
  */
 
-import type { AppendOnlyFile } from './growing-file.ts';
+import type { AppendOnlyFile } from './append-only-file.ts';
 
 /** The file stores 96 bits of each fingerprint. */
 const INTS = 3;
