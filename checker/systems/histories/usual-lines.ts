@@ -19,8 +19,16 @@ export function withKeys(entries: readonly Entry[]): readonly Entry[] {
 const isPair = (value: unknown): value is readonly [unknown, unknown] =>
   Array.isArray(value) && value.length === 2;
 
+/** A call with the arguments that the built-in sequential specifications take. */
+interface JepsenCall extends Call {
+  readonly key?: unknown;
+  readonly value?: unknown;
+  readonly expected?: unknown;
+  readonly amount?: unknown;
+}
+
 /** The call that a line begins: those of a register as Jepsen writes them, others by their own names. */
-export function callIn({ f, key, value }: HistoryLine): Call {
+export function callIn({ f, key, value }: HistoryLine): JepsenCall {
   if (key === undefined && /^(get|put|remove)$/.test(f)) throw new Error(`${f} needs a key`);
   if (f === 'cas' ? !Array.isArray(value) : value === undefined && WITH_VALUE.test(f))
     throw new Error(`${f} needs a value${f === 'cas' ? ' such as [1, 2]' : ''}`);
