@@ -1,3 +1,8 @@
+/**
+ * The history variable that `calls()` adds to a protocol: the operations of all clients, in a form without timestamps, so that executions
+ * with the same history share a state.
+ */
+
 import { List, Map, Record, type RecordOf } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -5,16 +10,16 @@ import { isSame } from './same.ts';
 import type { Call, TimedCall } from './sequential-object.ts';
 
 /**
- * The operations of each client. Each operation records which others had been answered when it was invoked; with the
- * order of each client's own operations, that is the whole real-time order.
+ * The operations of each client. Each operation records which others had completed when it was invoked. Together with each client's program
+ * order, that is the whole real-time order.
  */
 export type CallHistory = Map<ProcessId, ClientHistory>;
 
 interface OperationFields {
   readonly call: unknown;
-  /** Undefined until it is answered. */
+  /** The response; undefined while the operation is pending. */
   readonly answer: unknown;
-  /** For each other client the index of its last operation that was answered before the invocation, if there is one. */
+  /** For each other client, the index of its last operation that completed before this invocation, if there is one. */
   readonly after: Map<ProcessId, number>;
 }
 
@@ -27,7 +32,7 @@ const Operation = Record<OperationFields>(
 interface ClientFields {
   readonly finished: List<Operation>;
   readonly pending: Operation | null;
-  /** Operations that a crash cut off. They may take effect at any later time, or never, and get no answer. */
+  /** Operations that a crash interrupted. They may take effect at any later time, or never, and get no response. */
   readonly abandoned: List<Operation>;
 }
 
@@ -41,19 +46,20 @@ const ClientHistory = Record<ClientFields>(
 const NO_CALLS = ClientHistory();
 const NO_OPERATION = Operation();
 
-/** The end of a client's call, the invocation of another, or both in this order, in one step. */
+/** The completion of a client's call, the invocation of another, or both in this order, in one step. */
 export interface CallEvent {
   readonly client: ProcessId;
   readonly ends: 'answered' | 'abandoned' | null;
-  /** Of a call that was answered. */
+  /** The response, if the call completed. */
   readonly answer?: unknown;
   /** The call that is invoked, if one is. */
   readonly call?: unknown;
 }
 
 /**
- * What an event changes for its client; undefined if its call stays pending through a crash, because the client keeps it in its durable state.
- * @param pending the call for whose answer the client waits; null if there is none
+ * Validates an event against the client's pending call, and returns its effect. Returns undefined if the call stays pending through a
+ * crash, because the client keeps it in its durable state.
+ * @param pending the call whose response the client awaits; null if there is none
  */
 export function changeBy(event: CallEvent, pending: unknown): CallEvent | undefined {
   const { client, ends, call } = event;
@@ -71,7 +77,7 @@ export function changeBy(event: CallEvent, pending: unknown): CallEvent | undefi
 }
 
 /**
- * The calls in a run, client by client.
+ * Collects the calls of an execution, client by client.
  * @param events each with the number of its step
  */
 export function callsIn(
@@ -95,7 +101,7 @@ export function callsIn(
 export const emptyHistory = (clients: readonly ProcessId[]): CallHistory =>
   Map(clients.map((client): [ProcessId, ClientHistory] => [client, NO_CALLS]));
 
-/** The history after an event. Of the other clients it reads only the number of answered operations. */
+/** The history after an event. It reads only how many operations the other clients have completed. */
 export function withEvent(
   history: CallHistory,
   event: CallEvent,
@@ -126,7 +132,7 @@ function withEnd(
     return before
       .set('pending', null)
       .set('finished', finished.push(pending.set('answer', answer)));
-  // Later calls of its client need not follow it, so only `after` orders it among them.
+  // The client's later calls need not follow an abandoned call, so only `after` orders it among them.
   const after = finished.size === 0 ? pending.after : pending.after.set(client, finished.size - 1);
   return before.set('pending', null).set('abandoned', abandoned.push(pending.set('after', after)));
 }

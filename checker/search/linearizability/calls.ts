@@ -1,3 +1,8 @@
+/**
+ * `calls()`: makes a protocol record the calls of its clients in a history variable, which `linearizable` and `sequentiallyConsistent` then
+ * check.
+ */
+
 import { withHistoryVariable } from '../../language/model/history.ts';
 import type { HistoryVariable, ProtocolInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
@@ -30,7 +35,7 @@ import {
 } from './possible-linearizations.ts';
 import type { Call, SequentialObject, TimedCall } from './sequential-object.ts';
 
-/** Recognises the calls of a client by its local states. One step may end a call and invoke the next. */
+/** Derives the calls of a client from its local states. One step may complete a call and invoke the next. */
 export interface ClientCalls<Local, C extends Call, Answer> {
   /** The call that a step invokes, if it invokes one; `before` is undefined for the initial state. */
   readonly invoked: (
@@ -38,7 +43,7 @@ export interface ClientCalls<Local, C extends Call, Answer> {
     after: Local,
     self: ProcessId,
   ) => C | false | null | undefined;
-  /** The answer that a client gets by a step; undefined if it gets none. */
+  /** The response that a client receives in a step; undefined if it receives none. */
   readonly answered: (before: Local, after: Local, self: ProcessId) => Answer | undefined;
 }
 
@@ -56,7 +61,7 @@ interface CallsDefinition<Locals, C extends Call, Answer, State> {
   readonly keep?: 'history' | 'monitor';
 }
 
-/** A definition without its types. Its functions get only states, calls and answers of their own types. */
+/** A definition with its types erased. Its functions receive only states, calls and responses of their own types. */
 type Observation = Required<CallsDefinition<Record<string, unknown>, Call, unknown, unknown>>;
 
 type Clients = Observation['clients'];
@@ -67,11 +72,11 @@ export interface ProtocolWithCalls<Locals, Parameters, R extends Rules = Rules>
   readonly observation: Observation;
 }
 
-/** Adds a history variable to a protocol: the calls of a shared object, with their answers. */
+/** Adds a history variable to a protocol: the calls of a shared object, with their responses. */
 export function calls<
   Locals,
   Parameters,
-  // These constraints make TypeScript infer string literals in calls and answers.
+  // These constraints make TypeScript infer string literals in calls and responses.
   Kind extends string,
   C extends Call<Kind>,
   Answer extends string | number | boolean | object | null,
@@ -82,7 +87,7 @@ export function calls<
   definition: CallsDefinition<Locals, C, Answer, State>,
 ): ProtocolWithCalls<Locals, Parameters, R> {
   validateArguments('calls', OBSERVED, { protocol, definition });
-  // Its functions get only local states of the role they are declared for, and calls, answers and states that they returned.
+  // Its functions receive only local states of their own role, and calls, responses and states that they returned.
   const observation = { keep: 'history', ...definition } as unknown as Observation;
   const variableOf = (instance: ProtocolInstance) => historyOf(instance, observation);
   return { ...withHistoryVariable(protocol, variableOf), observation };
@@ -132,13 +137,13 @@ function historyOf(
         (before, after, self, kind) => eventOf(clients, { role, before, after, self, kind }),
       ]),
     ),
-    // It only gets events of `note`. It runs no function of a spec but those of the object, whose purity `MemoisedObject` checks.
+    // It receives only events from `note`. The only user code that it runs is the object's, whose purity `MemoisedObject` checks.
     record: (history, event) => record(history, event as CallEvent),
     checksItself: true,
   };
 }
 
-/** @throws NoAnswer if the object, in its initial state, answers a call with undefined */
+/** @throws MissingResponse if the object, in its initial state, returns undefined for a call */
 function refuseNoAnswer(object: Observation['object'], { client, call }: CallEvent): void {
   if (call === undefined) return;
   try {
@@ -150,14 +155,14 @@ function refuseNoAnswer(object: Observation['object'], { client, call }: CallEve
   }
 }
 
-/** The event of a client that starts, or starts again after a crash: it may wait for an answer already. */
+/** The event of a client that starts, or restarts after a crash. It may already be waiting for a response. */
 const startOf = (clients: Clients, client: ProcessId, local: unknown): CallEvent => ({
   client,
   ends: 'abandoned',
   call: clients[client.role]?.invoked(undefined, local, client) || undefined,
 });
 
-/** The event of a client's step; undefined if it neither ends nor invokes a call. */
+/** The event of a client's step; undefined if the step neither completes nor invokes a call. */
 function eventOf(
   clients: Clients,
   { role, before, after, self: client, kind }: ProcessStep,
@@ -169,7 +174,7 @@ function eventOf(
   return { client, ends: answer === undefined ? null : 'answered', answer, call };
 }
 
-/** The calls in a run, client by client. */
+/** The calls of an execution, client by client. */
 export function callsOf(observation: Observation, past: ProcessTrace): readonly TimedCall[] {
   const { clients } = observation;
   const starts = clientsIn(observation, past);
@@ -182,7 +187,7 @@ export function callsOf(observation: Observation, past: ProcessTrace): readonly 
   );
 }
 
-/** The clients in a run, with their initial states. */
+/** The clients of an execution, with their initial states. */
 export const clientsIn = (
   { clients }: Observation,
   { start }: ProcessTrace,

@@ -1,3 +1,8 @@
+/**
+ * Converts plain objects and arrays to Immutable.js values and back, so that the linearizability monitor can keep them in sets, which would
+ * otherwise compare them by identity.
+ */
+
 import { isCollection, Map, Record } from 'immutable';
 import { isComparedByIdentity } from '../../language/values/canonical.ts';
 
@@ -6,10 +11,10 @@ interface PlainFields {
   readonly parts: Map<string, unknown>;
 }
 
-/** A plain object or array, as a value that Immutable.js compares by its parts. */
+/** A plain object or array, as a value that Immutable.js compares structurally. */
 const Plain = Record<PlainFields>({ isArray: false, parts: Map() }, 'Plain');
 
-/** A value that may be a member of a set: every plain object and array in it is replaced by a record. */
+/** Replaces every plain object and array in a value by a record. */
 export function comparable(value: unknown): unknown {
   if (!isComparedByIdentity(value)) return value;
   if (Record.isRecord(value) || isCollection(value)) return mapped(value, comparable);
@@ -19,7 +24,7 @@ export function comparable(value: unknown): unknown {
   });
 }
 
-/** The value that `comparable` was given, or an equal one. */
+/** The inverse of `toComparable`, up to equality. */
 export function original(value: unknown): unknown {
   if (value instanceof Plain) {
     const { isArray, parts } = value;

@@ -1,3 +1,5 @@
+/** Explains a violation of linearizability in a counterexample: which response is impossible, and how far the calls can be ordered. */
+
 import type { CallForm, CallsForm } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { answeredText } from './call-text.ts';
@@ -9,7 +11,7 @@ import { chartOf, textOf } from './text-chart.ts';
 
 type SomeObject = SequentialObject<Call, unknown>;
 
-/** Why the calls of a run are not linearizable: one line, an empty line, then a chart of the calls. */
+/** Says why the calls of an execution are not linearizable: one line, an empty line, then a chart of the calls. */
 export function reasonOf(
   calls: readonly TimedCall[],
   clients: readonly ProcessId[],
@@ -26,7 +28,7 @@ export function reasonOf(
   return [summary, '', ...chartOf(calls, clients)].join('\n');
 }
 
-/** The calls of a run as plain data, with their places in a longest linearization. */
+/** The calls of an execution as plain data for a trace, with their positions in a longest linearization. */
 export function callsFormOf(
   calls: readonly TimedCall[],
   object: SomeObject,
@@ -52,8 +54,8 @@ export function callsFormOf(
 }
 
 /**
- * A linearization of as many calls as possible. In a shortest counterexample only the last answer is wrong, so the calls
- * before it are tried first.
+ * A linearization of as many calls as possible. In a shortest counterexample only the last response is wrong, so the calls before it are
+ * tried first.
  */
 function longestLinearization(
   calls: readonly TimedCall[],

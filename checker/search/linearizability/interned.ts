@@ -1,12 +1,15 @@
 import { toStateValue } from '../../language/values/state-value.ts';
 import { keyOf } from './same.ts';
 
-/** Values with ids from 0 up: equal values have the same id. They are frozen. */
+/**
+ * An intern table: assigns consecutive ids from 0 to values, and freezes them. Equal values get the same id, so the linearizability search
+ * can compare and index them as integers.
+ */
 export class Interned<Value> {
   readonly #values: Value[] = [];
   readonly #ids = new Map<string, number>();
 
-  /** @param key equal for equal values only */
+  /** @param key a string that is equal exactly for equal values */
   idOf(value: Value, key: string = keyOf(value)): number {
     const known = this.#ids.get(key);
     if (known !== undefined) return known;

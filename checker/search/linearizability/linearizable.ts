@@ -1,3 +1,5 @@
+/** The properties `linearizable` and `sequentiallyConsistent`: invariants over the history that `calls()` records. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
@@ -12,8 +14,8 @@ type About<Locals> = ProtocolSubject<Locals, CallHistory | PossibleLinearization
 type Observed = ProtocolWithCalls<unknown, unknown>['observation'];
 
 /**
- * Every call appears to take effect at one moment between its invocation and its answer (Herlihy and Wing,
- * "Linearizability", 1990). An unanswered call may have taken effect or not.
+ * Every call appears to take effect at one moment between its invocation and its response (Herlihy and Wing, "Linearizability", 1990). A
+ * pending call may or may not have taken effect.
  */
 export const linearizable = <Locals, Parameters>(
   name: string,
@@ -59,7 +61,7 @@ function ordered<Locals>(
     name,
     predicate: {
       over: 'state',
-      // The predicate runs no function of a spec but those of the object, whose purity `MemoisedObject` checks.
+      // The only user code that the predicate runs is the object's, whose purity `MemoisedObject` checks.
       checksItself: true,
       // The world of a protocol with calls includes their history.
       holds: (_, world) => holds((world as { readonly history: unknown }).history),

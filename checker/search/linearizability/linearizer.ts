@@ -4,20 +4,23 @@ import { type MemoisedObject, memoisedObject } from './memoised-object.ts';
 import { OrderSearch, type Step } from './order-search.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
-/** The order that a linearization must keep: real time between all calls, or only the order within each client. */
+/** The order that a linearization must respect: real time between all calls, or only each client's program order. */
 export type Order = 'real-time' | 'program';
 
 /** Calls of one client that take effect in this order. */
 type Thread = readonly Step[];
 
-/** Decides whether histories are linearizable. */
+/**
+ * Decides whether the history in a state is linearizable. It runs for every state of a search, so it caches the conversion of histories to
+ * the input of `LinearizationSearch`.
+ */
 export class Linearizer {
   readonly #object: MemoisedObject;
   readonly #order: Order;
   #clients: readonly ProcessId[] = [];
-  /** For each client the threads of its histories: few histories of each client make many combinations. */
+  /** For each client, the threads of its histories. A few histories per client occur in many combinations. */
   #known: readonly WeakMap<ClientHistory, readonly Thread[]>[] = [];
-  /** The last order that was found. It fits many of the following histories, which differ in a step or two. */
+  /** The last linearization that was found. It also fits many of the next histories, which differ by a step or two. */
   #last: readonly number[] = [];
 
   constructor(object: SequentialObject<Call, unknown>, order: Order) {
@@ -32,7 +35,7 @@ export class Linearizer {
     return true;
   }
 
-  /** The main thread of each client, then one for each call that a crash cut off. */
+  /** The main thread of each client, then one thread for each call that a crash interrupted. */
   #threadsOf(history: CallHistory): readonly Thread[] {
     const clients: ProcessId[] = [];
     const histories: ClientHistory[] = [];
@@ -54,7 +57,7 @@ export class Linearizer {
     return cutOff.length === 0 ? threads : [...threads, ...cutOff];
   }
 
-  /** The main thread of a client, then one for each of its calls that was cut off. */
+  /** The main thread of a client, then one thread for each of its interrupted calls. */
   #ofClient(index: number, history: ClientHistory): readonly Thread[] {
     const known = this.#known[index]!.get(history);
     if (known !== undefined) return known;

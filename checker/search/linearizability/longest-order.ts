@@ -1,3 +1,5 @@
+/** Linearizes the calls of one counterexample for its report. If no linearization exists, finds the longest partial one. */
+
 import type { Order } from './linearizer.ts';
 import { memoisedObject } from './memoised-object.ts';
 import { OrderSearch } from './order-search.ts';
@@ -6,13 +8,16 @@ import { type Call, endOf, type SequentialObject, type TimedCall } from './seque
 interface Linearization {
   readonly isLinearizable: boolean;
   /**
-   * The calls in an order in which the object gives the recorded answers; if there is none of all, a longest prefix. Each call has the
-   * answer that it gets there.
+   * The calls in an order in which the object returns the recorded responses, or the longest such prefix if not all calls can be ordered.
+   * Each call has the response that it gets in this order.
    */
   readonly order: readonly TimedCall[];
 }
 
-/** Searches for a linearization of the calls of a model. @param keeps which order of the calls it must keep */
+/**
+ * Searches for a linearization of the calls of a model.
+ * @param ordering the order that it must respect
+ */
 export function linearize(
   calls: readonly TimedCall[],
   sequential: SequentialObject<Call, unknown>,
@@ -46,7 +51,7 @@ export function linearize(
   return { isLinearizable: isLinearizable === true, order };
 }
 
-/** The calls of each client in their order, then each call that a crash cut off alone. */
+/** One thread for the calls of each client, then one for each call that a crash interrupted. */
 function threadsOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
   const isCutOff = (one: TimedCall) => endOf(one) === 'cut off';
   const clients = new Set(calls.map(({ client }) => client));

@@ -8,22 +8,23 @@ import type { Call, SequentialObject, TimedCall } from './sequential-object.ts';
 
 type SomeObject = SequentialObject<Call, unknown>;
 
-/** A call by a client, whenever it is. */
+/** A call and the client that makes it, without its times. */
 export type Operation = Pick<TimedCall, 'client' | 'call'>;
 
-/** The effect of an operation in a state of the object: the ids of the next state and of the answer. */
+/** The effect of an operation in a state of the object: the ids of the next state and of the response. */
 interface Effect {
   readonly state: number;
   readonly answer: number;
 }
 
-/** The number of first runs that are all tested, and the distance of those that are tested after them. */
+/** The purity check covers this many initial calls of `apply`, and then one call in every `SAMPLE_INTERVAL`. */
 const ALWAYS_TESTED = 1000;
 const SAMPLED = 64;
 
 /**
- * A sequential object with interned states, operations and answers, and memoised effects. At first always, and then
- * in a sample, `apply` also runs on equal copies of its arguments: an impure function is an error.
+ * A sequential specification with interned states, operations and responses, and a memoised `apply`, so that the linearizability search
+ * works on integers. Memoisation needs a pure function, so `apply` is repeated on clones of its arguments, at first always and later in a
+ * sample.
  */
 export class MemoisedObject {
   /** The id of the initial state. */
@@ -34,7 +35,7 @@ export class MemoisedObject {
   readonly #operations = new Interned<Operation>();
   readonly #operationOf = new WeakMap<Operation, number>();
   readonly #object: SomeObject;
-  /** Effects by state and operation; null where the operation must wait. */
+  /** Effects by state and operation; null where the operation blocks. */
   readonly #effects: (Effect | null | undefined)[][] = [];
   readonly #twins = new CloneCache();
   #runs = 0;
@@ -48,14 +49,14 @@ export class MemoisedObject {
     return this.#operations.idOf({ client, call }, `${client} ${keyOf(call)}`);
   }
 
-  /** As `operationId`, for a call that is often asked for. */
+  /** Like `operationId`, but cached by identity, for calls that are looked up often. */
   operationOf(one: Operation): number {
     const id = this.#operationOf.get(one) ?? this.operationId(one.client, one.call);
     this.#operationOf.set(one, id);
     return id;
   }
 
-  /** The effect of an operation in a state, both given by id; null if the operation must wait. */
+  /** The effect of an operation in a state, both identified by id; null if the operation blocks. */
   effectOf(state: number, operation: number): Effect | null {
     this.#effects[state] ??= [];
     const effects = this.#effects[state];
@@ -94,7 +95,9 @@ export class MemoisedObject {
   }
 }
 
-/** An object answers undefined. In a model its client would seem to wait for ever, and every history would do. */
+/**
+ * An object returned undefined as a response. In a model its client would seem to wait forever, and every history would be linearizable.
+ */
 export class NoAnswer extends ModelError {
   constructor({ name }: SomeObject, call: Call) {
     super(
@@ -105,7 +108,7 @@ export class NoAnswer extends ModelError {
 
 const memoised = new WeakMap<SomeObject, MemoisedObject>();
 
-/** The memoised form of an object; the same one for each call, so that all histories share it. */
+/** The memoised form of an object, which all histories share. */
 export function memoisedObject(object: SomeObject): MemoisedObject {
   const known = memoised.get(object) ?? new MemoisedObject(object);
   memoised.set(object, known);

@@ -1,9 +1,11 @@
+/** The built-in sequential specifications against which linearizability is checked: registers, a counter, a queue, a map and a lock. */
+
 import { List, Map } from 'immutable';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isSame } from './same.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
-/** The answer to a call that returns no value. */
+/** The response to a call that returns no value. */
 export const OK = 'ok';
 
 type Ok = typeof OK;
@@ -21,7 +23,7 @@ type Put<Key, Value> = { readonly kind: 'put'; readonly key: Key; readonly value
 type ByKey<Key> = { readonly kind: 'get' | 'remove'; readonly key: Key };
 type LockCall = { readonly kind: 'acquire' | 'tryAcquire' | 'release' };
 
-/** Holds one value. `read` answers the value that was written last. */
+/** Holds one value. `read` returns the value that was written last. */
 export const register = <Value>(
   initial: Value,
 ): SequentialObject<Read | Write<Value>, Value | Ok, Value> => ({
@@ -34,7 +36,7 @@ export const register = <Value>(
   },
 });
 
-/** A register with `compareAndSet`, which sets it only if it holds the expected value and answers whether it did. */
+/** A register with `compareAndSet`, which writes only if the register holds the expected value, and returns whether it did. */
 export const casRegister = <Value>(
   initial: Value,
 ): SequentialObject<Read | Write<Value> | CompareAndSet<Value>, Value | Ok | boolean, Value> => ({
@@ -49,7 +51,7 @@ export const casRegister = <Value>(
   },
 });
 
-/** Starts at 0. `add` answers 'ok'; `fetchAndAdd` answers the value before. */
+/** Starts at 0. `add` returns 'ok'; `fetchAndAdd` returns the previous value. */
 export const counter = (): SequentialObject<Read | Add, number | Ok, number> => ({
   name: 'counter',
   okIsAnything: true,
@@ -61,7 +63,7 @@ export const counter = (): SequentialObject<Read | Add, number | Ok, number> => 
   },
 });
 
-/** First in, first out. `dequeue` answers null if the queue is empty. */
+/** First in, first out. `dequeue` returns null if the queue is empty. */
 export const queue = <Value>(): SequentialObject<
   Enqueue<Value> | Dequeue,
   Value | Ok | null,
@@ -76,7 +78,7 @@ export const queue = <Value>(): SequentialObject<
   },
 });
 
-/** Holds a value for each key. `get` answers null for a key without a value. */
+/** Holds a value for each key. `get` returns null for a key without a value. */
 export const keyValueMap = <Key, Value>(): SequentialObject<
   Put<Key, Value> | ByKey<Key>,
   Value | Ok | null,
@@ -93,7 +95,7 @@ export const keyValueMap = <Key, Value>(): SequentialObject<
   key: ({ key }) => key,
 });
 
-/** Held by one client at a time. `acquire` waits until it is free; `tryAcquire` answers whether it was. */
+/** Held by one client at a time. `acquire` blocks until it is free; `tryAcquire` returns whether it was. */
 export const lock = (): SequentialObject<LockCall, Ok | boolean, ProcessId | null> => ({
   name: 'lock',
   okIsAnything: true,
@@ -106,7 +108,7 @@ export const lock = (): SequentialObject<LockCall, Ok | boolean, ProcessId | nul
   },
 });
 
-/** The compiler finds such calls in models, but not in recorded calls. */
+/** The compiler catches unknown calls in models, but not in recorded histories. */
 function unknownCall({ kind }: Call): never {
   throw new Error(`it has no operation named ${kind}`);
 }

@@ -1,43 +1,42 @@
 import type { MemoisedObject } from './memoised-object.ts';
 
-/** A call in a thread, by the ids of the memoised object. */
+/** An operation in a thread, in terms of the ids of the memoised object. */
 export interface Step {
   readonly operation: number;
-  /** Undefined if the call was not answered: it may take effect or not, with any answer. */
+  /** Undefined if the operation has no response. It may then take effect or not, with any result. */
   readonly answer: number | undefined;
-  /** For each of the first threads the number of its steps that must come before. */
+  /** For each of the first threads, how many of its operations must come before this one. */
   readonly after: readonly number[];
-  /** For each of the first threads the most steps that may come before; only of calls that were not answered. */
+  /** For each of the first threads, how many of its operations may come before this one. Only for operations without a response. */
   readonly until?: readonly number[];
-  /** Whether the call, which was not answered, may take effect any number of times. This makes a search shorter. */
+  /** Whether the operation, which has no response, may take effect any number of times. This shortens the search. */
   readonly repeats?: boolean;
 }
 
 /**
- * Searches for an order of concurrent calls in which an object, called sequentially, gives the same answers. Calls of a thread keep their
- * order. This is the search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with the memory of Lowe ("Testing for
- * Linearizability", 2017): no configuration, which is the number of placed steps of each thread and the state of the object, is searched
- * twice.
+ * The backtracking search for a linearization: an order of concurrent operations in which the sequential specification returns the same
+ * responses. The operations of a thread keep their order. This is the algorithm of Wing and Gong ("Testing and Verifying Concurrent
+ * Objects", 1993) with the memoisation of Lowe ("Testing for Linearizability", 2017): no configuration, which is the number of linearized
+ * operations of each thread and the state of the object, is searched twice.
  */
 export class OrderSearch {
-  /** The number of answered steps that are not placed; with 0 the calls have an order. */
+  /** The number of completed operations that are not linearized yet. The search succeeds when it reaches 0. */
   missing = 0;
-  /** The threads whose steps are placed, in this order. */
+  /** The linearization so far, as the thread of each operation. */
   readonly order: number[] = [];
-  /** The number of placed steps of each thread. */
+  /** The number of linearized operations of each thread. */
   readonly counts: number[] = [];
   readonly #threads: readonly (readonly Step[])[];
   readonly #object: MemoisedObject;
-  /** The states in which the object may be at first, without those that were tried. */
+  /** The possible initial states of the object that have not been tried yet. */
   readonly #initials: number[];
-  /** The state of the object before each placed step, and now. */
+  /** The state of the object before each linearized operation, and the current one. */
   readonly #states: number[];
   readonly #known = new Set<string>();
-  /** The threads to begin with, step by step. */
+  /** For each position, the thread to try first. */
   readonly #guide: readonly number[];
-  /** The number of candidates for the next step that were tried. Each thread is one twice. */
+  /** The number of candidates tried for the next position. Each thread is a candidate twice. */
   #tried = 0;
-  /** The number of steps taken back. */
   #retracted = 0;
 
   constructor(
@@ -63,8 +62,9 @@ export class OrderSearch {
   }
 
   /**
-   * Whether the calls have an order; undefined if that is not known after so many configurations in all. Another call goes on there.
-   * @param atDeadEnd called where no next step is possible
+   * Returns whether the operations are linearizable, or undefined if that is still unknown after `limit` configurations in total. Another
+   * call resumes the search.
+   * @param atDeadEnd called whenever no operation can come next
    */
   succeeds(most: number = Number.POSITIVE_INFINITY, atDeadEnd?: () => void): boolean | undefined {
     while (this.missing > 0) {
@@ -76,7 +76,10 @@ export class OrderSearch {
     return true;
   }
 
-  /** Places the next step that is possible. Steps that leave the object unchanged, such as reads, come first: they seldom have to be retracted. */
+  /**
+   * Linearizes the next possible operation. Those that leave the object unchanged, such as reads, come first, because they seldom have to
+   * be undone.
+   */
   #extends(): boolean {
     const { length } = this.#threads;
     const state = this.#states[this.order.length]!;
@@ -97,14 +100,14 @@ export class OrderSearch {
     return false;
   }
 
-  /** The state after a step; -1 if it cannot come there, or need not: a call without an answer that changes nothing. */
+  /** The state after an operation; -1 if it cannot come here, or need not because it has no response and changes nothing. */
   #stateAfter({ operation, answer }: Step, state: number): number {
     const effect = this.#object.effectOf(state, operation);
     const fits = answer === undefined ? effect?.state !== state : effect?.answer === answer;
     return effect !== null && fits ? effect.state : -1;
   }
 
-  /** Takes the last step back, and goes on with the candidates after it. */
+  /** Undoes the last operation, and continues with the candidates after it. */
   #retracts(): boolean {
     const thread = this.order.pop();
     if (thread === undefined) {
@@ -114,7 +117,7 @@ export class OrderSearch {
       this.#tried = 0;
       return true;
     }
-    // Each configuration is left once for each candidate. Without this test a mistake here would let the search run for ever.
+    // Each configuration is left once per candidate. Without this check, a bug here would make the search run forever.
     if (this.#retracted++ > 2 * this.#threads.length * this.#known.size)
       throw new Error('the linearization search backtracked over the same step twice');
     const changed = this.#states.pop() !== this.#states.at(-1);
@@ -126,7 +129,7 @@ export class OrderSearch {
     return true;
   }
 
-  /** The thread that is tried first for the next step. */
+  /** The thread that is tried first for the next position. */
   get #first(): number {
     const thread = this.#guide[this.order.length] ?? 0;
     return thread < this.#threads.length ? thread : 0;
@@ -138,7 +141,7 @@ export class OrderSearch {
     return until === undefined || until.every((most, thread) => this.counts[thread]! <= most);
   }
 
-  /** Whether the configuration, which is the placed steps and the state, was searched before, or is being searched. */
+  /** Marks the current configuration as visited, and returns whether it already was. */
   #isKnown(): boolean {
     const { size } = this.#known;
     return this.#known.add(`${this.#states[this.order.length]} ${this.counts}`).size === size;

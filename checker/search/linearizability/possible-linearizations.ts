@@ -1,3 +1,8 @@
+/**
+ * The linearizability monitor of `keep: 'monitor'`: a history variable that tracks where the linearizations of the calls so far can end,
+ * instead of the calls themselves.
+ */
+
 import { Map, Record, type RecordOf, Set } from 'immutable';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { type CallEvent, changeBy } from './call-history.ts';
@@ -6,13 +11,13 @@ import { type MemoisedObject, memoisedObject, type Operation } from './memoised-
 import { isSame, keyOf } from './same.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
-/** States, answers and operations are `comparable`, since outcomes are members of a set. */
+/** States, responses and operations pass through `toComparable`, since outcomes are members of a set. */
 interface OutcomeFields {
   /** The state of the object. */
   readonly state: unknown;
-  /** The answers of the pending calls that have taken effect, by client. */
+  /** The responses of the pending calls that have taken effect, by client. */
   readonly effects: Map<ProcessId, unknown>;
-  /** The operations that a crash cut off and that have not taken effect, each with its count. */
+  /** The operations that a crash interrupted and that have not taken effect, each with its count. */
   readonly abandoned: Map<unknown, number>;
 }
 
@@ -27,9 +32,8 @@ interface Fields {
 }
 
 /**
- * A monitor of linearizability: the outcomes of all linearizations of the calls so far. It has fewer states than the
- * history, since it forgets the order of the calls. It keeps only outcomes that do not follow from others when pending
- * calls take effect; this makes it unique.
+ * The outcomes of all linearizations of the calls so far. This has fewer states than the history, since it forgets the order of the calls.
+ * To be canonical, it omits outcomes that follow from others when pending calls take effect.
  */
 export type PossibleLinearizations = RecordOf<Fields>;
 const PossibleLinearizations = Record<Fields>(
@@ -101,7 +105,7 @@ function allOutcomes(
   return [...found.values()];
 }
 
-/** The outcomes that follow from no other of them. */
+/** The outcomes that follow from none of the others. */
 function leastOf(
   outcomes: readonly Outcome[],
   pending: PossibleLinearizations['pending'],

@@ -1,6 +1,8 @@
+/** Structural equality of the calls, responses and states of a sequential specification. */
+
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 
-/** A key that is equal for equal values only. Faster than the canonical key for strings. */
+/** A string that is equal exactly for equal values. For strings it is faster than the canonical key. */
 export const keyOf = (value: unknown): string =>
   typeof value === 'string' ? `"${value}` : canonicalKey(value);
 

@@ -1,3 +1,5 @@
+/** The types that linearizability checks of models and of recorded histories share: calls and sequential specifications. */
+
 import type { CallForm } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 
@@ -7,39 +9,39 @@ export interface Call<Kind extends string = string> {
 }
 
 /**
- * The sequential specification of a shared object: its behaviour when clients call it one at a time. States, calls and
- * answers are data; `apply` is pure.
+ * The sequential specification of a shared object: its behaviour when clients call it one at a time. States, calls and responses are data,
+ * and `apply` is pure.
  */
 export interface SequentialObject<C extends Call, Answer, State = unknown> {
   readonly name: string;
   readonly initial: State;
-  /** The state after a call, and its answer; undefined if the call must wait, such as for a lock. */
+  /** Returns the state after a call and its response, or undefined if the call blocks, as on a held lock. */
   readonly apply: (
     state: State,
     call: C,
     client: ProcessId,
   ) => readonly [state: State, answer: Answer] | undefined;
-  /** Calls with different keys do not affect one another. Recorded calls are then checked for each key alone, which is much faster. */
+  /** Calls with different keys do not affect one another. A recorded history is then checked key by key, which is much faster. */
   readonly key?: (call: C) => unknown;
-  /** Whether 'ok' means that a call returns no value, so that a real store may answer it with anything. */
+  /** Whether 'ok' means that a call returns no value, so that a real store may return anything for it. */
   readonly okIsAnything?: boolean;
 }
 
-/** A call that a client made: of a model, or of a real system. */
+/** A call that a client made, in a model or in a real system. */
 export interface TimedCall<C extends Call = Call, Client = ProcessId> {
   readonly client: Client;
   readonly call: C;
   /**
-   * When it began and ended, on one clock; in a run of a model, the numbers of the steps. Without an end it was not answered: it may take effect
-   * at any later time, or never.
+   * The times of its invocation and completion, on one clock; in a model, step numbers. A call that never completed may take effect at any
+   * later time, or never.
    */
   readonly from: number;
   readonly to?: number;
-  /** In a model undefined if a crash cut the call off, which may then take effect at any later time too. */
+  /** The response. In a model it is undefined if a crash interrupted the call, which may then also take effect at any later time. */
   readonly answer?: unknown;
 }
 
-/** Whether a call of a model was answered, a crash cut it off, or it goes on. */
+/** Whether a call in a model got a response, was interrupted by a crash, or is still pending. */
 export const endOf = ({ to, answer }: TimedCall): CallForm['end'] => {
   if (to === undefined) return 'pending';
   return answer === undefined ? 'cut off' : 'answered';

@@ -3,12 +3,12 @@ import { answeredText, callText } from './call-text.ts';
 import { endOf, type TimedCall } from './sequential-object.ts';
 
 /**
- * Draws the calls of a run as a space-time chart in text, one line for each client, time from left to right:
+ * Draws the calls of a counterexample as a space-time chart for the terminal, with one line per client and time from left to right:
  *
  *     client-1  |- write A -|      |- read: A -|
  *     client-2        |- read: " " -|
  *
- * A pending call ends in …, one that a crash cut off in ×.
+ * A pending call ends in …, and one that a crash interrupted ends in ×.
  */
 export function chartOf(calls: readonly TimedCall[], clients: readonly ProcessId[]): string[] {
   const columns = columnsOf(calls);
@@ -18,7 +18,7 @@ export function chartOf(calls: readonly TimedCall[], clients: readonly ProcessId
       .filter((one) => one.client === client)
       .reduce((line, one) => {
         const [start = 0, end = 0] = [columns.get(one.from), columns.get(one.to)];
-        // If one step ends a call and invokes the next, both share the bar between them.
+        // If one step completes a call and invokes the next, both share the bar between them.
         const before = line.slice(0, start).padEnd(start);
         return before + drawn(one, end - start);
       }, ''),
@@ -43,11 +43,11 @@ function drawn(one: TimedCall, width: number): string {
   return `|- ${text} ${'-'.repeat(Math.max(1, width - text.length - 4))}${ENDS[endOf(one)]}`;
 }
 
-/** A call as text, with its answer if it has one. */
+/** Formats a call, with its response if it has one. */
 export const textOf = (one: TimedCall): string =>
   endOf(one) === 'answered' ? answeredText(one.call, one.answer) : callText(one.call);
 
-/** The columns of the steps that invoke or end calls, and of the end, far enough apart for the text of each call. */
+/** The column of each step that invokes or completes a call, and of the end, far enough apart for the labels. */
 function columnsOf(calls: readonly TimedCall[]): ReadonlyMap<number | undefined, number> {
   const times = new Set(calls.flatMap(({ from, to = Infinity }) => [from, to]));
   const columns = new Map<number | undefined, number>();
