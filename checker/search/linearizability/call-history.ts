@@ -23,17 +23,17 @@ interface OperationFields {
   readonly after: Map<ProcessId, number>;
 }
 
-export type Operation = RecordOf<OperationFields>;
-const Operation = Record<OperationFields>(
+export type HistoryOperation = RecordOf<OperationFields>;
+const HistoryOperation = Record<OperationFields>(
   { call: null, answer: undefined, after: Map() },
   'Operation',
 );
 
 interface ClientFields {
-  readonly finished: List<Operation>;
-  readonly pending: Operation | null;
+  readonly finished: List<HistoryOperation>;
+  readonly pending: HistoryOperation | null;
   /** Operations that a crash interrupted. They may take effect at any later time, or never, and get no response. */
-  readonly abandoned: List<Operation>;
+  readonly abandoned: List<HistoryOperation>;
 }
 
 export type ClientHistory = RecordOf<ClientFields>;
@@ -44,7 +44,7 @@ const ClientHistory = Record<ClientFields>(
 
 /** Shared, since constructing a record is slow. */
 const NO_CALLS = ClientHistory();
-const NO_OPERATION = Operation();
+const NO_OPERATION = HistoryOperation();
 
 /** The completion of a client's call, the invocation of another, or both in this order, in one step. */
 export interface CallEvent {
@@ -61,7 +61,7 @@ export interface CallEvent {
  * crash, because the client keeps it in its durable state.
  * @param pending the call whose response the client awaits; null if there is none
  */
-export function changeBy(event: CallEvent, pending: unknown): CallEvent | undefined {
+export function resolveEvent(event: CallEvent, pending: unknown): CallEvent | undefined {
   const { client, ends, call } = event;
   if (pending === null) {
     if (ends !== 'answered') return { client, ends: null, call };
@@ -80,7 +80,7 @@ export function changeBy(event: CallEvent, pending: unknown): CallEvent | undefi
  * Collects the calls of an execution, client by client.
  * @param events each with the number of its step
  */
-export function callsIn(
+export function collectCalls(
   events: Iterable<readonly [number, CallEvent | undefined]>,
   clients: readonly ProcessId[],
 ): readonly TimedCall[] {
@@ -88,12 +88,12 @@ export function callsIn(
   for (const [step, event] of events) {
     if (event === undefined) continue;
     const { client } = event;
-    const own = calls[clients.indexOf(client)]!;
-    const pending = own.at(-1)?.to === undefined ? own.at(-1) : undefined;
-    const { ends, answer, call } = changeBy(event, pending?.call ?? null) ?? { ends: null };
-    if (pending && ends) own.splice(-1, 1, { ...pending, to: step, answer });
+    const clientCalls = calls[clients.indexOf(client)]!;
+    const pending = clientCalls.at(-1)?.to === undefined ? clientCalls.at(-1) : undefined;
+    const { ends, answer, call } = resolveEvent(event, pending?.call ?? null) ?? { ends: null };
+    if (pending && ends) clientCalls.splice(-1, 1, { ...pending, to: step, answer });
     // `invoked` returns calls of the object.
-    if (call !== undefined) own.push({ client, call: call as Call, from: step });
+    if (call !== undefined) clientCalls.push({ client, call: call as Call, from: step });
   }
   return calls.flat();
 }
@@ -109,22 +109,23 @@ export function withEvent(
 ): CallHistory {
   const { client } = event;
   const before = history.get(client, NO_CALLS);
-  const change = changeBy(event, before.pending?.call ?? null);
+  const change = resolveEvent(event, before.pending?.call ?? null);
   if (change === undefined) return history;
-  const ended = before.pending && change.ends ? withEnd(before, before.pending, change) : before;
+  const ended =
+    before.pending && change.ends ? withCompletion(before, before.pending, change) : before;
   if (change.call === undefined) return history.set(client, ended);
   let after = Map<ProcessId, number>();
   for (const other of clients) {
-    const answered = other === client ? 0 : history.get(other, NO_CALLS).finished.size;
-    if (answered > 0) after = after.set(other, answered - 1);
+    const completed = other === client ? 0 : history.get(other, NO_CALLS).finished.size;
+    if (completed > 0) after = after.set(other, completed - 1);
   }
   const pending = NO_OPERATION.set('call', change.call).set('after', after);
   return history.set(client, ended.set('pending', pending));
 }
 
-function withEnd(
+function withCompletion(
   before: ClientHistory,
-  pending: Operation,
+  pending: HistoryOperation,
   { client, ends, answer }: CallEvent,
 ): ClientHistory {
   const { finished, abandoned } = before;

@@ -4,12 +4,12 @@ import { formatModelValue } from '../../language/values/format.ts';
 import { OK } from './objects.ts';
 
 /** Formats a call: `write A`, `put x 3`, `read`. */
-export function callText(call: unknown): string {
+export function formatCall(call: unknown): string {
   if (typeof call !== 'object' || call === null) return formatModelValue(call);
   const { kind, ...rest }: { kind?: unknown } = call;
   return [String(kind), ...Object.values(rest).map(formatModelValue)].join(' ');
 }
 
 /** Formats a call with its response: `read: A`. The response 'ok' is omitted. */
-export const answeredText = (call: unknown, answer: unknown): string =>
-  answer === OK ? callText(call) : `${callText(call)}: ${formatModelValue(answer)}`;
+export const formatCompletedCall = (call: unknown, answer: unknown): string =>
+  answer === OK ? formatCall(call) : `${formatCall(call)}: ${formatModelValue(answer)}`;

@@ -23,11 +23,11 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import {
   type CallEvent,
   type CallHistory,
-  callsIn,
+  collectCalls,
   emptyHistory,
   withEvent,
 } from './call-history.ts';
-import { memoisedObject, NoAnswer } from './memoised-object.ts';
+import { MissingResponse, memoisedObject } from './memoised-object.ts';
 import {
   initialLinearizations,
   linearizationsAfter,
@@ -86,14 +86,15 @@ export function calls<
   protocol: Protocol<Locals, Parameters, undefined, R>,
   definition: CallsDefinition<Locals, C, Answer, State>,
 ): ProtocolWithCalls<Locals, Parameters, R> {
-  validateArguments('calls', OBSERVED, { protocol, definition });
+  validateArguments('calls', CALLS_ARGUMENTS, { protocol, definition });
   // Its functions receive only local states of their own role, and calls, responses and states that they returned.
   const observation = { keep: 'history', ...definition } as unknown as Observation;
-  const variableOf = (instance: ProtocolInstance) => historyOf(instance, observation);
-  return { ...withHistoryVariable(protocol, variableOf), observation };
+  const createVariable = (instance: ProtocolInstance) =>
+    createHistoryVariable(instance, observation);
+  return { ...withHistoryVariable(protocol, createVariable), observation };
 }
 
-const OBSERVED = {
+const CALLS_ARGUMENTS = {
   protocol: aModel('protocol'),
   definition: fields({
     object: fields({
@@ -111,7 +112,7 @@ const OBSERVED = {
 };
 
 /** The history variable of the calls of all clients. */
-function historyOf(
+function createHistoryVariable(
   { processes }: ProtocolInstance,
   { object, clients, keep }: Observation,
 ): HistoryVariable {
@@ -119,7 +120,7 @@ function historyOf(
   const ids = callers.map(({ id }) => id);
   const isMonitor = keep === 'monitor';
   const record = (before: unknown, event: CallEvent): unknown => {
-    refuseNoAnswer(object, event);
+    rejectMissingResponse(object, event);
     // `keep` determines the type of the history.
     return isMonitor
       ? linearizationsAfter(before as PossibleLinearizations, event, object)
@@ -128,13 +129,14 @@ function historyOf(
   return {
     initial: (locals) =>
       callers.reduce<unknown>(
-        (history, one) => record(history, startOf(clients, one.id, locals[processes.indexOf(one)])),
+        (history, caller) =>
+          record(history, startEvent(clients, caller.id, locals[processes.indexOf(caller)])),
         isMonitor ? initialLinearizations(ids, object) : emptyHistory(ids),
       ),
     note: Object.fromEntries(
       Object.keys(clients).map((role) => [
         role,
-        (before, after, self, kind) => eventOf(clients, { role, before, after, self, kind }),
+        (before, after, self, kind) => stepEvent(clients, { role, before, after, self, kind }),
       ]),
     ),
     // It receives only events from `note`. The only user code that it runs is the object's, whose purity `MemoisedObject` checks.
@@ -144,30 +146,30 @@ function historyOf(
 }
 
 /** @throws MissingResponse if the object, in its initial state, returns undefined for a call */
-function refuseNoAnswer(object: Observation['object'], { client, call }: CallEvent): void {
+function rejectMissingResponse(object: Observation['object'], { client, call }: CallEvent): void {
   if (call === undefined) return;
   try {
     // `invoked` returns the calls of this object.
     memoisedObject(object).apply(object.initial, call as Call, client);
   } catch (error) {
     // Other calls need not be possible in this state.
-    if (error instanceof NoAnswer) throw error;
+    if (error instanceof MissingResponse) throw error;
   }
 }
 
 /** The event of a client that starts, or restarts after a crash. It may already be waiting for a response. */
-const startOf = (clients: Clients, client: ProcessId, local: unknown): CallEvent => ({
+const startEvent = (clients: Clients, client: ProcessId, local: unknown): CallEvent => ({
   client,
   ends: 'abandoned',
   call: clients[client.role]?.invoked(undefined, local, client) || undefined,
 });
 
 /** The event of a client's step; undefined if the step neither completes nor invokes a call. */
-function eventOf(
+function stepEvent(
   clients: Clients,
   { role, before, after, self: client, kind }: ProcessStep,
 ): CallEvent | undefined {
-  if (kind === 'crash') return startOf(clients, client, after);
+  if (kind === 'crash') return startEvent(clients, client, after);
   const answer = clients[role]?.answered(before, after, client);
   const call = clients[role]?.invoked(before, after, client) || undefined;
   if (answer === undefined && call === undefined) return undefined;
@@ -180,9 +182,12 @@ export function callsOf(observation: Observation, past: ProcessTrace): readonly 
   const starts = clientsIn(observation, past);
   const events = past.steps
     .filter(({ role }) => Object.hasOwn(clients, role))
-    .map((step) => [step.number, eventOf(clients, step)] as const);
-  return callsIn(
-    [...starts.map(([client, local]) => [0, startOf(clients, client, local)] as const), ...events],
+    .map((step) => [step.number, stepEvent(clients, step)] as const);
+  return collectCalls(
+    [
+      ...starts.map(([client, local]) => [0, startEvent(clients, client, local)] as const),
+      ...events,
+    ],
     starts.map(([client]) => client),
   );
 }

@@ -15,26 +15,27 @@ interface PlainFields {
 const Plain = Record<PlainFields>({ isArray: false, parts: Map() }, 'Plain');
 
 /** Replaces every plain object and array in a value by a record. */
-export function comparable(value: unknown): unknown {
+export function toComparable(value: unknown): unknown {
   if (!isComparedByIdentity(value)) return value;
-  if (Record.isRecord(value) || isCollection(value)) return mapped(value, comparable);
+  if (Record.isRecord(value) || isCollection(value)) return mapValues(value, toComparable);
   return Plain({
     isArray: Array.isArray(value),
-    parts: Map(Object.entries(Object(value))).map(comparable),
+    parts: Map(Object.entries(Object(value))).map(toComparable),
   });
 }
 
 /** The inverse of `toComparable`, up to equality. */
-export function original(value: unknown): unknown {
+export function fromComparable(value: unknown): unknown {
   if (value instanceof Plain) {
     const { isArray, parts } = value;
-    return Object.assign(isArray ? [] : {}, parts.map(original).toObject());
+    return Object.assign(isArray ? [] : {}, parts.map(fromComparable).toObject());
   }
-  return Record.isRecord(value) || isCollection(value) ? mapped(value, original) : value;
+  return Record.isRecord(value) || isCollection(value) ? mapValues(value, fromComparable) : value;
 }
 
 /** A record or a collection with each of its values replaced. The keys of a map are comparable as they are. */
-function mapped(value: object, change: (part: unknown) => unknown): unknown {
-  if (Record.isRecord(value)) return value.merge(Map(Object.entries(value.toObject())).map(change));
-  return isCollection(value) ? value.map(change) : value;
+function mapValues(value: object, convert: (part: unknown) => unknown): unknown {
+  if (Record.isRecord(value))
+    return value.merge(Map(Object.entries(value.toObject())).map(convert));
+  return isCollection(value) ? value.map(convert) : value;
 }

@@ -2,55 +2,62 @@
 
 import type { CallForm, CallsForm } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { answeredText } from './call-text.ts';
+import { formatCompletedCall } from './call-text.ts';
 import type { Order } from './linearizer.ts';
 import { linearize } from './longest-order.ts';
 import { isSame } from './same.ts';
-import { type Call, endOf, type SequentialObject, type TimedCall } from './sequential-object.ts';
-import { chartOf, textOf } from './text-chart.ts';
+import {
+  type Call,
+  callStatus,
+  type SequentialObject,
+  type TimedCall,
+} from './sequential-object.ts';
+import { drawCallChart, formatTimedCall } from './text-chart.ts';
 
 type SomeObject = SequentialObject<Call, unknown>;
 
 /** Says why the calls of an execution are not linearizable: one line, an empty line, then a chart of the calls. */
-export function reasonOf(
+export function explainNonLinearizable(
   calls: readonly TimedCall[],
   clients: readonly ProcessId[],
   object: SomeObject,
-  kept: Order,
+  ordering: Order,
 ): string {
-  const last = lastAnswer(calls);
-  const misfit = calls.find((one) => endOf(one) === 'answered' && one.to === last)!;
-  const keeping = kept === 'real-time' ? 'real time' : "each client's own order";
-  const most = longestLinearization(calls, object, kept).map(
-    (one) => `${one.client} ${answeredText(one.call, one.answer)}`,
+  const last = lastResponseStep(calls);
+  const culprit = calls.find((timed) => callStatus(timed) === 'answered' && timed.to === last)!;
+  const constraint = ordering === 'real-time' ? 'real time' : "each client's own order";
+  const longest = longestLinearization(calls, object, ordering).map(
+    (timed) => `${timed.client} ${formatCompletedCall(timed.call, timed.answer)}`,
   );
-  const summary = `no order of the calls that respects ${keeping} explains ${misfit.client}'s ${textOf(misfit)}; the longest possible order: ${most.join(', ') || 'none'}`;
-  return [summary, '', ...chartOf(calls, clients)].join('\n');
+  const summary = `no order of the calls that respects ${constraint} explains ${culprit.client}'s ${formatTimedCall(culprit)}; the longest possible order: ${longest.join(', ') || 'none'}`;
+  return [summary, '', ...drawCallChart(calls, clients)].join('\n');
 }
 
 /** The calls of an execution as plain data for a trace, with their positions in a longest linearization. */
-export function callsFormOf(
+export function serializeCalls(
   calls: readonly TimedCall[],
   object: SomeObject,
   keeps: Order,
 ): CallsForm {
   const order = longestLinearization(calls, object, keeps);
-  const formOf = (one: TimedCall): CallForm => {
-    const { client, call, from, to, answer } = one;
-    const at = order.findIndex((other) => other.client === client && other.from === from);
-    const placed = order[at];
+  const serialize = (timed: TimedCall): CallForm => {
+    const { client, call, from, to, answer } = timed;
+    const index = order.findIndex((other) => other.client === client && other.from === from);
+    const linearized = order[index];
     return {
       client: String(client),
-      text: textOf(one),
+      text: formatTimedCall(timed),
       from,
       ...(to === undefined ? {} : { to }),
-      end: endOf(one),
-      ...(placed && { place: at + 1 }),
-      ...(placed &&
-        !isSame(answer, placed.answer) && { instead: answeredText(call, placed.answer) }),
+      end: callStatus(timed),
+      ...(linearized && { place: index + 1 }),
+      ...(linearized &&
+        !isSame(answer, linearized.answer) && {
+          instead: formatCompletedCall(call, linearized.answer),
+        }),
     };
   };
-  return { keeps, calls: calls.map(formOf) };
+  return { keeps, calls: calls.map(serialize) };
 }
 
 /**
@@ -62,15 +69,15 @@ function longestLinearization(
   object: SomeObject,
   keeps: Order,
 ): readonly TimedCall[] {
-  const last = lastAnswer(calls);
-  const before = calls.flatMap((one): readonly TimedCall[] => {
-    const { client, call, from, to = last } = one;
+  const last = lastResponseStep(calls);
+  const before = calls.flatMap((timed): readonly TimedCall[] => {
+    const { client, call, from, to = last } = timed;
     if (from >= last) return [];
-    return to < last ? [one] : [{ client, call, from }];
+    return to < last ? [timed] : [{ client, call, from }];
   });
-  const most = linearize(before, object, keeps);
-  return most.isLinearizable ? most.order : linearize(calls, object, keeps).order;
+  const longest = linearize(before, object, keeps);
+  return longest.isLinearizable ? longest.order : linearize(calls, object, keeps).order;
 }
 
-const lastAnswer = (calls: readonly TimedCall[]): number =>
-  Math.max(...calls.map((one) => (endOf(one) === 'answered' ? one.to! : 0)));
+const lastResponseStep = (calls: readonly TimedCall[]): number =>
+  Math.max(...calls.map((timed) => (callStatus(timed) === 'answered' ? timed.to! : 0)));

@@ -5,7 +5,7 @@ import { keyOf } from './same.ts';
  * An intern table: assigns consecutive ids from 0 to values, and freezes them. Equal values get the same id, so the linearizability search
  * can compare and index them as integers.
  */
-export class Interned<Value> {
+export class InternTable<Value> {
   readonly #values: Value[] = [];
   readonly #ids = new Map<string, number>();
 

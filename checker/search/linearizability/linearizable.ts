@@ -6,12 +6,12 @@ import type { Property } from '../../language/property/property.ts';
 import { aString, createdWith, validateArguments } from '../../language/validators.ts';
 import type { CallHistory } from './call-history.ts';
 import { callsOf, clientsIn, type ProtocolWithCalls } from './calls.ts';
-import { callsFormOf, reasonOf } from './explanation.ts';
+import { explainNonLinearizable, serializeCalls } from './explanation.ts';
 import { Linearizer, type Order } from './linearizer.ts';
 import type { PossibleLinearizations } from './possible-linearizations.ts';
 
-type About<Locals> = ProtocolSubject<Locals, CallHistory | PossibleLinearizations>;
-type Observed = ProtocolWithCalls<unknown, unknown>['observation'];
+type SubjectWithCalls<Locals> = ProtocolSubject<Locals, CallHistory | PossibleLinearizations>;
+type Observation = ProtocolWithCalls<unknown, unknown>['observation'];
 
 /**
  * Every call appears to take effect at one moment between its invocation and its response (Herlihy and Wing, "Linearizability", 1990). A
@@ -20,9 +20,9 @@ type Observed = ProtocolWithCalls<unknown, unknown>['observation'];
 export const linearizable = <Locals, Parameters>(
   name: string,
   protocol: ProtocolWithCalls<Locals, Parameters>,
-): Property<About<Locals>> => {
+): Property<SubjectWithCalls<Locals>> => {
   validateArguments('linearizable', ARGUMENTS, { name, protocol });
-  return ordered(name, protocol.observation, 'real-time');
+  return consistencyInvariant(name, protocol.observation, 'real-time');
 };
 
 const ARGUMENTS = { name: aString, protocol: createdWith('calls', 'observation') };
@@ -34,21 +34,21 @@ const ARGUMENTS = { name: aString, protocol: createdWith('calls', 'observation')
 export const sequentiallyConsistent = <Locals, Parameters>(
   name: string,
   protocol: ProtocolWithCalls<Locals, Parameters>,
-): Property<About<Locals>> => {
+): Property<SubjectWithCalls<Locals>> => {
   validateArguments('sequentiallyConsistent', ARGUMENTS, { name, protocol });
   const { observation } = protocol;
   if (observation.keep === 'monitor')
     throw new ModelError(
       `"${name}": a monitor keeps only enough to check linearizability. Observe the calls with keep: 'history'.`,
     );
-  return ordered(name, observation, 'program');
+  return consistencyInvariant(name, observation, 'program');
 };
 
-function ordered<Locals>(
+function consistencyInvariant<Locals>(
   name: string,
-  observation: Observed,
+  observation: Observation,
   order: Order,
-): Property<About<Locals>> {
+): Property<SubjectWithCalls<Locals>> {
   const { object, keep } = observation;
   const linearizer = new Linearizer(object, order);
   const holds = (history: unknown) =>
@@ -67,9 +67,9 @@ function ordered<Locals>(
       holds: (_, world) => holds((world as { readonly history: unknown }).history),
       explain: (past) => {
         const clients = clientsIn(observation, past).map(([client]) => client);
-        return reasonOf(callsOf(observation, past), clients, object, order);
+        return explainNonLinearizable(callsOf(observation, past), clients, object, order);
       },
-      calls: (past) => callsFormOf(callsOf(observation, past), object, order),
+      calls: (past) => serializeCalls(callsOf(observation, past), object, order),
     },
   };
 }

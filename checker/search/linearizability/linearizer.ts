@@ -1,14 +1,14 @@
 import type { ProcessId } from '../../language/values/process-id.ts';
-import type { CallHistory, ClientHistory, Operation } from './call-history.ts';
+import type { CallHistory, ClientHistory, HistoryOperation } from './call-history.ts';
 import { type MemoisedObject, memoisedObject } from './memoised-object.ts';
-import { OrderSearch, type Step } from './order-search.ts';
+import { LinearizationSearch, type ThreadOperation } from './order-search.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
 /** The order that a linearization must respect: real time between all calls, or only each client's program order. */
 export type Order = 'real-time' | 'program';
 
 /** Calls of one client that take effect in this order. */
-type Thread = readonly Step[];
+type Thread = readonly ThreadOperation[];
 
 /**
  * Decides whether the history in a state is linearizable. It runs for every state of a search, so it caches the conversion of histories to
@@ -19,9 +19,9 @@ export class Linearizer {
   readonly #order: Order;
   #clients: readonly ProcessId[] = [];
   /** For each client, the threads of its histories. A few histories per client occur in many combinations. */
-  #known: readonly WeakMap<ClientHistory, readonly Thread[]>[] = [];
+  #cache: readonly WeakMap<ClientHistory, readonly Thread[]>[] = [];
   /** The last linearization that was found. It also fits many of the next histories, which differ by a step or two. */
-  #last: readonly number[] = [];
+  #lastOrder: readonly number[] = [];
 
   constructor(object: SequentialObject<Call, unknown>, order: Order) {
     this.#object = memoisedObject(object);
@@ -29,9 +29,14 @@ export class Linearizer {
   }
 
   isLinearizable(history: CallHistory): boolean {
-    const search = new OrderSearch(this.#threadsOf(history), this.#object, undefined, this.#last);
+    const search = new LinearizationSearch(
+      this.#threadsOf(history),
+      this.#object,
+      undefined,
+      this.#lastOrder,
+    );
     if (search.succeeds() !== true) return false;
-    this.#last = search.order;
+    this.#lastOrder = search.order;
     return true;
   }
 
@@ -39,39 +44,42 @@ export class Linearizer {
   #threadsOf(history: CallHistory): readonly Thread[] {
     const clients: ProcessId[] = [];
     const histories: ClientHistory[] = [];
-    history.forEach((one, client) => {
+    history.forEach((clientHistory, client) => {
       clients.push(client);
-      histories.push(one);
+      histories.push(clientHistory);
     });
     if (!isSameList(clients, this.#clients)) {
       this.#clients = clients;
-      this.#known = clients.map(() => new WeakMap());
+      this.#cache = clients.map(() => new WeakMap());
     }
     const threads: Thread[] = [];
-    const cutOff: Thread[] = [];
+    const interrupted: Thread[] = [];
     for (let index = 0; index < histories.length; index++) {
-      const all = this.#ofClient(index, histories[index]!);
+      const all = this.#clientThreads(index, histories[index]!);
       threads.push(all[0]!);
-      for (let other = 1; other < all.length; other++) cutOff.push(all[other]!);
+      for (let thread = 1; thread < all.length; thread++) interrupted.push(all[thread]!);
     }
-    return cutOff.length === 0 ? threads : [...threads, ...cutOff];
+    return interrupted.length === 0 ? threads : [...threads, ...interrupted];
   }
 
   /** The main thread of a client, then one thread for each of its interrupted calls. */
-  #ofClient(index: number, history: ClientHistory): readonly Thread[] {
-    const known = this.#known[index]!.get(history);
-    if (known !== undefined) return known;
+  #clientThreads(index: number, history: ClientHistory): readonly Thread[] {
+    const cached = this.#cache[index]!.get(history);
+    if (cached !== undefined) return cached;
     const client = this.#clients[index]!;
     const { finished, pending, abandoned } = history;
     const main = [...finished, ...(pending === null ? [] : [pending])];
-    const threads = [main, ...abandoned.toArray().map((one) => [one])].map((thread) =>
-      thread.map((one) => this.#stepOf(client, one)),
+    const threads = [main, ...abandoned.toArray().map((operation) => [operation])].map((thread) =>
+      thread.map((operation) => this.#toThreadOperation(client, operation)),
     );
-    this.#known[index]!.set(history, threads);
+    this.#cache[index]!.set(history, threads);
     return threads;
   }
 
-  #stepOf(client: ProcessId, { call, answer, after }: Operation): Step {
+  #toThreadOperation(
+    client: ProcessId,
+    { call, answer, after }: HistoryOperation,
+  ): ThreadOperation {
     return {
       // A history has only calls that are declared for its object.
       operation: this.#object.operationId(client, call as Call),
@@ -83,5 +91,5 @@ export class Linearizer {
   }
 }
 
-const isSameList = (one: readonly ProcessId[], other: readonly ProcessId[]): boolean =>
-  one.length === other.length && one.every((client, index) => client === other[index]);
+const isSameList = (a: readonly ProcessId[], b: readonly ProcessId[]): boolean =>
+  a.length === b.length && a.every((client, index) => client === b[index]);

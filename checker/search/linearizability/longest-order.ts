@@ -2,8 +2,13 @@
 
 import type { Order } from './linearizer.ts';
 import { memoisedObject } from './memoised-object.ts';
-import { OrderSearch } from './order-search.ts';
-import { type Call, endOf, type SequentialObject, type TimedCall } from './sequential-object.ts';
+import { LinearizationSearch } from './order-search.ts';
+import {
+  type Call,
+  callStatus,
+  type SequentialObject,
+  type TimedCall,
+} from './sequential-object.ts';
 
 interface Linearization {
   readonly isLinearizable: boolean;
@@ -21,29 +26,29 @@ interface Linearization {
 export function linearize(
   calls: readonly TimedCall[],
   sequential: SequentialObject<Call, unknown>,
-  keeps: Order,
+  ordering: Order,
 ): Linearization {
   const object = memoisedObject(sequential);
   const threads = threadsOf(calls);
   const steps = threads.map((thread) =>
-    thread.map((one) => ({
-      operation: object.operationOf(one),
-      answer: one.answer === undefined ? undefined : object.answers.idOf(one.answer),
-      after: threads.map((others) => countBefore(one, others, keeps)),
+    thread.map((call) => ({
+      operation: object.operationOf(call),
+      answer: call.answer === undefined ? undefined : object.answers.idOf(call.answer),
+      after: threads.map((others) => countBefore(call, others, ordering)),
     })),
   );
-  const search = new OrderSearch(steps, object);
+  const search = new LinearizationSearch(steps, object);
   let longest: readonly number[] = [];
-  let fewest = Number.POSITIVE_INFINITY;
+  let minMissing = Number.POSITIVE_INFINITY;
   const isLinearizable = search.succeeds(undefined, () => {
-    if (search.missing >= fewest) return;
-    fewest = search.missing;
+    if (search.missing >= minMissing) return;
+    minMissing = search.missing;
     longest = [...search.order];
   });
   let state = object.initial;
-  const left = threads.map((thread) => [...thread]);
+  const remaining = threads.map((thread) => [...thread]);
   const order = (isLinearizable ? search.order : longest).map((thread): TimedCall => {
-    const call = left[thread]!.shift()!;
+    const call = remaining[thread]!.shift()!;
     const effect = object.effectOf(state, object.operationOf(call))!;
     state = effect.state;
     return { ...call, answer: object.answers.valueOf(effect.answer) };
@@ -53,11 +58,13 @@ export function linearize(
 
 /** One thread for the calls of each client, then one for each call that a crash interrupted. */
 function threadsOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
-  const isCutOff = (one: TimedCall) => endOf(one) === 'cut off';
+  const isInterrupted = (call: TimedCall) => callStatus(call) === 'cut off';
   const clients = new Set(calls.map(({ client }) => client));
   return [
-    ...[...clients].map((own) => calls.filter((one) => one.client === own && !isCutOff(one))),
-    ...calls.filter(isCutOff).map((one) => [one]),
+    ...[...clients].map((owner) =>
+      calls.filter((call) => call.client === owner && !isInterrupted(call)),
+    ),
+    ...calls.filter(isInterrupted).map((call) => [call]),
   ];
 }
 
@@ -65,8 +72,8 @@ function threadsOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])
 const countBefore = (
   { client, from }: TimedCall,
   others: readonly TimedCall[],
-  keeps: Order,
+  ordering: Order,
 ): number =>
-  keeps === 'real-time' || others[0]?.client === client
+  ordering === 'real-time' || others[0]?.client === client
     ? others.filter(({ answer, to = Infinity }) => answer !== undefined && to <= from).length
     : 0;

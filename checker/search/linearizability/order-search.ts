@@ -1,7 +1,7 @@
 import type { MemoisedObject } from './memoised-object.ts';
 
 /** An operation in a thread, in terms of the ids of the memoised object. */
-export interface Step {
+export interface ThreadOperation {
   readonly operation: number;
   /** Undefined if the operation has no response. It may then take effect or not, with any result. */
   readonly answer: number | undefined;
@@ -19,33 +19,33 @@ export interface Step {
  * Objects", 1993) with the memoisation of Lowe ("Testing for Linearizability", 2017): no configuration, which is the number of linearized
  * operations of each thread and the state of the object, is searched twice.
  */
-export class OrderSearch {
+export class LinearizationSearch {
   /** The number of completed operations that are not linearized yet. The search succeeds when it reaches 0. */
   missing = 0;
   /** The linearization so far, as the thread of each operation. */
   readonly order: number[] = [];
   /** The number of linearized operations of each thread. */
   readonly counts: number[] = [];
-  readonly #threads: readonly (readonly Step[])[];
+  readonly #threads: readonly (readonly ThreadOperation[])[];
   readonly #object: MemoisedObject;
   /** The possible initial states of the object that have not been tried yet. */
   readonly #initials: number[];
   /** The state of the object before each linearized operation, and the current one. */
   readonly #states: number[];
-  readonly #known = new Set<string>();
+  readonly #visited = new Set<string>();
   /** For each position, the thread to try first. */
-  readonly #guide: readonly number[];
+  readonly #hint: readonly number[];
   /** The number of candidates tried for the next position. Each thread is a candidate twice. */
   #tried = 0;
-  #retracted = 0;
+  #backtracks = 0;
 
   constructor(
-    threads: readonly (readonly Step[])[],
+    threads: readonly (readonly ThreadOperation[])[],
     object: MemoisedObject,
     [initial = object.initial, ...others]: readonly number[] = [],
-    guide: readonly number[] = [],
+    hint: readonly number[] = [],
   ) {
-    this.#guide = guide;
+    this.#hint = hint;
     this.#threads = threads;
     this.#object = object;
     this.#initials = others;
@@ -58,7 +58,7 @@ export class OrderSearch {
 
   /** The number of configurations so far. */
   get configurations(): number {
-    return this.#known.size;
+    return this.#visited.size;
   }
 
   /**
@@ -66,12 +66,12 @@ export class OrderSearch {
    * call resumes the search.
    * @param atDeadEnd called whenever no operation can come next
    */
-  succeeds(most: number = Number.POSITIVE_INFINITY, atDeadEnd?: () => void): boolean | undefined {
+  succeeds(limit: number = Number.POSITIVE_INFINITY, atDeadEnd?: () => void): boolean | undefined {
     while (this.missing > 0) {
-      if (this.#tried === 0 && this.#known.size >= most) return undefined;
-      if ((this.#tried > 0 || !this.#isKnown()) && this.#extends()) continue;
+      if (this.#tried === 0 && this.#visited.size >= limit) return undefined;
+      if ((this.#tried > 0 || !this.#checkVisited()) && this.#tryExtend()) continue;
       atDeadEnd?.();
-      if (!this.#retracts()) return false;
+      if (!this.#backtrack()) return false;
     }
     return true;
   }
@@ -80,7 +80,7 @@ export class OrderSearch {
    * Linearizes the next possible operation. Those that leave the object unchanged, such as reads, come first, because they seldom have to
    * be undone.
    */
-  #extends(): boolean {
+  #tryExtend(): boolean {
     const { length } = this.#threads;
     const state = this.#states[this.order.length]!;
     const first = this.#first;
@@ -101,14 +101,14 @@ export class OrderSearch {
   }
 
   /** The state after an operation; -1 if it cannot come here, or need not because it has no response and changes nothing. */
-  #stateAfter({ operation, answer }: Step, state: number): number {
+  #stateAfter({ operation, answer }: ThreadOperation, state: number): number {
     const effect = this.#object.effectOf(state, operation);
     const fits = answer === undefined ? effect?.state !== state : effect?.answer === answer;
     return effect !== null && fits ? effect.state : -1;
   }
 
   /** Undoes the last operation, and continues with the candidates after it. */
-  #retracts(): boolean {
+  #backtrack(): boolean {
     const thread = this.order.pop();
     if (thread === undefined) {
       const next = this.#initials.pop();
@@ -118,7 +118,7 @@ export class OrderSearch {
       return true;
     }
     // Each configuration is left once per candidate. Without this check, a bug here would make the search run forever.
-    if (this.#retracted++ > 2 * this.#threads.length * this.#known.size)
+    if (this.#backtracks++ > 2 * this.#threads.length * this.#visited.size)
       throw new Error('the linearization search backtracked over the same step twice');
     const changed = this.#states.pop() !== this.#states.at(-1);
     const { length } = this.#threads;
@@ -131,19 +131,19 @@ export class OrderSearch {
 
   /** The thread that is tried first for the next position. */
   get #first(): number {
-    const thread = this.#guide[this.order.length] ?? 0;
+    const thread = this.#hint[this.order.length] ?? 0;
     return thread < this.#threads.length ? thread : 0;
   }
 
-  #mayComeNext({ after, until }: Step): boolean {
+  #mayComeNext({ after, until }: ThreadOperation): boolean {
     for (let thread = 0; thread < after.length; thread++)
       if (this.counts[thread]! < after[thread]!) return false;
-    return until === undefined || until.every((most, thread) => this.counts[thread]! <= most);
+    return until === undefined || until.every((limit, thread) => this.counts[thread]! <= limit);
   }
 
   /** Marks the current configuration as visited, and returns whether it already was. */
-  #isKnown(): boolean {
-    const { size } = this.#known;
-    return this.#known.add(`${this.#states[this.order.length]} ${this.counts}`).size === size;
+  #checkVisited(): boolean {
+    const { size } = this.#visited;
+    return this.#visited.add(`${this.#states[this.order.length]} ${this.counts}`).size === size;
   }
 }

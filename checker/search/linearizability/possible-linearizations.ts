@@ -5,9 +5,9 @@
 
 import { Map, Record, type RecordOf, Set } from 'immutable';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { type CallEvent, changeBy } from './call-history.ts';
-import { comparable, original } from './comparable.ts';
-import { type MemoisedObject, memoisedObject, type Operation } from './memoised-object.ts';
+import { type CallEvent, resolveEvent } from './call-history.ts';
+import { fromComparable, toComparable } from './comparable.ts';
+import { type ClientCall, type MemoisedObject, memoisedObject } from './memoised-object.ts';
 import { isSame, keyOf } from './same.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
@@ -49,7 +49,7 @@ export const initialLinearizations = (
 ): PossibleLinearizations =>
   PossibleLinearizations({
     pending: Map(clients.map((client): [ProcessId, null] => [client, null])),
-    linearizations: Set([Outcome({ state: comparable(initial) })]),
+    linearizations: Set([Outcome({ state: toComparable(initial) })]),
   });
 
 /** The linearizations that are possible after an event. */
@@ -60,16 +60,18 @@ export function linearizationsAfter(
 ): PossibleLinearizations {
   const { client } = event;
   const pending = before.pending.get(client, null);
-  const change = changeBy(event, pending);
+  const change = resolveEvent(event, pending);
   if (change === undefined) return before;
   const ended =
-    pending && change.ends ? withEnd(before, pending, change, memoisedObject(object)) : before;
+    pending && change.ends
+      ? withCompletion(before, pending, change, memoisedObject(object))
+      : before;
   // A history has only calls that are declared for its object.
   const call = change.call as Call | undefined;
   return call === undefined ? ended : ended.set('pending', ended.pending.set(client, call));
 }
 
-function withEnd(
+function withCompletion(
   before: PossibleLinearizations,
   call: Call,
   { client, ends, answer }: CallEvent,
@@ -80,14 +82,17 @@ function withEnd(
     const { effects, abandoned } = outcome;
     if (
       ends === 'answered' &&
-      !(effects.has(client) && isSame(effects.get(client), comparable(answer)))
+      !(effects.has(client) && isSame(effects.get(client), toComparable(answer)))
     )
       return [];
     if (effects.has(client)) return [outcome.set('effects', effects.remove(client))];
-    const more = abandoned.update(comparable({ client, call }), 0, (times) => times + 1);
+    const more = abandoned.update(toComparable({ client, call }), 0, (times) => times + 1);
     return [outcome.set('abandoned', more)];
   });
-  return PossibleLinearizations({ pending, linearizations: leastOf(outcomes, pending, object) });
+  return PossibleLinearizations({
+    pending,
+    linearizations: minimalOutcomes(outcomes, pending, object),
+  });
 }
 
 /** The outcomes, and those that follow from them when pending calls take effect. */
@@ -106,15 +111,15 @@ function allOutcomes(
 }
 
 /** The outcomes that follow from none of the others. */
-function leastOf(
+function minimalOutcomes(
   outcomes: readonly Outcome[],
   pending: PossibleLinearizations['pending'],
   object: MemoisedObject,
 ): Set<Outcome> {
-  const least = new globalThis.Map(outcomes.map((outcome) => [keyOf(outcome), outcome]));
+  const minimal = new globalThis.Map(outcomes.map((outcome) => [keyOf(outcome), outcome]));
   for (const outcome of outcomes)
-    for (const next of nextOutcomes(outcome, pending, object)) least.delete(keyOf(next));
-  return Set(least.values());
+    for (const next of nextOutcomes(outcome, pending, object)) minimal.delete(keyOf(next));
+  return Set(minimal.values());
 }
 
 /** The outcomes after one more call takes effect. */
@@ -124,20 +129,20 @@ function nextOutcomes(
   object: MemoisedObject,
 ): readonly Outcome[] {
   const { effects, abandoned } = outcome;
-  const state = original(outcome.state);
+  const state = fromComparable(outcome.state);
   const ofPending = [...pending].flatMap(([client, call]) => {
     if (call === null || effects.has(client)) return [];
-    const effect = object.apply(state, call, client)?.map(comparable);
+    const effect = object.apply(state, call, client)?.map(toComparable);
     if (effect === undefined) return [];
     return [outcome.merge({ state: effect[0], effects: effects.set(client, effect[1]) })];
   });
   const ofAbandoned = [...abandoned].flatMap(([operation, times]) => {
     // The keys are made of operations.
-    const { client, call } = original(operation) as Operation;
+    const { client, call } = fromComparable(operation) as ClientCall;
     const effect = object.apply(state, call, client);
     if (effect === undefined) return [];
-    const left = times > 1 ? abandoned.set(operation, times - 1) : abandoned.remove(operation);
-    return [outcome.merge({ state: comparable(effect[0]), abandoned: left })];
+    const remaining = times > 1 ? abandoned.set(operation, times - 1) : abandoned.remove(operation);
+    return [outcome.merge({ state: toComparable(effect[0]), abandoned: remaining })];
   });
   return [...ofPending, ...ofAbandoned];
 }

@@ -7,10 +7,10 @@ export const keyOf = (value: unknown): string =>
   typeof value === 'string' ? `"${value}` : canonicalKey(value);
 
 /** Whether two values are equal as data. */
-export const isSame = (one: unknown, other: unknown): boolean =>
-  Object.is(one, other) ||
-  (typeof one === 'object' &&
-    one !== null &&
-    typeof other === 'object' &&
-    other !== null &&
-    canonicalKey(one) === canonicalKey(other));
+export const isSame = (a: unknown, b: unknown): boolean =>
+  Object.is(a, b) ||
+  (typeof a === 'object' &&
+    a !== null &&
+    typeof b === 'object' &&
+    b !== null &&
+    canonicalKey(a) === canonicalKey(b));

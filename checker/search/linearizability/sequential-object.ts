@@ -42,7 +42,7 @@ export interface TimedCall<C extends Call = Call, Client = ProcessId> {
 }
 
 /** Whether a call in a model got a response, was interrupted by a crash, or is still pending. */
-export const endOf = ({ to, answer }: TimedCall): CallForm['end'] => {
+export const callStatus = ({ to, answer }: TimedCall): CallForm['end'] => {
   if (to === undefined) return 'pending';
   return answer === undefined ? 'cut off' : 'answered';
 };

@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { createdWith } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { answeredText } from '../../search/linearizability/call-text.ts';
+import { formatCompletedCall } from '../../search/linearizability/call-text.ts';
 import { isSame, keyOf } from '../../search/linearizability/same.ts';
 import type {
   Call,
@@ -46,7 +46,7 @@ export function refuseWrongKeys(
     });
     if (!isSame(together, alone))
       throw new ModelError(
-        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${answeredText(call, together)}"; without them, it is "${answeredText(call, alone)}". Fix the \`key\` function, or remove it.`,
+        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${formatCompletedCall(call, together)}"; without them, it is "${formatCompletedCall(call, alone)}". Fix the \`key\` function, or remove it.`,
       );
   }
 }

@@ -12,7 +12,7 @@ import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { count, counted } from '../../output/report/numbers.ts';
-import { answeredText } from '../../search/linearizability/call-text.ts';
+import { formatCompletedCall } from '../../search/linearizability/call-text.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import type { RecordedCall } from './called-object.ts';
@@ -101,7 +101,7 @@ function checked(calls: readonly RecordedCall[], object: SomeObject, most: numbe
     contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
   const title = `not linearizable, because no ordering of the ${counted(calls.length, 'operation')} produces ${these}`;
   const rows = contradiction.map(({ from, to, client, call, answer }) => {
-    const text = clip(answeredText(call, answer), 200);
+    const text = clip(formatCompletedCall(call, answer), 200);
     return [`${from}–${to}`, client, text];
   });
   const lines = table(rows).map((line) => `  ${line}`.trimEnd());

@@ -1,5 +1,5 @@
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import { OrderSearch } from '../../search/linearizability/order-search.ts';
+import { LinearizationSearch } from '../../search/linearizability/order-search.ts';
 import { keyOf } from '../../search/linearizability/same.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import type { RecordedCall } from './called-object.ts';
@@ -74,7 +74,7 @@ function ordered(
 ): readonly TimedCall[] | undefined {
   const lines = linesOf(calls.filter(({ to }) => to !== undefined));
   const unanswered = calls.filter(({ to }) => to === undefined);
-  const search = new OrderSearch(threadsOf(lines, unanswered, object, false), object);
+  const search = new LinearizationSearch(threadsOf(lines, unanswered, object, false), object);
   /** The first call, by its end, that no order explains. */
   let last: TimedCall | undefined;
   const found = search.succeeds(most, () => {

@@ -1,5 +1,5 @@
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import { OrderSearch } from '../../search/linearizability/order-search.ts';
+import { LinearizationSearch } from '../../search/linearizability/order-search.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { endOf, linesOf, threadsOf } from './timeline.ts';
 
@@ -109,7 +109,7 @@ export class Contradictions {
     const initials = isFirst ? [this.#object.initial] : this.#states;
     const hasOrder = (repeats: boolean) => {
       const threads = threadsOf(lines, others, this.#object, repeats);
-      return new OrderSearch(threads, this.#object, initials).succeeds(MOST);
+      return new LinearizationSearch(threads, this.#object, initials).succeeds(MOST);
     };
     return (hasOrder(repeats) ?? hasOrder(true)) === false;
   }

@@ -5,7 +5,7 @@ import { formatModelValue } from '../../language/values/format.ts';
 import { isLiteral } from '../../language/values/malformed-values.ts';
 import { mapParts } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { callText } from '../../search/linearizability/call-text.ts';
+import { formatCall } from '../../search/linearizability/call-text.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import { idOf, type RecordedCall, type SomeObject } from './called-object.ts';
@@ -23,7 +23,7 @@ export function saysOk({ initial, apply }: SomeObject, call: Call): boolean {
 export function meaningOf(object: SomeObject, call: Call, answer: unknown): unknown {
   if (answer === undefined) return undefined;
   if (!object.okIsAnything || !saysOk(object, call))
-    return asData(answer, `${callText(call)} returned`);
+    return asData(answer, `${formatCall(call)} returned`);
   if (call.kind === 'acquire' && !answer)
     throw new ModelError(
       `acquire returned ${formatModelValue(answer)}, so the client did not get the lock. Record the operation as tryAcquire, which returns whether it succeeded.`,

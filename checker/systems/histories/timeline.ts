@@ -1,5 +1,5 @@
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type { Step } from '../../search/linearizability/order-search.ts';
+import type { ThreadOperation } from '../../search/linearizability/order-search.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 
 /** The end of a call; infinite if it has none, or there is no call. */
@@ -30,16 +30,16 @@ export function threadsOf(
   others: readonly TimedCall[],
   object: MemoisedObject,
   repeats: boolean,
-): readonly (readonly Step[])[] {
+): readonly (readonly ThreadOperation[])[] {
   const afterOf = ({ from }: TimedCall) =>
     lines.map((line) => countWhile(line, ({ to = 0 }) => to < from));
   const threads = lines.map((line) =>
-    line.map((call): Step => {
+    line.map((call): ThreadOperation => {
       const answer = object.answers.idOf(call.answer);
       return { operation: object.operationOf(call), answer, after: afterOf(call) };
     }),
   );
-  const rest = new Map<unknown, Step[]>();
+  const rest = new Map<unknown, ThreadOperation[]>();
   for (const call of others) {
     const { to } = call;
     const operation = object.operationOf(call);

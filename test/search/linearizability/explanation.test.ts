@@ -8,12 +8,12 @@ import {
   type Times,
 } from '../../../checker/output/render/calls-column.ts';
 import {
-  callsIn,
+  collectCalls,
   emptyHistory,
   withEvent,
 } from '../../../checker/search/linearizability/call-history.ts';
-import { answeredText } from '../../../checker/search/linearizability/call-text.ts';
-import { callsFormOf } from '../../../checker/search/linearizability/explanation.ts';
+import { formatCompletedCall } from '../../../checker/search/linearizability/call-text.ts';
+import { serializeCalls } from '../../../checker/search/linearizability/explanation.ts';
 import { Linearizer } from '../../../checker/search/linearizability/linearizer.ts';
 import { isSame } from '../../../checker/search/linearizability/same.ts';
 import { exclusion } from '../../output/render/traces.ts';
@@ -35,8 +35,8 @@ const gone: fc.Arbitrary<{ readonly run: Run; readonly form: CallsForm }> = runs
   })
   .filter(({ events }) => events.length > 0)
   .map((run) => {
-    const calls = callsIn(run.events.entries(), run.clients);
-    return { run, form: callsFormOf(calls, run.object, 'real-time') };
+    const calls = collectCalls(run.events.entries(), run.clients);
+    return { run, form: serializeCalls(calls, run.object, 'real-time') };
   });
 
 const OFTEN = { numRuns: 200 };
@@ -74,7 +74,7 @@ test('in the order of their places the object gives the shown answers', LONG, ()
         states = states.flatMap((state) =>
           possible.flatMap((call) => {
             const effect = run.object.apply(state, call, self);
-            if (effect === undefined || answeredText(call, effect[1]) !== instead) return [];
+            if (effect === undefined || formatCompletedCall(call, effect[1]) !== instead) return [];
             return [effect[0]];
           }),
         );

@@ -5,7 +5,7 @@ import { canonicalKey } from '../../../checker/language/values/canonical-key.ts'
 import {
   type CallEvent,
   type CallHistory,
-  callsIn,
+  collectCalls,
   emptyHistory,
   withEvent,
 } from '../../../checker/search/linearizability/call-history.ts';
@@ -36,7 +36,7 @@ const someRegister = register(' ') as unknown as SomeObject;
 const [a, b] = twoClients;
 
 const judged = (events: readonly CallEvent[], order: Order, object = someRegister) =>
-  linearize(callsIn(events.entries(), twoClients), object, order);
+  linearize(collectCalls(events.entries(), twoClients), object, order);
 
 const monitored = (events: readonly CallEvent[]) =>
   !events

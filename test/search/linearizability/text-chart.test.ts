@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
-import { type CallEvent, callsIn } from '../../../checker/search/linearizability/call-history.ts';
-import { chartOf } from '../../../checker/search/linearizability/text-chart.ts';
+import {
+  type CallEvent,
+  collectCalls,
+} from '../../../checker/search/linearizability/call-history.ts';
+import { drawCallChart } from '../../../checker/search/linearizability/text-chart.ts';
 
 test('a chart has a line for each client, with its calls from left to right', () => {
   const clients = processes('client', 3);
@@ -20,7 +23,9 @@ test('a chart has a line for each client, with its calls from left to right', ()
     { client: b, ends: null, call: { kind: 'compareAndSet', expected: 'A', value: null } },
     { client: a, ends: 'answered', answer: 'A' },
   ];
-  expect(chartOf(callsIn(events.entries(), clients), clients).join('\n')).toMatchInlineSnapshot(`
+  expect(
+    drawCallChart(collectCalls(events.entries(), clients), clients).join('\n'),
+  ).toMatchInlineSnapshot(`
     "client-1  |- write A ---------|- read: A ---|
     client-2    |- read: " " -|               |- compareAndSet A none -…
     client-3                    |- put x 3 -×"
@@ -28,5 +33,5 @@ test('a chart has a line for each client, with its calls from left to right', ()
 });
 
 test('clients that call nothing have an empty line', () => {
-  expect(chartOf([], processes('client', 2))).toEqual(['client-1', 'client-2']);
+  expect(drawCallChart([], processes('client', 2))).toEqual(['client-1', 'client-2']);
 });
