@@ -2,10 +2,10 @@
 
 import type { CallForm, CallsForm } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { formatCompletedCall } from './call-text.ts';
+import { isSame } from './equality.ts';
+import { formatCompletedCall } from './format-call.ts';
 import type { Order } from './linearizer.ts';
-import { linearize } from './longest-order.ts';
-import { isSame } from './same.ts';
+import { linearize } from './longest-linearization.ts';
 import {
   type Call,
   callStatus,

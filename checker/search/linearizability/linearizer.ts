@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { CallHistory, ClientHistory, HistoryOperation } from './call-history.ts';
+import { LinearizationSearch, type ThreadOperation } from './linearization-search.ts';
 import { type MemoisedObject, memoisedObject } from './memoised-object.ts';
-import { LinearizationSearch, type ThreadOperation } from './order-search.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
 /** The order that a linearization must respect: real time between all calls, or only each client's program order. */

@@ -1,9 +1,9 @@
 import { ImpurityError, ModelError } from '../../language/errors.ts';
 import { CloneCache, type Cloner, findImpurity } from '../../language/values/clones.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { formatCall } from './call-text.ts';
-import { InternTable } from './interned.ts';
-import { keyOf } from './same.ts';
+import { keyOf } from './equality.ts';
+import { formatCall } from './format-call.ts';
+import { InternTable } from './intern-table.ts';
 import type { Call, SequentialObject, TimedCall } from './sequential-object.ts';
 
 type SomeObject = SequentialObject<Call, unknown>;

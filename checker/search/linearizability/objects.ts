@@ -2,7 +2,7 @@
 
 import { List, Map } from 'immutable';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { isSame } from './same.ts';
+import { isSame } from './equality.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
 /** The response to a call that returns no value. */

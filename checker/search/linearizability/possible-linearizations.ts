@@ -7,8 +7,8 @@ import { Map, Record, type RecordOf, Set } from 'immutable';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { type CallEvent, resolveEvent } from './call-history.ts';
 import { fromComparable, toComparable } from './comparable.ts';
+import { isSame, keyOf } from './equality.ts';
 import { type ClientCall, type MemoisedObject, memoisedObject } from './memoised-object.ts';
-import { isSame, keyOf } from './same.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
 /** States, responses and operations pass through `toComparable`, since outcomes are members of a set. */

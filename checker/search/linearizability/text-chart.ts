@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { formatCall, formatCompletedCall } from './call-text.ts';
+import { formatCall, formatCompletedCall } from './format-call.ts';
 import { callStatus, type TimedCall } from './sequential-object.ts';
 
 /**

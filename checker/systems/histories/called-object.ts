@@ -1,8 +1,8 @@
 import { ModelError } from '../../language/errors.ts';
 import { createdWith } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { formatCompletedCall } from '../../search/linearizability/call-text.ts';
-import { isSame, keyOf } from '../../search/linearizability/same.ts';
+import { isSame, keyOf } from '../../search/linearizability/equality.ts';
+import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
 import type {
   Call,
   SequentialObject,

@@ -1,5 +1,5 @@
 import { counted } from '../../output/report/numbers.ts';
-import { keyOf } from '../../search/linearizability/same.ts';
+import { keyOf } from '../../search/linearizability/equality.ts';
 import type { RecordedCall } from './called-object.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
 import { type FileHistory, type HistoryModule, historyIn } from './history-in.ts';

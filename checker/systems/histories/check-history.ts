@@ -12,7 +12,7 @@ import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { count, counted } from '../../output/report/numbers.ts';
-import { formatCompletedCall } from '../../search/linearizability/call-text.ts';
+import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import type { RecordedCall } from './called-object.ts';

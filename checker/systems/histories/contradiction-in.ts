@@ -1,6 +1,6 @@
+import { keyOf } from '../../search/linearizability/equality.ts';
+import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import { LinearizationSearch } from '../../search/linearizability/order-search.ts';
-import { keyOf } from '../../search/linearizability/same.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import type { RecordedCall } from './called-object.ts';
 import { idOf, refuseWrongKeys, type SomeObject } from './called-object.ts';

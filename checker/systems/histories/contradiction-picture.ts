@@ -12,7 +12,7 @@ import { type Box, boxAt, type Line, PADDING } from '../../output/render/picture
 import { pictureToSvg } from '../../output/render/picture-svg.ts';
 import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
-import { formatCall, formatCompletedCall } from '../../search/linearizability/call-text.ts';
+import { formatCall, formatCompletedCall } from '../../search/linearizability/format-call.ts';
 import type { RecordedCall } from './called-object.ts';
 import { during } from './contradictions.ts';
 import { endOf } from './timeline.ts';

@@ -1,5 +1,5 @@
+import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import { LinearizationSearch } from '../../search/linearizability/order-search.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { endOf, linesOf, threadsOf } from './timeline.ts';
 

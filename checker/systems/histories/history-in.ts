@@ -1,6 +1,6 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
-import { isSame } from '../../search/linearizability/same.ts';
+import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import { anObject, idOf, type RecordedCall, type SomeObject } from './called-object.ts';
 import { type Entry, entriesIn, type HistoryLine, readingOf } from './entries-in.ts';

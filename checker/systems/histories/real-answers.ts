@@ -5,7 +5,7 @@ import { formatModelValue } from '../../language/values/format.ts';
 import { isLiteral } from '../../language/values/malformed-values.ts';
 import { mapParts } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { formatCall } from '../../search/linearizability/call-text.ts';
+import { formatCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import { idOf, type RecordedCall, type SomeObject } from './called-object.ts';

@@ -1,5 +1,5 @@
+import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type { ThreadOperation } from '../../search/linearizability/order-search.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 
 /** The end of a call; infinite if it has none, or there is no call. */

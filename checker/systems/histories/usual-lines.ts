@@ -1,4 +1,4 @@
-import { isSame } from '../../search/linearizability/same.ts';
+import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import type { Entry, HistoryLine } from './entries-in.ts';
 

@@ -12,10 +12,10 @@ import {
   emptyHistory,
   withEvent,
 } from '../../../checker/search/linearizability/call-history.ts';
-import { formatCompletedCall } from '../../../checker/search/linearizability/call-text.ts';
+import { isSame } from '../../../checker/search/linearizability/equality.ts';
 import { serializeCalls } from '../../../checker/search/linearizability/explanation.ts';
+import { formatCompletedCall } from '../../../checker/search/linearizability/format-call.ts';
 import { Linearizer } from '../../../checker/search/linearizability/linearizer.ts';
-import { isSame } from '../../../checker/search/linearizability/same.ts';
 import { exclusion } from '../../output/render/traces.ts';
 import { canBeExplained } from './brute-force.ts';
 import { type Run, runs } from './random-runs.ts';

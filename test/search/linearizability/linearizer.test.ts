@@ -10,7 +10,7 @@ import {
   withEvent,
 } from '../../../checker/search/linearizability/call-history.ts';
 import { Linearizer, type Order } from '../../../checker/search/linearizability/linearizer.ts';
-import { linearize } from '../../../checker/search/linearizability/longest-order.ts';
+import { linearize } from '../../../checker/search/linearizability/longest-linearization.ts';
 import {
   initialLinearizations,
   linearizationsAfter,

@@ -1,5 +1,5 @@
 import { toStateValue } from '../../language/values/state-value.ts';
-import { keyOf } from './same.ts';
+import { keyOf } from './equality.ts';
 
 /**
  * An intern table: assigns consecutive ids from 0 to values, and freezes them. Equal values get the same id, so the linearizability search

@@ -1,8 +1,8 @@
 /** Linearizes the calls of one counterexample for its report. If no linearization exists, finds the longest partial one. */
 
+import { LinearizationSearch } from './linearization-search.ts';
 import type { Order } from './linearizer.ts';
 import { memoisedObject } from './memoised-object.ts';
-import { LinearizationSearch } from './order-search.ts';
 import {
   type Call,
   callStatus,
