@@ -1,3 +1,8 @@
+/**
+ * Coverage of test executions in model-based testing: finds the goals that an execution reaches, and searches for executions in which two
+ * changes of a field follow each other (the `pairs` option).
+ */
+
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { TakenTransition } from '../../search/engine/coverage-items.ts';
@@ -16,14 +21,14 @@ import {
 import { finalInput } from '../../search/trace/replay.ts';
 import type { Goals } from './goals.ts';
 
-/** A spec in one scope, with only its witnesses as properties, and what its runs are to cover. */
+/** A spec in one scope, with only its witnesses as properties, and the goals that its executions should cover. */
 export interface Scope {
   readonly configuration: Configuration;
   readonly protocol: ProtocolInstance;
   readonly goals: Goals;
 }
 
-/** A shortest run to a goal, made when it is needed. */
+/** A shortest execution that reaches a goal, built on demand. */
 export interface Way {
   readonly goal: string;
   readonly steps: number;
@@ -33,7 +38,7 @@ export interface Way {
 /** The last change of each field of each process. */
 type Last = Readonly<Record<string, string>>;
 
-/** All goals and witnesses that a run reaches, each once. */
+/** The distinct goals and witnesses that an execution reaches. */
 export function goalsIn(scope: Scope, run: ModelExecution): readonly string[] {
   const reached: string[] = [];
   let last: Last = {};
@@ -50,10 +55,10 @@ export function goalsIn(scope: Scope, run: ModelExecution): readonly string[] {
   return [...new Set(reached)];
 }
 
-/** The most states that the search for pairs visits. It is slow, since it works on plain values. */
+/** The state limit of the search for pairs, which is slow because it works on plain values. */
 const MOST_STATES = 5000;
 
-/** The ways to each two changes of a field that follow each other. */
+/** Finds a shortest path to each pair of consecutive changes of a field. */
 export function waysToPairs(scope: Scope): readonly Way[] {
   const { configuration } = scope;
   const ways = new Map<string, Way>();
@@ -78,7 +83,7 @@ export function waysToPairs(scope: Scope): readonly Way[] {
   return [...ways.values()];
 }
 
-/** The steps that can follow a run within the bounds. While a timer is due, nothing else happens, as with real timers. */
+/** The steps that can extend an execution within the bounds. While a timer is due, nothing else happens, as with real timers. */
 export function nextSteps(configuration: Configuration, run: ModelExecution): readonly Successor[] {
   const { system } = run;
   const possible = system
@@ -90,7 +95,10 @@ export function nextSteps(configuration: Configuration, run: ModelExecution): re
   return due.length > 0 ? due : possible;
 }
 
-/** What a step after a run reaches. @param last the last changes before it */
+/**
+ * The goals and pairs that one more step of an execution reaches.
+ * @param last the last changes before the step
+ */
 export function goalsOf(
   { protocol, goals }: Scope,
   before: ModelExecution,
@@ -118,7 +126,10 @@ const RUN_FUNCTIONS: readonly Transition['kind'][] = [
   'restart',
 ];
 
-/** A step as far as it matters for goals. @param from the state before it */
+/**
+ * The aspects of a step that goals depend on.
+ * @param from the state before the step
+ */
 function takenIn(
   { processes }: ProtocolInstance,
   { transition, step, sent = [] }: Successor,

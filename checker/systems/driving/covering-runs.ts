@@ -1,3 +1,5 @@
+/** Test generation for model-based testing: picks a few executions of a model that together cover all its goals and witnesses. */
+
 import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -12,35 +14,34 @@ import type { Trace } from '../../search/trace/trace.ts';
 import { goalsIn, nextSteps, type Scope, type Way, waysToPairs } from './change-pairs.ts';
 import { Goals, type Parts } from './goals.ts';
 
-/** Which runs cover a model. */
+/** Options that select the executions that cover a model. */
 export interface CoverOptions {
-  /** The only scope. Default: all but `deep`; a later scope adds only what earlier ones cannot do. */
+  /** The only scope to use. Default: all except `deep`; a later scope adds only the goals that earlier ones cannot reach. */
   readonly scope?: string | undefined;
   /** Values of parameters, bounds and faults that differ from the spec's: `{ crash: 0 }`. */
   readonly set?: SpecSettings | undefined;
   /**
-   * A small part of the local state of a role, each of whose changes is to happen in a run: `{ replica: ({ tags }) => tags.size }`.
-   * Changes of text and boolean fields always do.
+   * For each role, a small projection of its local state whose changes should all be covered: `{ replica: ({ tags }) => tags.size }`.
+   * Changes of string and boolean fields are always covered.
    */
   readonly cover?: Parts | undefined;
-  /** Whether each two changes of a field that can follow each other do so in a run. This finds more mistakes, and takes longer. */
+  /** Whether to cover every pair of consecutive changes of a field. This finds more bugs, and takes longer. */
   readonly pairs?: boolean | undefined;
-  /** The most states to search in each scope. Default: 50,000. */
+  /** The state limit for each scope. Default: 50,000. */
   readonly states?: number | undefined;
 }
 
-/** A run of a model, and the goals that it adds to the runs before it. */
+/** An execution of a model, and the goals that it covers beyond those of earlier executions. */
 export interface CoveringRun extends Scope {
   readonly run: ModelExecution;
-  /** The first is the one that the run is for. */
+  /** The first goal is the one for which the execution was chosen. */
   readonly covers: readonly [string, ...string[]];
 }
 
 const MOST_STATES = 50_000;
 
 /**
- * A few short runs that together reach every goal (see `Goals`) and every witness of a spec. The same in every call.
- * A later scope adds only what earlier ones cannot do.
+ * Generates a few short executions that together reach every goal (see `Goals`) and every witness of a spec. The result is deterministic.
  */
 export async function coveringRuns(
   spec: Spec,
@@ -70,7 +71,10 @@ export function scopeOf(configuration: Configuration, cover: Parts = {}): Scope 
   };
 }
 
-/** The runs of a scope. @param covered the goals so far, to which it adds its own */
+/**
+ * Generates the executions of one scope.
+ * @param covered the goals covered so far, which it extends
+ */
 async function runsIn(
   scope: Scope,
   { pairs = false, states = MOST_STATES }: CoverOptions,
@@ -79,7 +83,7 @@ async function runsIn(
   const runs: CoveringRun[] = [];
   const ways = [...(await waysToGoals(scope, states)), ...(pairs ? waysToPairs(scope) : [])];
   const names = new Set(ways.map(({ goal }) => goal));
-  // The longest first: they reach most of the other goals on their way.
+  // Longest first, because long paths pass most of the other goals.
   for (const { goal, run: make } of ways.reverse().sort((one, other) => other.steps - one.steps)) {
     if (covered.has(goal)) continue;
     const run = toRest(scope.configuration, make());
@@ -92,7 +96,7 @@ async function runsIn(
   return runs;
 }
 
-/** The ways to all goals of single steps, and to all witnesses. */
+/** Finds shortest paths to all single-step goals and to all witnesses. */
 export async function waysToGoals(
   { configuration, goals }: Scope,
   states: number,
@@ -115,12 +119,11 @@ export async function waysToGoals(
   }));
 }
 
-/** The most steps that are added to a run. */
 const MOST_ADDED = 20;
 
 /**
- * Continues a run until no message is in flight and no timer is running, so that all consequences show. Messages arrive in the order of
- * sending, and time passes when there are none.
+ * Extends an execution until no message is in flight and no timer is running, so that all consequences become visible. Messages arrive in
+ * the order of sending, and time passes when there are none.
  */
 export function toRest(configuration: Configuration, start: ModelExecution): ModelExecution {
   let run = start;
@@ -139,7 +142,7 @@ export function toRest(configuration: Configuration, start: ModelExecution): Mod
   return run;
 }
 
-/** The trace of a covering run, or of its first steps. */
+/** The trace of a covering execution, or of its first steps. */
 export const traceOfCovering = (
   { configuration, run, covers }: CoveringRun,
   steps = run.steps.length,

@@ -1,3 +1,8 @@
+/**
+ * The test loop of model-based testing: makes an implementation perform each step of a model's execution through the user's driver, and
+ * compares the two after every step.
+ */
+
 import { UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance, ProtocolProcess } from '../../language/model/instance.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
@@ -11,15 +16,15 @@ import { statesOf } from '../../search/trace/execution.ts';
 import { type CoveringRun, traceOfCovering } from './covering-runs.ts';
 import type { Driver, RoleDriver } from './driver.ts';
 
-/** The real function, also while a test uses fake timers. */
+/** Saved early, so that it also works while a test uses fake timers. */
 const { setImmediate: soon } = globalThis;
 
-/** Lets all promises settle that wait for nothing outside of the program. */
+/** Waits until all promises have settled that depend on nothing outside the program. */
 const settled = () => new Promise<void>((resolve) => void soon(resolve));
 
 /**
- * Lets an implementation take the steps of a run, and compares it with the model after each.
- * @throws the error of `compare` or of a handler, with the steps so far in front
+ * Drives an implementation through an execution.
+ * @throws the error of `compare` or of a handler, prefixed with the steps so far
  * @throws UsageError if the driver lacks a handler, or has one that the model does not know
  */
 export async function drive(covering: CoveringRun, driver: Driver): Promise<void> {
@@ -27,7 +32,10 @@ export async function drive(covering: CoveringRun, driver: Driver): Promise<void
   if (left !== undefined) throw explained(left.error, covering, left.number);
 }
 
-/** The first step in which an implementation differs from a run, 0 for the start; undefined if it takes the whole run. @throws UsageError as `drive` does */
+/**
+ * Finds the first step at which an implementation diverges from an execution, where 0 is the initial state; undefined if it never does.
+ * @throws UsageError as `drive` does
+ */
 export async function difference(
   covering: CoveringRun,
   driver: Driver,
@@ -35,7 +43,7 @@ export async function difference(
   refuseUnknown(covering.protocol, driver);
   const driving = new Driving(covering, driver);
   for (let number = 0; number <= covering.run.steps.length; number++) {
-    // Outside of the try: a missing handler is no difference.
+    // Outside the try, because a missing handler is not a divergence.
     const happen = driving.handlerFor(number);
     try {
       await driving.take(number, happen);
@@ -47,13 +55,13 @@ export async function difference(
   return undefined;
 }
 
-/** An implementation on its way through a run. The step with number 0 is the start. */
+/** Drives one implementation through one execution. Step 0 is the initial state. */
 class Driving {
   readonly #steps: readonly Successor[];
   readonly #views: readonly StateView[];
   readonly #driver: Driver;
   readonly #driven: readonly ProtocolProcess[];
-  /** What travels with each message. */
+  /** The value that travels with each message: the return value of the handler that sent it. */
   readonly #carried = new Map<Envelope, unknown>();
   /** The messages of driven processes since the last comparison. */
   #sent: readonly Envelope[] = [];
@@ -67,7 +75,10 @@ class Driving {
     );
   }
 
-  /** What the implementation does in a step; undefined if nothing. @throws UsageError if the driver does not say it */
+  /**
+   * The driver's handler for a step; undefined if the implementation does nothing.
+   * @throws UsageError if a required handler is missing
+   */
   handlerFor(number: number): Handler | undefined {
     const step = this.#steps[number - 1];
     if (step === undefined) return undefined;
@@ -96,7 +107,7 @@ class Driving {
 
   async compare(number: number): Promise<void> {
     const { view, world } = this.#views[number]!;
-    // A run of a protocol has the world of one.
+    // The model is a protocol, so its world has this type.
     if (isTimerDue(this.#driven, world as World<unknown>)) return;
     const sent = this.#sent;
     this.#sent = [];
@@ -113,14 +124,17 @@ const isTimerDue = (driven: readonly ProtocolProcess[], world: World<unknown>): 
       Object.keys(role.timers ?? {}).some((timer) => world.remaining(id, timer) === 0),
   );
 
-/** Where a driver has the handler for a step of a process, and what that gets. */
+/** The path of a step's handler within a role's driver, and its arguments. */
 interface Place {
   readonly at: readonly string[];
   readonly input: readonly unknown[];
   readonly isOptional?: boolean;
 }
 
-/** The handler of a driver, with its input. @throws UsageError if there is none, but must be */
+/**
+ * Looks up a handler and binds its arguments.
+ * @throws UsageError if a required handler is missing
+ */
 function handlerAt(
   { at, input, isOptional }: Place,
   role: string,
@@ -186,7 +200,7 @@ function refuseUnknown({ roles }: ProtocolInstance, driver: Driver): void {
   }
 }
 
-/** An error with the steps so far in front. What Vitest shows of an assertion, expected and actual, is kept. */
+/** Prefixes an error's message with the steps so far. The error is reused, so that Vitest still shows the expected and actual values. */
 function explained(error: unknown, covering: CoveringRun, step: number): unknown {
   if (!(error instanceof Error)) return error;
   const { spec } = covering.configuration;

@@ -1,24 +1,28 @@
+/**
+ * The types of a driver, which the user writes for model-based testing to map each step of a model to a call of the real implementation.
+ */
+
 import type { Message } from '../../language/model/effects.ts';
 import type { Delivered } from '../../language/model/role.ts';
 import type { Envelope, Subject } from '../../language/model/subject.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 
 /**
- * What an implementation does when a process acts, or when something happens to it. A promise is awaited.
- * @param choice what the model has chosen among several steps, if it says so by `withChoice`. The type of a model does not tell the type of
- *   its choices; with `never` a handler may declare any: `(self, key: string) => …`
+ * Performs one step of a process in the implementation. A returned promise is awaited.
+ * @param choice the model's choice among several steps, if it declares one with `withChoice`. A model's type does not include the type of
+ * its choices, and `never` lets a handler declare any: `(self, key: string) => …`
  */
 type Handler = (self: ProcessId, choice: never) => unknown;
 
 /**
- * What the implementation does in the steps of a role. A result travels with the messages that the model sends in this step, and reaches
- * the handler of their receiver: so the run is the network of the implementation.
+ * The handlers for the steps of one role. A handler's return value travels with the messages that the model sends in that step, and is
+ * passed to the receiver's handler, so the model acts as the implementation's network.
  */
 export interface RoleDriver<M extends Message = Message> {
   readonly actions?: { readonly [action: string]: Handler };
   /**
-   * Handlers as in the model, by kind of message. Each gets the message, with its sender as `from`; what the handler of the sender has
-   * returned; and the choice, as in `Handler`.
+   * Handlers by kind of message, as in the model. Each receives the message, with its sender as `from`; the return value of the sender's
+   * handler; and the choice, as in `Handler`.
    */
   readonly on?: {
     readonly [Kind in M['kind']]?: (
@@ -34,11 +38,11 @@ export interface RoleDriver<M extends Message = Message> {
   readonly restart?: Handler;
   /** The network loses a message to a process of this role. Only needed if the implementation waits for the network. */
   readonly loss?: (message: Delivered<M>, self: ProcessId) => unknown;
-  /** The network duplicates a message to a process of this role. Only needed as `loss` is: the copy arrives like any message. */
+  /** The network duplicates a message to a process of this role. Needed only when `loss` is, because the copy arrives like any message. */
   readonly duplication?: (message: Delivered<M>, self: ProcessId) => unknown;
 }
 
-/** Connects an implementation to a model: it has the shape of the model. */
+/** Connects an implementation to a model, whose shape it mirrors. */
 export interface Driver<S extends Subject = Subject, M extends Message = Message> {
   /** The roles that the implementation plays. The model plays the others. */
   readonly roles: { readonly [Role in keyof S['locals']]?: RoleDriver<M> };

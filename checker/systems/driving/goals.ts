@@ -1,3 +1,5 @@
+/** The coverage goals of model-based testing, derived from the transitions of a model. */
+
 import { isCollection, Record } from 'immutable';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { isObject } from '../../language/validators.ts';
@@ -7,26 +9,26 @@ import { formatForm } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import type { CoverageFunction, TakenTransition } from '../../search/engine/coverage-items.ts';
 
-/** A part of the local state of each role whose changes are to be covered. */
+/** For each role, a projection of its local state whose changes should be covered. */
 export type Parts = { readonly [role: string]: ((local: never) => unknown) | undefined };
 
-/** A field with more different values holds data: its changes are no goals, only whether it has a value. */
+/** A field with more distinct values counts as data. Only changes of its type, such as from none to a string, are then goals. */
 const MOST_VALUES = 8;
 
-/** Whether a goal is about the values of a field, or about their kinds. */
+/** The field that a goal is about, and whether it concerns the field's values or only their types. */
 interface OfField {
   readonly field: string;
   readonly ofKinds: boolean;
 }
 
 /**
- * What tests of an implementation are to cover: each action, message, timer and fault of each role, each combination of messages that it
- * sends, and by each of them each change of a text or boolean field, of the size of a collection, and of the chosen parts.
+ * The goals that tests of an implementation should cover: each action, message, timer and fault of each role; each combination of messages
+ * that these send; and each change that they make to a string or boolean field, to the size of a collection, or to the user's projections.
  */
 export class Goals {
   readonly #parts: Parts;
   readonly #ids: RegExp;
-  /** The different values of each field of a role. */
+  /** The distinct values of each field of a role. */
   readonly #values = new Map<string, Set<string>>();
   readonly #ofFields = new Map<string, OfField>();
 
@@ -53,13 +55,13 @@ export class Goals {
     ];
   };
 
-  /** Whether a goal is one, now that the values of all fields are known. */
+  /** Whether a candidate goal still counts, now that the values of all fields are known. */
   isGoal(name: string): boolean {
     const about = this.#ofFields.get(name);
     return about === undefined || about.ofKinds === this.#isData(about.field);
   }
 
-  /** Those goals that are changes of local states, by the field that changes. */
+  /** The goals that are changes of local state, by the field that changes. */
   changesIn(names: readonly string[]): ReadonlyMap<string, string> {
     const changes = names.filter((name) => name.includes(' → ') && this.isGoal(name));
     return new Map(changes.map((name) => [this.#ofFields.get(name)?.field ?? '', name]));
@@ -88,7 +90,7 @@ export class Goals {
     });
     const part = this.#parts[role];
     if (part === undefined) return goals;
-    // The part of a role is only called with its own local states.
+    // A role's projection is called only with that role's local states.
     const [one, other] = [before, after].map((local) => this.#text(part(local as never)));
     return one === other ? goals : [...goals, `${role}: ${one} → ${other} by ${by}`];
   }
@@ -106,7 +108,7 @@ export class Goals {
   }
 }
 
-/** The fields of a local state by their paths, those of collections by their size; the state itself, if it has none. */
+/** Flattens a local state into paths and values. A collection is represented by its size, and a state without fields by itself. */
 function fieldsOf(value: unknown, path = ''): readonly (readonly [string, unknown])[] {
   if (isCollection(value)) return [[`${path}.size`.replace(/^\./, ''), value.count()]];
   const fields = Record.isRecord(value) ? value.toObject() : value;
@@ -115,7 +117,7 @@ function fieldsOf(value: unknown, path = ''): readonly (readonly [string, unknow
   return Object.entries(fields).flatMap(([name, one]) => fieldsOf(one, `${prefix}${name}`));
 }
 
-/** Whether a value tells states apart, as far as goals go: a text, a boolean, a process, none, or the size of a collection. */
+/** Whether changes of a value are goals: it is a string, a boolean, a process id, absent, or the size of a collection. */
 const isWord = (value: unknown, path: string): boolean =>
   typeof value === 'number'
     ? path.endsWith('size')

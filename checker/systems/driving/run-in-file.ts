@@ -7,8 +7,8 @@ import { executionsOfTrace } from '../../search/trace/replay.ts';
 import { type CoveringRun, scopeOf } from './covering-runs.ts';
 
 /**
- * The run of a counterexample, as the model with its mistake takes it.
- * @throws UsageError if there is no such file, or it is not a run of the model
+ * Loads a saved counterexample as an execution of its model or variant, so that `runsToDrive` can replay it against an implementation.
+ * @throws UsageError if the file does not exist, or no longer matches the model
  */
 export function runInFile(spec: Spec, file: string): CoveringRun {
   if (!existsSync(file))

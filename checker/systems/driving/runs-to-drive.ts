@@ -1,3 +1,5 @@
+/** `runsToDrive`, the public entry of model-based testing: turns executions of a model into test cases for its implementation. */
+
 import { UsageError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { aModel, type Model } from '../../language/model/model.ts';
@@ -24,24 +26,24 @@ import { runInFile } from './run-in-file.ts';
 /** Options of `runsToDrive`. */
 export interface DriveOptions<S extends Subject = Subject> extends CoverOptions {
   readonly cover?: { readonly [Role in keyof S['locals']]?: (local: S['locals'][Role]) => unknown };
-  /** A counterexample in JSON, whose run is the only one: `counterexamples/mutex/no-queue.json`. Without other options. */
+  /** A counterexample in JSON, to be used as the only execution: `counterexamples/mutex/no-queue.json`. It excludes the other options. */
   readonly file?: string;
 }
 
-/** A run of a model for a test: `for (const run of runs) test(run.name, () => run.drive({ … }))`. */
+/** An execution of a model as a test case: `for (const run of runs) test(run.name, () => run.drive({ … }))`. */
 export interface DrivableRun<S extends Subject = Subject, M extends Message = Message> {
-  /** What the run is for. */
+  /** The goal for which the execution was chosen. */
   readonly name: string;
-  /** All that it adds to the runs before it. */
+  /** The goals that it covers beyond those of earlier executions. */
   readonly covers: readonly string[];
   /**
-   * Lets an implementation take the steps of the run, and compares it with the model after each.
+   * Makes an implementation perform the steps of the execution, and compares it with the model after each.
    * @throws the error of `compare`, with the steps so far
    */
   drive(driver: Driver<S, M>): Promise<void>;
   /**
-   * Lets an implementation take the steps of a counterexample. Returns the number of the step in which it leaves the run, or undefined if it
-   * goes on to the violation, and so has the mistake.
+   * Makes an implementation perform the steps of a counterexample. Returns the number of the step at which it diverges, or undefined if it
+   * reaches the violation, and so has the bug.
    */
   follow(driver: Driver<S, M>): Promise<number | undefined>;
 }
@@ -60,8 +62,8 @@ const EXPECTED = {
 };
 
 /**
- * A few short runs of a model that together do all that it can do: each action, message, timer and fault of each role, with each
- * combination of messages that it sends, each change of a text or boolean field, and each witness of the spec. The same in every call.
+ * Returns a few short executions that together cover a model: each action, message, timer and fault of each role, with each
+ * combination of messages that it sends, each change of a string or boolean field, and each witness. The result is deterministic.
  *
  * ```ts
  * for (const run of await runsToDrive(lockServer, lockServerSpec))

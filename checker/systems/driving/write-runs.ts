@@ -4,14 +4,14 @@ import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
 import { type CoverOptions, coveringRuns, traceOfCovering } from './covering-runs.ts';
 
-/** `runs NAME --out FOLDER`: writes the runs that cover a model, for tests in any language. */
+/** The command `holds runs NAME --out FOLDER`, which writes the executions that cover a model, for tests in any language. */
 export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs'> {
   readonly command: 'runs';
   readonly spec: string;
   readonly folder: string;
 }
 
-/** The part of a command's access to the outside world that is needed here. */
+/** The output and file access that this command needs. */
 interface Outside {
   readonly out: { write(text: string): void };
   readonly files: {
@@ -21,10 +21,10 @@ interface Outside {
   };
 }
 
-/** The names of the files that `writeRuns` has written. */
+/** Matches the names of the files that `writeRuns` writes. */
 const OWN = /^run-\d+(\.itf)?\.json$/;
 
-/** Writes each covering run of a spec as a trace and in the Informal Trace Format, in place of those of an earlier call. */
+/** Writes each covering execution of a spec as a trace and in the Informal Trace Format, replacing the files of an earlier call. */
 export async function writeRuns(
   spec: Spec,
   request: RunsRequest,

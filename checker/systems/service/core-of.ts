@@ -1,3 +1,8 @@
+/**
+ * `holds/core`: runs one process of a checked protocol inside a real service, as pure functions, so that the checked model is the
+ * production code.
+ */
+
 import { isImmutable } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import type { Message, TimerChange } from '../../language/model/effects.ts';
@@ -51,9 +56,9 @@ export interface CoreOptions {
   readonly self?: string;
   /** Parameters of the model. Their ranges limit searches, not a service. */
   readonly set?: SpecSettings;
-  /** How steps are written for `holds log`. */
+  /** The mapping with which steps are logged for `holds log`. */
   readonly log?: LogMapping;
-  /** The types of Records in states, if the first state has none: `[Entry]`. */
+  /** The Record types that occur in states but not in the initial one: `[Entry]`. */
   readonly records?: readonly (() => object)[];
   /** Faults that cannot happen in this service, though they can in most. */
   readonly never?: readonly ServiceFault[];
@@ -61,21 +66,25 @@ export interface CoreOptions {
 
 /** One process of a protocol, as pure functions. Its network, storage and time are those of the application. */
 export interface Core<Local, M extends Message> {
-  /** How the process begins. */
+  /** The initial state of the process, with its first messages and timers. */
   readonly first: Step<Local, M>;
   /**
-   * The steps that the model allows; several are a choice. None: the action is not possible now, or the event has no effect.
-   * @param timers the running timers, with the ticks that are left; only for models that read them
-   * @throws ModelError if the model has no such event, or a part of a message has a type that it never has in the model
+   * The steps that the model allows for an event. Several steps are a choice. None means that the action is disabled, or that the event has
+   * no effect.
+   * @param timers the running timers with their remaining ticks; only for models that read them
+   * @throws ModelError if the model has no such event, or a field of a message has a type that it never has in the model
    */
   steps(
     local: Local,
     event: Event<M>,
     timers?: Readonly<globalThis.Record<string, number>>,
   ): readonly Step<Local, M>[];
-  /** The state as JSON. */
+  /** Serializes a state as JSON. */
   write(local: Local): Json;
-  /** The state that `write` has written. @throws ModelError if a field is missing, or has a type that it never has in the model */
+  /**
+   * Deserializes the result of `write`.
+   * @throws ModelError if a field is missing, or has a type that it never has in the model
+   */
   read(stored: unknown): Local;
 }
 
@@ -87,7 +96,7 @@ export interface Core<Local, M extends Message> {
  * const [step] = saga.steps(saga.read(row.state), { receives: row.message, from: row.sender });
  * ```
  *
- * @param model gives the types; the spec says what was checked of it
+ * @param model supplies the types; the spec says what was checked
  * @throws ModelError if the spec has no scope with the faults that any service has
  */
 export function coreOf<
@@ -122,7 +131,7 @@ export function coreOf<
     sent.map(({ from, to, message }) => ({
       from: String(from),
       to: String(to),
-      // The form of a message has its fields; see `Sendable`.
+      // A serialized message has the same fields; see `Sendable`.
       message: form.write(message) as Sendable<M>,
     }));
   const stepOf = ({ local, steps }: Reached, input?: unknown): Step<Local, M> => ({
@@ -175,11 +184,11 @@ const serving = (model: ModelInstance): ModelInstance =>
         caller.isService = false;
       }
     };
-    // The wrapper takes and returns what the function does.
+    // The wrapper has the same signature as the function.
     return markAsWrapper(served, run) as typeof run;
   });
 
-/** The form of what a role stores and sends, the types in it, and the fields that each of its states has. */
+/** Samples a role to learn how to serialize its states and messages, which types occur in them, and which fields every state has. */
 function formsOf(
   protocol: ProtocolInstance,
   role: string,

@@ -1,3 +1,5 @@
+/** The events that an application feeds to a process of `holds/core`, and how each becomes a step of the model. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
@@ -7,7 +9,7 @@ import type { StoredForm } from '../../search/engine/stored-form.ts';
 import type { ProcessSteps, Reached } from '../log/process-steps.ts';
 import type { TypesSeen } from './types-seen.ts';
 
-/** A message as JSON, outside of the process: ids and collections are in the form of `write`. */
+/** A message as JSON, outside the process. Ids and collections are serialized as by `write`. */
 export type Sendable<M extends Message> = M extends Message
   ? {
       readonly [Field in keyof M]: M[Field] extends string | number | boolean | null | undefined
@@ -16,15 +18,18 @@ export type Sendable<M extends Message> = M extends Message
     }
   : never;
 
-/** What happens to a process. */
+/** An event at a process. */
 export type Event<M extends Message> =
-  /** An action, or a timer that is due. `input` is what the model takes by `input`; a process is `{ '#id': 'node-2' }`, as in messages. */
+  /**
+   * An action, or a timer that is due. `input` is the value that the model reads with `input`; a process is `{ '#id': 'node-2' }`, as in
+   * messages.
+   */
   | { readonly act: string; readonly input?: unknown }
   | { readonly receives: Sendable<M>; readonly from: string }
-  /** It starts again after a crash, with what is durable in its last state. */
+  /** The process restarts after a crash, with the durable part of its last state. */
   | { readonly restarts: true };
 
-/** The number of a process. Default: the first of its role. */
+/** The index of a process. Default: the first of its role. */
 export function placeOf(
   { name, processes }: ProtocolInstance,
   role: string,
@@ -37,7 +42,7 @@ export function placeOf(
   return processes.findIndex(({ id }) => String(id) === wanted);
 }
 
-/** The states of a process after an event. */
+/** Returns a function that computes the possible states of a process after an event. */
 export function reactionsOf(
   { processes, roles }: ProtocolInstance,
   at: number,
@@ -56,7 +61,7 @@ export function reactionsOf(
     if (!isHandled && !types.has(place))
       throw new ModelError(unknownName(`message to ${roleName}`, kind, Object.keys(on)));
     types.refuseOthers(place, message);
-    // It has a kind.
+    // Its kind was checked above.
     return message as Message;
   };
   return (from: Reached, event: Event<Message>): readonly Reached[] => {

@@ -1,19 +1,23 @@
+/**
+ * Stored states name their Record types. This guard rejects names that a minifier chose, because the next build could not read such states.
+ */
+
 import { Record } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import { forEachObject, isTyped } from '../../search/engine/stored-form.ts';
 
-/** How minifiers write a class and the function for Records without a class: without spaces, and with short names for all that is not a field. */
+/** Matches the minified source of a Record class or factory: it has no spaces, and short names for everything except fields. */
 const MINIFIED =
   /^(class( [\w$]+)? extends ?\(*(0,)?[\w$]{1,3}([.(]\S*)?\{(?!\s)|function( [\w$]+)?\([\w$]*\)\{)/;
 
-/** Whether a type of Records has a name that a minifier made up. A build that keeps names has them as texts in the classes. */
+/** Whether a minifier chose the name of a Record type. A build that preserves names has them as strings in the classes. */
 function isMadeUp(name: string, type: object): boolean {
   if (name.length > 3 || Object(type).displayName === name) return false;
   const code = String(type);
   return MINIFIED.test(code) && !code.includes(JSON.stringify(name));
 }
 
-/** @throws ModelError if a value has a Record whose name the next build may change, so that it could not read what is stored */
+/** @throws ModelError if a value contains a Record with a minified name */
 export const refuseMinifiedNames = (value: unknown): void =>
   forEachObject(value, (part) => {
     const name = isTyped(part) ? Record.getDescriptiveName(part) : '';

@@ -1,3 +1,8 @@
+/**
+ * Samples the messages and states of a protocol by running its processes. TypeScript's types are gone at run time, so `holds/core`
+ * validates stored states and incoming messages against this sample.
+ */
+
 import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
@@ -7,13 +12,13 @@ import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
 import { ProcessSteps, type Reached } from '../log/process-steps.ts';
 import { typesIn } from './types-seen.ts';
 
-/** How many functions of the model are run to see its messages and states. */
+/** How many functions of the model are called for the sample. */
 const MOST_RUNS = 3000;
 
-/** Messages between the same processes, with the same types inside, hardly lead to others. So only a few of them are delivered. */
+/** Messages of the same shape between the same processes rarely lead to new shapes, so only a few of them are delivered. */
 const MOST_ALIKE = 4;
 
-/** Some of what the processes of a protocol send, and of what those of one role store. */
+/** A sample of the messages of all processes, and of the states of one role. */
 export interface Sample {
   readonly messages: readonly Message[];
   /** The messages that the role sends. */
@@ -22,10 +27,7 @@ export interface Sample {
   readonly states: readonly unknown[];
 }
 
-/**
- * Runs the processes of a protocol, since the types of a program are gone when it runs: each in any of its states gets any message that
- * another has sent, whether or not both can happen in one run.
- */
+/** Delivers every sent message to its receiver in each of its known states, whether or not both can occur in one execution. */
 export function sampleOf(protocol: ProtocolInstance, roleName: string): Sample {
   const { processes } = protocol;
   const possible = new ProcessSteps(protocol);

@@ -6,8 +6,8 @@ import { isRising } from '../../language/values/rising.ts';
 import { isHiddenField } from '../../language/values/shape.ts';
 
 /**
- * The types that values had in some runs of a model, each at its place, such as `message pay.amount`. Runs are a sample, not a list of all
- * forms: what they lack may come later, and only a type that contradicts all of them is an error.
+ * The types that occurred in a sample of a model's values, by path, such as `message pay.amount`. `holds/core` uses them to validate data
+ * from outside. A sample may be incomplete, so an unknown path is accepted, and only a type that contradicts the whole sample is an error.
  */
 export class TypesSeen {
   readonly #types = new Map<string, Set<string>>();
@@ -22,7 +22,7 @@ export class TypesSeen {
         this.#types.set(part, (this.#types.get(part) ?? new Set<string>()).add(type));
   }
 
-  /** @throws ModelError with the first part that has another type than in all runs */
+  /** @throws ModelError for the first part whose type never occurred at its path */
   refuseOthers(place: string, value: unknown): void {
     for (const [part, type] of typesIn(value, place)) {
       const seen = this.#types.get(part);
@@ -34,11 +34,11 @@ export class TypesSeen {
   }
 }
 
-/** The type of a value and of each part in it, with its place. Items of a collection share a place. */
+/** The types of a value and of everything in it, with their paths. The items of a collection share a path. */
 export function* typesIn(
   value: unknown,
   place = '',
-): Iterable<readonly [place: string, type: string]> {
+): Iterable<readonly [path: string, type: string]> {
   if (value === undefined) return;
   yield [place, typeOf(value)];
   if (typeof value !== 'object' || value === null) return;
@@ -54,7 +54,7 @@ export function* typesIn(
   for (const item of (value as readonly unknown[]).values()) yield* typesIn(item, inside);
 }
 
-/** A type, in the words of an error message. */
+/** Describes the type of a value for an error message. */
 function typeOf(value: unknown): string {
   if (value === null) return 'null';
   if (typeof value !== 'object') return `a ${typeof value}`;

@@ -1,11 +1,13 @@
+/** Keeps `holds/core` from deploying a model that was never checked against the faults of a real service. */
+
 import { ModelError } from '../../language/errors.ts';
 import { COMMON_FAULTS, isAmong } from '../../language/spec/faults.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 
 /**
- * What any real service has to expect: it is started again, and its network or queue loses and repeats messages. These may overtake each
- * other, and arrive although their sender or receiver has crashed since.
+ * The faults that any real service must expect: it is restarted, and its network or queue loses and duplicates messages. Messages may
+ * overtake each other, and may arrive although their sender or receiver has crashed since.
  */
 export type ServiceFault = (typeof COMMON_FAULTS)[number] | 'overtaking' | 'outliving';
 
@@ -21,7 +23,7 @@ const isPossible = (spec: Spec, fault: string) =>
   inScopes(spec, fault).some((one) => one !== 0) ||
   ((fault === 'loss' || fault === 'duplication') && hasAnyNetwork(spec));
 
-/** The faults that no scope of the spec has for a role, so that no search has tried them. */
+/** The faults that no scope of the spec allows for a role, so that no search has tried them. */
 export const uncheckedFaults = (spec: Spec, role: string): readonly ServiceFault[] =>
   COMMON_FAULTS.filter((fault) => {
     const isOfProcess = fault === 'crash' || fault === 'restart';
@@ -44,7 +46,7 @@ export function refuseUncheckedFaults(
     );
 }
 
-/** Warns if the network was more orderly in all searches than that of most services. */
+/** Warns if every search assumed stronger delivery guarantees than most services have. */
 export function warnOfOrderlyNetwork(spec: Spec, never: readonly ServiceFault[]): void {
   const warn = (fault: ServiceFault, text: string) => {
     if (never.includes(fault)) return;
