@@ -123,7 +123,7 @@ function countMoves(
   { closures, cuts: ofStates }: CoveringSearch,
   { labels }: CompiledModel,
   configuration: Configuration,
-): Pick<Exploration, 'actions' | 'cuts'> {
+): Pick<Exploration, 'actions' | 'prunedCounts'> {
   const cuts = [...ofStates];
   const taken = new Set<number>();
   for (const move of closures.taken) {
