@@ -63,7 +63,11 @@ function wrongCounts(
     counts.push(['unreduced states', found.symmetry.unreduced, oracle.unreduced.states]);
   if (options.strategy === 'bfs') counts.push(['depth', found.depth, expected.depth]);
   for (const [index, { name }] of configuration.bounds.entries())
-    counts.push([`transitions pruned by ${name}`, found.cuts[index], expected.cuts[index]]);
+    counts.push([
+      `transitions pruned by ${name}`,
+      found.prunedCounts[index],
+      expected.prunedCounts[index],
+    ]);
   for (const name of new Set([...taken.keys(), ...expected.taken.keys()]))
     counts.push([`transitions of ${name}`, taken.get(name) ?? 0, expected.taken.get(name) ?? 0]);
   return counts

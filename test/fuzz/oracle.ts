@@ -83,7 +83,7 @@ export class Oracle {
     const kind = ({ violated: 'found', holds: 'nothing', undecided: 'undecided' } as const)[status];
     this.verdicts.set(property.name, { kind });
     // If a bound prunes executions, a formula may be undecided where its equivalent holds.
-    if (kind === 'found' || this.unreduced.cuts.every((cut) => cut === 0))
+    if (kind === 'found' || this.unreduced.prunedCounts.every((cut) => cut === 0))
       this.verdicts.set(formulaName(property.name), { kind });
   }
 

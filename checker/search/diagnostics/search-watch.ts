@@ -41,7 +41,10 @@ export class SearchWatch {
     };
   }
 
-  evidence(configuration: Configuration, { complete, cuts, restored }: Exploration): Evidence {
+  evidence(
+    configuration: Configuration,
+    { complete, prunedCounts: cuts, restored }: Exploration,
+  ): Evidence {
     // A resumed search has not repeated all of the earlier calls.
     const hasSeenAll = complete && restored === undefined;
     const isSymmetric = configuration.model.symmetricValues.some(({ length }) => length > 1);

@@ -40,7 +40,7 @@ export interface Exploration extends SearchStatistics {
   /** The exception from a model function or a property that ended the search, with the path to the state in which it was thrown. */
   readonly failure?: { readonly path: SearchPath; readonly error: FunctionFailed };
   /** The number of transitions that each bound pruned, in configuration order. */
-  readonly cuts: ArrayLike<number>;
+  readonly prunedCounts: ArrayLike<number>;
   /** Why the declared symmetry was not used. */
   readonly whyUnreduced: string | undefined;
 }
@@ -78,7 +78,7 @@ export const emptyExploration = (
   depth: 0,
   bytesPerState: 0,
   actions: [],
-  cuts: [],
+  prunedCounts: [],
   decisions: properties.map(() => ({ kind: 'undecided' })),
   hasKeyContaining: () => false,
 });

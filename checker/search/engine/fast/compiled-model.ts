@@ -84,7 +84,7 @@ export interface CompiledModel {
   readonly propertyChecker: MemoisedPropertyChecker;
   readonly symmetry: Symmetry | undefined;
   /** The transformations (permutations and shifts) under which states are merged. The model must be equivariant under them. */
-  readonly changes: readonly Transformations[];
+  readonly transformations: readonly Transformations[];
   /** Undefined if there is neither symmetry nor a bound on rising numbers. */
   readonly orbits: Representatives | undefined;
   readonly calls: ModelCalls;

@@ -238,11 +238,11 @@ async function completeProof(
   { states, compiled }: Search,
   seconds: () => number,
 ): Promise<boolean> {
-  const untested = compiled.changes.reduce((sum, one) => sum + one.untested, 0);
+  const untested = compiled.transformations.reduce((sum, one) => sum + one.untested, 0);
   if (untested === 0) return true;
   if (states * untested > MAX_TESTS) return false;
   const recompiled = compile({ ...configuration, provesSymmetry: true }, options);
-  for (const one of recompiled.changes) one.testAll();
+  for (const one of recompiled.transformations) one.testAll();
   return retryWithWiderSlots(recompiled, configuration, options, async (search) => {
     await runWithin(options, search, breadthFirst(search), seconds);
     return search.stopped === undefined;

@@ -39,7 +39,7 @@ export class ReferenceSearch {
   /** The greatest distance from an initial state, in transitions. */
   depth = 0;
   /** The number of transitions that each bound pruned, in configuration order. */
-  readonly cuts: number[];
+  readonly prunedCounts: number[];
   /** How often each action, handler and fault was taken, by name. */
   readonly taken = new Map<string, number>();
   /** The lowest of those counts among the transitions of the current state. */
@@ -66,7 +66,7 @@ export class ReferenceSearch {
     this.#configuration = configuration;
     this.#system = system;
     this.#classOf = classOf;
-    this.cuts = configuration.bounds.map(() => 0);
+    this.prunedCounts = configuration.bounds.map(() => 0);
   }
 
   stop(reason: Stop): void {
@@ -132,7 +132,7 @@ export class ReferenceSearch {
       const target = this.#nodeOf(successor.target, { from: node, successor });
       const bound = exceededBound(this.#configuration, target.state, target.view);
       if (bound !== undefined) {
-        this.cuts[this.#configuration.bounds.indexOf(bound)]!++;
+        this.prunedCounts[this.#configuration.bounds.indexOf(bound)]!++;
         return [];
       }
       this.transitions++;

@@ -120,14 +120,14 @@ export function buildExploration(
 
 /** A move counts once, in however many states it is possible. Loss and duplication are no steps of this search. */
 function countMoves(
-  { closures, cuts: ofStates }: CoveringSearch,
+  { closures, prunedCounts: ofStates }: CoveringSearch,
   { labels }: CompiledModel,
   configuration: Configuration,
 ): Pick<Exploration, 'actions' | 'prunedCounts'> {
   const cuts = [...ofStates];
   const taken = new Set<number>();
   for (const move of closures.taken) {
-    if (move.cut >= 0 && !move.failure) cuts[move.cut]!++;
+    if (move.prunedBy >= 0 && !move.failure) cuts[move.prunedBy]!++;
     for (const label of move.labels) taken.add(label);
   }
   const actions = labels

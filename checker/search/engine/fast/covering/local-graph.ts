@@ -32,7 +32,7 @@ export interface LocalMove {
   /** The step properties that it violates or witnesses. */
   readonly decides: readonly number[];
   /** The index of the bound that prunes it, or -1. */
-  readonly cut: number;
+  readonly prunedBy: number;
   readonly failure: FunctionFailed | undefined;
 }
 
@@ -124,7 +124,7 @@ export class LocalGraph {
     return this.#parts.local
       .deliveries(this.processOf(node), this.localOf(node), this.envelopeOf(message))
       .map((transition) => this.#move(node, transition, message))
-      .filter(({ to, effect, cut }) => to !== node || effect !== NO_EFFECT || cut >= 0);
+      .filter(({ to, effect, prunedBy: cut }) => to !== node || effect !== NO_EFFECT || cut >= 0);
   }
 
   #ownMoves(node: number): readonly LocalMove[] {
@@ -146,7 +146,9 @@ export class LocalGraph {
     const isAtOnce = !countsRestarts && role.recover === undefined;
     return [
       ...local.actions(process, state).map((one) => this.#move(node, one, -1)),
-      ...crashes.map((crash) => (isAtOnce && crash.cut < 0 ? this.#withRestart(crash) : crash)),
+      ...crashes.map((crash) =>
+        isAtOnce && crash.prunedBy < 0 ? this.#withRestart(crash) : crash,
+      ),
     ];
   }
 
@@ -167,7 +169,8 @@ export class LocalGraph {
   ): LocalMove {
     const { label, local, own, others, event, cut } = transition;
     const { labels, values } = this.#parts;
-    if (cut >= 0) return { ...loopAt(from, message), cut, failure: labels.failureOf(label) };
+    if (cut >= 0)
+      return { ...loopAt(from, message), prunedBy: cut, failure: labels.failureOf(label) };
     const sends = (own ? [own, ...others] : others).flatMap(({ to, envelopes }) =>
       values.batches.tupleOf(envelopes).map((envelope) => this.message(to, envelope)),
     );
@@ -178,7 +181,7 @@ export class LocalGraph {
       message,
       labels: [label],
       decides: labels.decidedBy(label),
-      cut,
+      prunedBy: cut,
       failure: undefined,
     };
   }
@@ -198,6 +201,6 @@ const loopAt = (node: number, message: number): LocalMove => ({
   message,
   labels: NONE,
   decides: NONE,
-  cut: -1,
+  prunedBy: -1,
   failure: undefined,
 });

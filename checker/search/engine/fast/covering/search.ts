@@ -59,7 +59,7 @@ export class CoveringSearch implements Stoppable {
   readonly found = new Map<number, ConcreteExecution>();
   failure: { readonly error: FunctionFailed; readonly execution: ConcreteExecution } | undefined;
   /** For each bound on whole states, the number of moves that it has pruned. */
-  cuts: number[] = [];
+  prunedCounts: number[] = [];
   store: CoveringStore;
   readonly graph: LocalGraph;
   readonly group: SymmetryGroup;
@@ -150,7 +150,7 @@ export class CoveringSearch implements Stoppable {
   #restart(): void {
     this.store = new CoveringStore(this.group);
     this.transitions = 0;
-    this.cuts = this.#configuration.bounds.map(() => 0);
+    this.prunedCounts = this.#configuration.bounds.map(() => 0);
     this.#isStale = false;
     for (const [index, contents] of this.#initial.entries()) {
       for (const message of contents.messages) this.closures.seen.messages.add(message);
@@ -249,7 +249,7 @@ export class CoveringSearch implements Stoppable {
     const known = draft.take(parent, move);
     const bound = this.#boundOn(draft);
     if (bound >= 0) {
-      this.cuts[bound]!++;
+      this.prunedCounts[bound]!++;
       return;
     }
     this.transitions++;

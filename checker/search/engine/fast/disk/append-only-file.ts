@@ -15,17 +15,17 @@ const CHUNK = 2 ** 22;
 
 /** An append-only data file of a `--disk` search. A checkpoint only needs to record its length and checksum. */
 export class AppendOnlyFile {
-  written: FileExtent;
+  extent: FileExtent;
   readonly #file: number;
 
   /** @param extent the prefix that an earlier run wrote. Anything after it is overwritten */
   constructor(path: string, extent?: FileExtent) {
-    this.written = extent ?? NOTHING;
+    this.extent = extent ?? NOTHING;
     this.#file = detectingDiskFull(() => openSync(path, extent === undefined ? 'w+' : 'r+'));
   }
 
   get isIntact(): boolean {
-    const { bytes, sum } = this.written;
+    const { bytes, sum } = this.extent;
     const chunk = new Uint8Array(Math.min(CHUNK, bytes));
     let found = 0;
     for (let at = 0; at < bytes; at += CHUNK) {
@@ -39,10 +39,10 @@ export class AppendOnlyFile {
   /** @throws DiskFull */
   add(ints: ArrayBufferView): void {
     const more = bytesOf(ints);
-    const { bytes, sum } = this.written;
+    const { bytes, sum } = this.extent;
     for (let at = 0; at < more.length; )
       at += detectingDiskFull(() => writeSync(this.#file, more, at, more.length - at, bytes + at));
-    if (more.length > 0) this.written = { bytes: bytes + more.length, sum: crc32(more, sum) };
+    if (more.length > 0) this.extent = { bytes: bytes + more.length, sum: crc32(more, sum) };
   }
 
   /** Fills an array from a byte offset. Returns false if the file is too short. */

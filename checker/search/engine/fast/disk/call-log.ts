@@ -101,7 +101,7 @@ export class CallLog {
 
   /** Replays the calls that an earlier run stored. Yields the fraction that is done, or undefined if a result differs. */
   *replay(file: AppendOnlyFile): Generator<number | undefined, void, void> {
-    const text = Buffer.alloc(file.written.bytes);
+    const text = Buffer.alloc(file.extent.bytes);
     file.read(0, text);
     for (let at = 0, end = 0; at < text.length; at = end + 1) {
       end = text.indexOf('\n', at);

@@ -60,7 +60,7 @@ export class DiskParentPointers {
   }
 
   #pointerOf(state: number): number {
-    const stored = this.#file.written.bytes / PARENT_BYTES;
+    const stored = this.#file.extent.bytes / PARENT_BYTES;
     if (state >= stored) return this.#new[state - stored]!;
     const pointer = new Float64Array(1);
     this.#file.read(PARENT_BYTES * state, pointer);

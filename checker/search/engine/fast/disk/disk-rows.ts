@@ -37,7 +37,7 @@ export class DiskRows {
     this.#stored = states;
     if (at < end) {
       const level = this.#level(depth, 0);
-      this.#levels = [{ ...level, first: end - level.file.written.bytes / this.#memory.rowSize }];
+      this.#levels = [{ ...level, first: end - level.file.extent.bytes / this.#memory.rowSize }];
     }
     this.#level(depth + 1, end);
   }
@@ -91,7 +91,7 @@ export class DiskRows {
     }
     file.add(bytes.subarray(start, to));
     this.#new = new Rows(this.#memory);
-    this.#stored = first + file.written.bytes / rowSize;
+    this.#stored = first + file.extent.bytes / rowSize;
   }
 
   /** The level for a depth, which is either the last one or a new one. */

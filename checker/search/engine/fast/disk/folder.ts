@@ -175,7 +175,7 @@ export class Folder {
       holds: this.#holds,
       readings: readingsSoFar(),
       progress,
-      files: Object.fromEntries(names.map((name) => [name, this.file(name).written])),
+      files: Object.fromEntries(names.map((name) => [name, this.file(name).extent])),
     };
     const text = JSON.stringify(manifest);
     const path = join(this.#path, CHECKPOINT);
@@ -250,7 +250,7 @@ const unusable = (path: string, reason: string): UsageError =>
 
 /** Creates a folder if necessary, and locks it. @throws UsageError if it contains unrelated files, is in use or is unwritable */
 async function lockFolder(path: string, isAlone: boolean): Promise<Lock> {
-  let lock: Awaited<ReturnType<typeof Lock.of>>;
+  let lock: Awaited<ReturnType<typeof Lock.acquire>>;
   try {
     create(path);
     const other = readdirSync(path).find((name) => !OWN_FILE.test(name));
@@ -259,7 +259,7 @@ async function lockFolder(path: string, isAlone: boolean): Promise<Lock> {
         path,
         `it contains unrelated files, such as ${other}. Choose a new or empty folder`,
       );
-    lock = await Lock.of(path, isAlone);
+    lock = await Lock.acquire(path, isAlone);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw unusable(path, `it cannot be written: ${error instanceof Error ? error.message : error}`);

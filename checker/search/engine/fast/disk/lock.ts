@@ -64,7 +64,7 @@ export class Lock {
    * @param isAlone whether the caller knows that no other process uses the folder
    * @throws Error if the folder cannot be written
    */
-  static async of(folder: string, isAlone: boolean): Promise<Lock | Owner> {
+  static async acquire(folder: string, isAlone: boolean): Promise<Lock | Owner> {
     for (;;) {
       const names = readdirSync(folder);
       const owner = ownerIn(folder, names);

@@ -14,7 +14,7 @@ export abstract class TrackedObject implements ProxyHandler<object> {
   protected abstract valueOf(name: string): unknown;
 
   /** Caches a computed field, so that reading it twice gives the same object. */
-  protected once(name: string, make: () => unknown): unknown {
+  protected cached(name: string, make: () => unknown): unknown {
     this.#values ??= new Map();
     const known = this.#values.get(name);
     if (known !== undefined) return known;

@@ -188,7 +188,7 @@ class TrackedView extends TrackedObject {
   }
 
   protected override valueOf(name: string): unknown {
-    return this.once(name, () => this.#components.localsOf(name, this.#reader));
+    return this.cached(name, () => this.#components.localsOf(name, this.#reader));
   }
 }
 

@@ -40,7 +40,7 @@ class TrackedState extends TrackedObject {
     const field = this.#slots.fieldNamed(name)!;
     const { keys, slot, values, split } = field;
     if (split)
-      return this.once(name, () => {
+      return this.cached(name, () => {
         reader.noteSplit();
         return reader.objectOf(name, slot, split.capacity, () =>
           trackedCollection({ slot, split, values }, reader),
@@ -49,9 +49,9 @@ class TrackedState extends TrackedObject {
     const copier = currentCopier();
     if (keys === undefined) {
       const id = reader.whole(slot);
-      return copier ? this.once(name, () => values.inputOf(id)) : values.valueOf(id);
+      return copier ? this.cached(name, () => values.inputOf(id)) : values.valueOf(id);
     }
-    return this.once(name, () => {
+    return this.cached(name, () => {
       const map = reader.objectOf(name, slot, keys.length, () =>
         TrackedProcessMap.mapOf({ field, keys, reader, copies: [] }),
       );
