@@ -22,30 +22,30 @@ import { finalInput } from '../../search/trace/replay.ts';
 import type { Goals } from './goals.ts';
 
 /** A spec in one scope, with only its witnesses as properties, and the goals that its executions should cover. */
-export interface Scope {
+export interface CoverageScope {
   readonly configuration: Configuration;
   readonly protocol: ProtocolInstance;
   readonly goals: Goals;
 }
 
 /** A shortest execution that reaches a goal, built on demand. */
-export interface Way {
+export interface GoalPath {
   readonly goal: string;
   readonly steps: number;
   readonly run: () => ModelExecution;
 }
 
 /** The last change of each field of each process. */
-type Last = Readonly<Record<string, string>>;
+type LastChanges = Readonly<Record<string, string>>;
 
 /** The distinct goals and witnesses that an execution reaches. */
-export function goalsIn(scope: Scope, run: ModelExecution): readonly string[] {
+export function reachedGoals(scope: CoverageScope, run: ModelExecution): readonly string[] {
   const reached: string[] = [];
-  let last: Last = {};
+  let last: LastChanges = {};
   for (const [index, step] of run.steps.entries()) {
     const before = { ...run, steps: run.steps.slice(0, index) };
     const moment = finalInput(withStep(before, step));
-    const next = goalsOf(scope, before, step, last);
+    const next = goalsOfStep(scope, before, step, last);
     const witnesses = scope.configuration.properties.filter(
       (property) => reasonOf(property, moment) !== undefined,
     );
@@ -56,31 +56,31 @@ export function goalsIn(scope: Scope, run: ModelExecution): readonly string[] {
 }
 
 /** The state limit of the search for pairs, which is slow because it works on plain values. */
-const MOST_STATES = 5000;
+const MAX_STATES = 5000;
 
 /** Finds a shortest path to each pair of consecutive changes of a field. */
-export function waysToPairs(scope: Scope): readonly Way[] {
+export function findPathsToPairs(scope: CoverageScope): readonly GoalPath[] {
   const { configuration } = scope;
-  const ways = new Map<string, Way>();
+  const paths = new Map<string, GoalPath>();
   const seen = new Set<string>();
-  const queue: { readonly run: ModelExecution; readonly last: Last }[] = initialExecutions(
+  const queue: { readonly run: ModelExecution; readonly last: LastChanges }[] = initialExecutions(
     configuration,
   ).map((run) => ({ run, last: {} }));
   // The loop also visits what it adds to the queue: a breadth-first search.
   for (const { run: before, last: old } of queue) {
-    if (seen.size >= MOST_STATES) break;
+    if (seen.size >= MAX_STATES) break;
     for (const step of nextSteps(configuration, before)) {
       const run = withStep(before, step);
-      const { pairs, last } = goalsOf(scope, before, step, old);
+      const { pairs, last } = goalsOfStep(scope, before, step, old);
       for (const goal of pairs)
-        if (!ways.has(goal)) ways.set(goal, { goal, steps: run.steps.length, run: () => run });
+        if (!paths.has(goal)) paths.set(goal, { goal, steps: run.steps.length, run: () => run });
       const key = run.system.key(lastStateOf(run)) + JSON.stringify(last);
       if (seen.has(key)) continue;
       seen.add(key);
       queue.push({ run, last });
     }
   }
-  return [...ways.values()];
+  return [...paths.values()];
 }
 
 /** The steps that can extend an execution within the bounds. While a timer is due, nothing else happens, as with real timers. */
@@ -99,26 +99,26 @@ export function nextSteps(configuration: Configuration, run: ModelExecution): re
  * The goals and pairs that one more step of an execution reaches.
  * @param last the last changes before the step
  */
-export function goalsOf(
-  { protocol, goals }: Scope,
+export function goalsOfStep(
+  { protocol, goals }: CoverageScope,
   before: ModelExecution,
   step: Successor,
-  last: Last,
+  last: LastChanges,
 ) {
-  const reached = goals.of(takenIn(protocol, step, before.system.view(lastStateOf(before))));
+  const reached = goals.of(summarizeStep(protocol, step, before.system.view(lastStateOf(before))));
   const pairs: string[] = [];
   const next = { ...last };
   for (const [field, change] of goals.changesIn(reached)) {
-    const own = `${step.step?.self} ${field}`;
-    const before = last[own];
+    const processField = `${step.step?.self} ${field}`;
+    const before = last[processField];
     if (before !== undefined) pairs.push(`${before}, then ${change.replace(/^\S+ /, '')}`);
-    next[own] = change;
+    next[processField] = change;
   }
   return { goals: reached, pairs, last: next };
 }
 
 /** The transitions in which a function of a role runs. */
-const RUN_FUNCTIONS: readonly Transition['kind'][] = [
+const HANDLER_TRANSITIONS: readonly Transition['kind'][] = [
   'act',
   'deliver',
   'timer',
@@ -130,7 +130,7 @@ const RUN_FUNCTIONS: readonly Transition['kind'][] = [
  * The aspects of a step that goals depend on.
  * @param from the state before the step
  */
-function takenIn(
+function summarizeStep(
   { processes }: ProtocolInstance,
   { transition, step, sent = [] }: Successor,
   from: StateView,
@@ -144,6 +144,6 @@ function takenIn(
     name: actionOf(transition),
     role,
     sent: sent.map(({ message }) => message),
-    ...(RUN_FUNCTIONS.includes(kind) && { change }),
+    ...(HANDLER_TRANSITIONS.includes(kind) && { change }),
   };
 }

@@ -11,8 +11,14 @@ import type { Successor } from '../../search/semantics/transition-system.ts';
 import { replayPath, traceOfExecution } from '../../search/trace/build-trace.ts';
 import { type ModelExecution, statesOf, withStep } from '../../search/trace/execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { goalsIn, nextSteps, type Scope, type Way, waysToPairs } from './change-pairs.ts';
-import { Goals, type Parts } from './goals.ts';
+import {
+  type CoverageScope,
+  findPathsToPairs,
+  type GoalPath,
+  nextSteps,
+  reachedGoals,
+} from './change-pairs.ts';
+import { type CoverProjections, Goals } from './goals.ts';
 
 /** Options that select the executions that cover a model. */
 export interface CoverOptions {
@@ -24,7 +30,7 @@ export interface CoverOptions {
    * For each role, a small projection of its local state whose changes should all be covered: `{ replica: ({ tags }) => tags.size }`.
    * Changes of string and boolean fields are always covered.
    */
-  readonly cover?: Parts | undefined;
+  readonly cover?: CoverProjections | undefined;
   /** Whether to cover every pair of consecutive changes of a field. This finds more bugs, and takes longer. */
   readonly pairs?: boolean | undefined;
   /** The state limit for each scope. Default: 50,000. */
@@ -32,18 +38,18 @@ export interface CoverOptions {
 }
 
 /** An execution of a model, and the goals that it covers beyond those of earlier executions. */
-export interface CoveringRun extends Scope {
+export interface CoveringRun extends CoverageScope {
   readonly run: ModelExecution;
   /** The first goal is the one for which the execution was chosen. */
   readonly covers: readonly [string, ...string[]];
 }
 
-const MOST_STATES = 50_000;
+const DEFAULT_MAX_STATES = 50_000;
 
 /**
  * Generates a few short executions that together reach every goal (see `Goals`) and every witness of a spec. The result is deterministic.
  */
-export async function coveringRuns(
+export async function generateCoveringRuns(
   spec: Spec,
   options: CoverOptions = {},
 ): Promise<readonly CoveringRun[]> {
@@ -52,12 +58,17 @@ export async function coveringRuns(
   const all = configureScopes(spec, options);
   const ordinary = all.filter(({ environment }) => !environment.isAnyNetwork);
   rejectOptionsForAnyNetwork(all, { 'generating tests': true });
-  for (const one of ordinary)
-    runs.push(...(await runsIn(scopeOf(one, options.cover), options, covered)));
+  for (const configuration of ordinary)
+    runs.push(
+      ...(await coverScope(toCoverageScope(configuration, options.cover), options, covered)),
+    );
   return runs;
 }
 
-export function scopeOf(configuration: Configuration, cover: Parts = {}): Scope {
+export function toCoverageScope(
+  configuration: Configuration,
+  cover: CoverProjections = {},
+): CoverageScope {
   const { model: protocol, properties } = configuration;
   if (protocol.kind !== 'protocol')
     throw new ModelError(
@@ -75,19 +86,22 @@ export function scopeOf(configuration: Configuration, cover: Parts = {}): Scope 
  * Generates the executions of one scope.
  * @param covered the goals covered so far, which it extends
  */
-async function runsIn(
-  scope: Scope,
-  { pairs = false, states = MOST_STATES }: CoverOptions,
+async function coverScope(
+  scope: CoverageScope,
+  { pairs = false, states = DEFAULT_MAX_STATES }: CoverOptions,
   covered: Set<string>,
 ): Promise<readonly CoveringRun[]> {
   const runs: CoveringRun[] = [];
-  const ways = [...(await waysToGoals(scope, states)), ...(pairs ? waysToPairs(scope) : [])];
-  const names = new Set(ways.map(({ goal }) => goal));
+  const paths = [
+    ...(await findPathsToGoals(scope, states)),
+    ...(pairs ? findPathsToPairs(scope) : []),
+  ];
+  const names = new Set(paths.map(({ goal }) => goal));
   // Longest first, because long paths pass most of the other goals.
-  for (const { goal, run: make } of ways.reverse().sort((one, other) => other.steps - one.steps)) {
+  for (const { goal, run: make } of paths.reverse().sort((a, b) => b.steps - a.steps)) {
     if (covered.has(goal)) continue;
-    const run = toRest(scope.configuration, make());
-    const others = goalsIn(scope, run).filter(
+    const run = extendToQuiescence(scope.configuration, make());
+    const others = reachedGoals(scope, run).filter(
       (name) => name !== goal && names.has(name) && !covered.has(name),
     );
     for (const name of [goal, ...others]) covered.add(name);
@@ -97,10 +111,10 @@ async function runsIn(
 }
 
 /** Finds shortest paths to all single-step goals and to all witnesses. */
-export async function waysToGoals(
-  { configuration, goals }: Scope,
+export async function findPathsToGoals(
+  { configuration, goals }: CoverageScope,
   states: number,
-): Promise<readonly Way[]> {
+): Promise<readonly GoalPath[]> {
   const { properties, covered = new Map() } = await checkConfiguration(configuration, {
     strategy: 'bfs',
     seed: 1,
@@ -119,15 +133,18 @@ export async function waysToGoals(
   }));
 }
 
-const MOST_ADDED = 20;
+const MAX_ADDED_STEPS = 20;
 
 /**
  * Extends an execution until no message is in flight and no timer is running, so that all consequences become visible. Messages arrive in
  * the order of sending, and time passes when there are none.
  */
-export function toRest(configuration: Configuration, start: ModelExecution): ModelExecution {
+export function extendToQuiescence(
+  configuration: Configuration,
+  start: ModelExecution,
+): ModelExecution {
   let run = start;
-  while (run.steps.length < start.steps.length + MOST_ADDED) {
+  while (run.steps.length < start.steps.length + MAX_ADDED_STEPS) {
     const states = statesOf(run);
     const sentAt = ({ taken }: Successor) =>
       taken === undefined
@@ -135,7 +152,7 @@ export function toRest(configuration: Configuration, start: ModelExecution): Mod
         : states.findIndex((state) => run.system.view(state).inFlight.includes(taken));
     const [next] = nextSteps(configuration, run)
       .filter(({ transition: { kind } }) => ['timer', 'deliver', 'discard', 'tick'].includes(kind))
-      .sort((one, other) => sentAt(one) - sentAt(other));
+      .sort((a, b) => sentAt(a) - sentAt(b));
     if (next === undefined) return run;
     run = withStep(run, next);
   }
@@ -143,7 +160,7 @@ export function toRest(configuration: Configuration, start: ModelExecution): Mod
 }
 
 /** The trace of a covering execution, or of its first steps. */
-export const traceOfCovering = (
+export const toCoveringTrace = (
   { configuration, run, covers }: CoveringRun,
   steps = run.steps.length,
 ): Trace =>

@@ -13,14 +13,14 @@ import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import { statesOf } from '../../search/trace/execution.ts';
-import { type CoveringRun, traceOfCovering } from './covering-runs.ts';
+import { type CoveringRun, toCoveringTrace } from './covering-runs.ts';
 import type { Driver, RoleDriver } from './driver.ts';
 
 /** Saved early, so that it also works while a test uses fake timers. */
-const { setImmediate: soon } = globalThis;
+const { setImmediate: realSetImmediate } = globalThis;
 
 /** Waits until all promises have settled that depend on nothing outside the program. */
-const settled = () => new Promise<void>((resolve) => void soon(resolve));
+const flushPromises = () => new Promise<void>((resolve) => void realSetImmediate(resolve));
 
 /**
  * Drives an implementation through an execution.
@@ -28,26 +28,27 @@ const settled = () => new Promise<void>((resolve) => void soon(resolve));
  * @throws UsageError if the driver lacks a handler, or has one that the model does not know
  */
 export async function drive(covering: CoveringRun, driver: Driver): Promise<void> {
-  const left = await difference(covering, driver);
-  if (left !== undefined) throw explained(left.error, covering, left.number);
+  const divergence = await findDivergence(covering, driver);
+  if (divergence !== undefined)
+    throw prefixWithSteps(divergence.error, covering, divergence.number);
 }
 
 /**
  * Finds the first step at which an implementation diverges from an execution, where 0 is the initial state; undefined if it never does.
  * @throws UsageError as `drive` does
  */
-export async function difference(
+export async function findDivergence(
   covering: CoveringRun,
   driver: Driver,
 ): Promise<{ readonly number: number; readonly error: unknown } | undefined> {
-  refuseUnknown(covering.protocol, driver);
-  const driving = new Driving(covering, driver);
+  rejectUnknownHandlers(covering.protocol, driver);
+  const session = new DriverSession(covering, driver);
   for (let number = 0; number <= covering.run.steps.length; number++) {
     // Outside the try, because a missing handler is not a divergence.
-    const happen = driving.handlerFor(number);
+    const handler = session.handlerFor(number);
     try {
-      await driving.take(number, happen);
-      await driving.compare(number);
+      await session.take(number, handler);
+      await session.compare(number);
     } catch (error) {
       return { number, error };
     }
@@ -56,7 +57,7 @@ export async function difference(
 }
 
 /** Drives one implementation through one execution. Step 0 is the initial state. */
-class Driving {
+class DriverSession {
   readonly #steps: readonly Successor[];
   readonly #views: readonly StateView[];
   readonly #driver: Driver;
@@ -87,18 +88,21 @@ class Driving {
     const process = this.#driven.find(
       ({ id }) => 'process' in transition && String(id) === transition.process,
     );
-    const place = process && placeOf(step, process, this.#carried);
-    return place && handlerAt(place, process.roleName, transition, this.#driver);
+    const handlerCall = process && handlerCallFor(step, process, this.#carried);
+    return handlerCall && bindHandler(handlerCall, process.roleName, transition, this.#driver);
   }
 
-  async take(number: number, happen: Handler | undefined): Promise<void> {
-    const result = await happen?.();
-    await settled();
+  async take(number: number, handler: Handler | undefined): Promise<void> {
+    const result = await handler?.();
+    await flushPromises();
     const { sent = [], taken } = this.#steps[number - 1] ?? {};
     const before = this.#views[number - 1]?.inFlight;
-    for (const one of this.#views[number]!.inFlight)
-      if (!before?.includes(one))
-        this.#carried.set(one, sent.includes(one) ? result : taken && this.#carried.get(taken));
+    for (const envelope of this.#views[number]!.inFlight)
+      if (!before?.includes(envelope))
+        this.#carried.set(
+          envelope,
+          sent.includes(envelope) ? result : taken && this.#carried.get(taken),
+        );
     this.#sent = [
       ...this.#sent,
       ...sent.filter(({ from }) => this.#driven.some(({ id }) => id === from)),
@@ -125,7 +129,7 @@ const isTimerDue = (driven: readonly ProtocolProcess[], world: World<unknown>): 
   );
 
 /** The path of a step's handler within a role's driver, and its arguments. */
-interface Place {
+interface HandlerCall {
   readonly at: readonly string[];
   readonly input: readonly unknown[];
   readonly isOptional?: boolean;
@@ -135,26 +139,26 @@ interface Place {
  * Looks up a handler and binds its arguments.
  * @throws UsageError if a required handler is missing
  */
-function handlerAt(
-  { at, input, isOptional }: Place,
+function bindHandler(
+  { at: path, input, isOptional }: HandlerCall,
   role: string,
   transition: Transition,
   { roles }: Driver,
 ): Handler | undefined {
-  const handler = [role, ...at].reduce<unknown>((part, name) => Object(part)[name], roles);
+  const handler = [role, ...path].reduce<unknown>((part, name) => Object(part)[name], roles);
   if (typeof handler === 'function') return () => handler(...input);
   if (isOptional) return undefined;
-  const orElse = at.length > 1 ? '' : `, or disable the fault: { set: { ${at[0]}: 0 } }`;
+  const alternative = path.length > 1 ? '' : `, or disable the fault: { set: { ${path[0]}: 0 } }`;
   throw new UsageError(
-    `The trace contains the step "${descriptionOf(transition)}", but the driver has no function for it. Add roles.${[role, ...at].join('.')}${orElse}.`,
+    `The trace contains the step "${descriptionOf(transition)}", but the driver has no function for it. Add roles.${[role, ...path].join('.')}${alternative}.`,
   );
 }
 
-function placeOf(
+function handlerCallFor(
   { transition, taken, choice }: Successor,
   { id, role }: ProtocolProcess,
   carried: ReadonlyMap<Envelope, unknown>,
-): Place | undefined {
+): HandlerCall | undefined {
   const message = taken && { ...taken.message, from: taken.from };
   switch (transition.kind) {
     case 'act':
@@ -186,25 +190,25 @@ function placeOf(
 }
 
 /** @throws UsageError if a driver has a role or a handler that the model does not have */
-function refuseUnknown({ roles }: ProtocolInstance, driver: Driver): void {
-  const refuse = (what: string, given: object = {}, known: object = {}) => {
-    const stray = Object.keys(given).find((name) => !Object.hasOwn(known, name));
-    if (stray !== undefined)
-      throw new UsageError(`Invalid driver: ${unknownName(what, stray, Object.keys(known))}`);
+function rejectUnknownHandlers({ roles }: ProtocolInstance, driver: Driver): void {
+  const rejectUnknown = (what: string, provided: object = {}, known: object = {}) => {
+    const unknownKey = Object.keys(provided).find((name) => !Object.hasOwn(known, name));
+    if (unknownKey !== undefined)
+      throw new UsageError(`Invalid driver: ${unknownName(what, unknownKey, Object.keys(known))}`);
   };
-  refuse('role', driver.roles, roles);
+  rejectUnknown('role', driver.roles, roles);
   for (const [name, role] of Object.entries<RoleDriver | undefined>(driver.roles)) {
-    refuse(`action of role ${name}`, role?.actions, roles[name]?.actions);
-    refuse(`message handler of role ${name}`, role?.on, roles[name]?.on);
-    refuse(`timer of role ${name}`, role?.timers, roles[name]?.timers);
+    rejectUnknown(`action of role ${name}`, role?.actions, roles[name]?.actions);
+    rejectUnknown(`message handler of role ${name}`, role?.on, roles[name]?.on);
+    rejectUnknown(`timer of role ${name}`, role?.timers, roles[name]?.timers);
   }
 }
 
 /** Prefixes an error's message with the steps so far. The error is reused, so that Vitest still shows the expected and actual values. */
-function explained(error: unknown, covering: CoveringRun, step: number): unknown {
+function prefixWithSteps(error: unknown, covering: CoveringRun, step: number): unknown {
   if (!(error instanceof Error)) return error;
   const { spec } = covering.configuration;
-  const steps = stepsToText(traceOfCovering(covering, step));
+  const steps = stepsToText(toCoveringTrace(covering, step));
   const where = step === 0 ? 'in the initial state' : `after step ${step}:\n\n${steps}\n`;
   error.message = `The implementation differs from ${spec} ${where}\n${error.message}`;
   return error;

@@ -10,15 +10,15 @@ import { ProcessId } from '../../language/values/process-id.ts';
 import type { CoverageFunction, TakenTransition } from '../../search/engine/coverage-items.ts';
 
 /** For each role, a projection of its local state whose changes should be covered. */
-export type Parts = { readonly [role: string]: ((local: never) => unknown) | undefined };
+export type CoverProjections = { readonly [role: string]: ((local: never) => unknown) | undefined };
 
 /** A field with more distinct values counts as data. Only changes of its type, such as from none to a string, are then goals. */
-const MOST_VALUES = 8;
+const MAX_DISTINCT_VALUES = 8;
 
 /** The field that a goal is about, and whether it concerns the field's values or only their types. */
-interface OfField {
+interface FieldGoal {
   readonly field: string;
-  readonly ofKinds: boolean;
+  readonly isAboutTypes: boolean;
 }
 
 /**
@@ -26,14 +26,14 @@ interface OfField {
  * that these send; and each change that they make to a string or boolean field, to the size of a collection, or to the user's projections.
  */
 export class Goals {
-  readonly #parts: Parts;
+  readonly #projections: CoverProjections;
   readonly #ids: RegExp;
   /** The distinct values of each field of a role. */
   readonly #values = new Map<string, Set<string>>();
-  readonly #ofFields = new Map<string, OfField>();
+  readonly #fieldGoals = new Map<string, FieldGoal>();
 
-  constructor({ processes, symmetricValues }: ProtocolInstance, parts: Parts) {
-    this.#parts = parts;
+  constructor({ processes, symmetricValues }: ProtocolInstance, projections: CoverProjections) {
+    this.#projections = projections;
     const families = [...processes.map(({ id }) => id), ...symmetricValues.flat()];
     const roles = [...new Set(families.map(({ role }) => role.replace(/\W/g, '\\$&')))];
     this.#ids = new RegExp(`\\b(${roles.join('|')})-\\d+\\b`, 'g');
@@ -41,65 +41,67 @@ export class Goals {
 
   /** The names of the goals that a transition reaches. They name roles, not processes. */
   readonly of: CoverageFunction = ({ name, role, change, sent }) => {
-    const what = this.#withoutIds(name);
-    const place = role === undefined ? what : `${role}: ${what}`;
-    if (role === undefined || change === undefined) return [place];
+    const stepName = this.#withoutIds(name);
+    const label = role === undefined ? stepName : `${role}: ${stepName}`;
+    if (role === undefined || change === undefined) return [label];
     const kinds = [...new Set(sent.map(({ kind }) => kind))].sort();
     const isCrash = name === 'crash' || name === 'restart';
     return [
-      place,
+      label,
       ...(isCrash && kinds.length === 0
         ? []
-        : [`${place}, sends ${kinds.join(' and ') || 'nothing'}`]),
-      ...this.#changes(role, what, change),
+        : [`${label}, sends ${kinds.join(' and ') || 'nothing'}`]),
+      ...this.#changes(role, stepName, change),
     ];
   };
 
   /** Whether a candidate goal still counts, now that the values of all fields are known. */
   isGoal(name: string): boolean {
-    const about = this.#ofFields.get(name);
-    return about === undefined || about.ofKinds === this.#isData(about.field);
+    const fieldGoal = this.#fieldGoals.get(name);
+    return fieldGoal === undefined || fieldGoal.isAboutTypes === this.#isData(fieldGoal.field);
   }
 
   /** The goals that are changes of local state, by the field that changes. */
   changesIn(names: readonly string[]): ReadonlyMap<string, string> {
     const changes = names.filter((name) => name.includes(' → ') && this.isGoal(name));
-    return new Map(changes.map((name) => [this.#ofFields.get(name)?.field ?? '', name]));
+    return new Map(changes.map((name) => [this.#fieldGoals.get(name)?.field ?? '', name]));
   }
 
   #changes(role: string, by: string, { before, after }: NonNullable<TakenTransition['change']>) {
-    const now = new Map(fieldsOf(after));
-    const goals = fieldsOf(before).flatMap(([name, was]) => {
-      const is = now.get(name);
-      if (!isWord(was, name) || !isWord(is, name)) return [];
+    const now = new Map(flattenFields(after));
+    const goals = flattenFields(before).flatMap(([name, oldValue]) => {
+      const newValue = now.get(name);
+      if (!isTrackedValue(oldValue, name) || !isTrackedValue(newValue, name)) return [];
       // Collections of the same size may still differ.
-      if (typeof is === 'number' && was === is) return [];
+      if (typeof newValue === 'number' && oldValue === newValue) return [];
       const field = `${role}:${name && ` ${name}`}`;
-      const [old, next] = [this.#text(was), this.#text(is)];
+      const [old, next] = [this.#format(oldValue), this.#format(newValue)];
       const values = this.#values.get(field) ?? new Set();
       this.#values.set(field, values.add(old).add(next));
-      const goal = (ofKinds: boolean, one: string, other: string) => {
-        const goal = `${field} ${one === other ? `stays ${one}` : `${one} → ${other}`} by ${by}`;
-        this.#ofFields.set(goal, { field, ofKinds });
+      const goal = (isAboutTypes: boolean, from: string, to: string) => {
+        const goal = `${field} ${from === to ? `stays ${from}` : `${from} → ${to}`} by ${by}`;
+        this.#fieldGoals.set(goal, { field, isAboutTypes });
         return goal;
       };
       return [
         ...(this.#isData(field) ? [] : [goal(false, old, next)]),
-        ...(kindOf(was) === kindOf(is) ? [] : [goal(true, kindOf(was), kindOf(is))]),
+        ...(describeType(oldValue) === describeType(newValue)
+          ? []
+          : [goal(true, describeType(oldValue), describeType(newValue))]),
       ];
     });
-    const part = this.#parts[role];
-    if (part === undefined) return goals;
+    const projection = this.#projections[role];
+    if (projection === undefined) return goals;
     // A role's projection is called only with that role's local states.
-    const [one, other] = [before, after].map((local) => this.#text(part(local as never)));
+    const [one, other] = [before, after].map((local) => this.#format(projection(local as never)));
     return one === other ? goals : [...goals, `${role}: ${one} → ${other} by ${by}`];
   }
 
   #isData(field: string): boolean {
-    return (this.#values.get(field)?.size ?? 0) > MOST_VALUES;
+    return (this.#values.get(field)?.size ?? 0) > MAX_DISTINCT_VALUES;
   }
 
-  #text(value: unknown): string {
+  #format(value: unknown): string {
     return this.#withoutIds(formatForm(canonicalForm(value ?? null)));
   }
 
@@ -109,16 +111,18 @@ export class Goals {
 }
 
 /** Flattens a local state into paths and values. A collection is represented by its size, and a state without fields by itself. */
-function fieldsOf(value: unknown, path = ''): readonly (readonly [string, unknown])[] {
+function flattenFields(value: unknown, path = ''): readonly (readonly [string, unknown])[] {
   if (isCollection(value)) return [[`${path}.size`.replace(/^\./, ''), value.count()]];
   const fields = Record.isRecord(value) ? value.toObject() : value;
   if (!isObject(fields) || !isPlain(fields)) return [[path, value]];
   const prefix = path === '' ? '' : `${path}.`;
-  return Object.entries(fields).flatMap(([name, one]) => fieldsOf(one, `${prefix}${name}`));
+  return Object.entries(fields).flatMap(([name, field]) =>
+    flattenFields(field, `${prefix}${name}`),
+  );
 }
 
 /** Whether changes of a value are goals: it is a string, a boolean, a process id, absent, or the size of a collection. */
-const isWord = (value: unknown, path: string): boolean =>
+const isTrackedValue = (value: unknown, path: string): boolean =>
   typeof value === 'number'
     ? path.endsWith('size')
     : value === undefined ||
@@ -126,5 +130,5 @@ const isWord = (value: unknown, path: string): boolean =>
       value instanceof ProcessId ||
       /^(string|boolean)$/.test(typeof value);
 
-const kindOf = (value: unknown): string =>
+const describeType = (value: unknown): string =>
   typeof value === 'string' ? 'a string' : value instanceof ProcessId ? 'a process' : 'none';

@@ -4,13 +4,13 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { executionsOfTrace } from '../../search/trace/replay.ts';
-import { type CoveringRun, scopeOf } from './covering-runs.ts';
+import { type CoveringRun, toCoverageScope } from './covering-runs.ts';
 
 /**
  * Loads a saved counterexample as an execution of its model or variant, so that `runsToDrive` can replay it against an implementation.
  * @throws UsageError if the file does not exist, or no longer matches the model
  */
-export function runInFile(spec: Spec, file: string): CoveringRun {
+export function loadCounterexample(spec: Spec, file: string): CoveringRun {
   if (!existsSync(file))
     throw new UsageError(
       `runsToDrive: the file ${file} does not exist. The path is relative to the folder in which the tests run.`,
@@ -25,5 +25,5 @@ export function runInFile(spec: Spec, file: string): CoveringRun {
     throw new UsageError(
       `runsToDrive: the trace in ${file} no longer matches the model: ${runs.differences.join(' ')} Check the model again to regenerate the file.`,
     );
-  return { ...scopeOf(configuration), run: runs[0]!, covers: [property.name] };
+  return { ...toCoverageScope(configuration), run: runs[0]!, covers: [property.name] };
 }

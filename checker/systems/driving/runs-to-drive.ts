@@ -18,10 +18,10 @@ import {
   recordOf,
   validateArguments,
 } from '../../language/validators.ts';
-import { type CoverOptions, coveringRuns } from './covering-runs.ts';
-import { difference, drive } from './drive.ts';
+import { type CoverOptions, generateCoveringRuns } from './covering-runs.ts';
+import { drive, findDivergence } from './drive.ts';
 import type { Driver } from './driver.ts';
-import { runInFile } from './run-in-file.ts';
+import { loadCounterexample } from './run-in-file.ts';
 
 /** Options of `runsToDrive`. */
 export interface DriveOptions<S extends Subject = Subject> extends CoverOptions {
@@ -92,12 +92,15 @@ export async function runsToDrive<
     throw new UsageError(
       `runsToDrive: the trace in ${file} has its own parameters. Remove ${Object.keys(others).join(', ')} from the options.`,
     );
-  const runs = file === undefined ? await coveringRuns(spec, options) : [runInFile(spec, file)];
+  const runs =
+    file === undefined
+      ? await generateCoveringRuns(spec, options)
+      : [loadCounterexample(spec, file)];
   return runs.map((run) => ({
     name: run.covers[0],
     covers: run.covers,
     // The functions for a role are called only with its own messages and local states.
     drive: (driver) => drive(run, driver as unknown as Driver),
-    follow: async (driver) => (await difference(run, driver as unknown as Driver))?.number,
+    follow: async (driver) => (await findDivergence(run, driver as unknown as Driver))?.number,
   }));
 }

@@ -2,7 +2,7 @@ import { UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
-import { type CoverOptions, coveringRuns, traceOfCovering } from './covering-runs.ts';
+import { type CoverOptions, generateCoveringRuns, toCoveringTrace } from './covering-runs.ts';
 
 /** The command `holds runs NAME --out FOLDER`, which writes the executions that cover a model, for tests in any language. */
 export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs'> {
@@ -12,7 +12,7 @@ export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs
 }
 
 /** The output and file access that this command needs. */
-interface Outside {
+interface CommandIo {
   readonly out: { write(text: string): void };
   readonly files: {
     write(path: string, text: string): void;
@@ -22,13 +22,13 @@ interface Outside {
 }
 
 /** Matches the names of the files that `writeRuns` writes. */
-const OWN = /^run-\d+(\.itf)?\.json$/;
+const GENERATED_FILE = /^run-\d+(\.itf)?\.json$/;
 
 /** Writes each covering execution of a spec as a trace and in the Informal Trace Format, replacing the files of an earlier call. */
 export async function writeRuns(
   spec: Spec,
   request: RunsRequest,
-  { out, files }: Outside,
+  { out, files }: CommandIo,
 ): Promise<void> {
   const write = (path: string, text: string) => {
     try {
@@ -40,11 +40,12 @@ export async function writeRuns(
     }
   };
   const { folder } = request;
-  const runs = await coveringRuns(spec, request);
-  for (const name of files.list(folder)) if (OWN.test(name)) files.remove(`${folder}/${name}`);
+  const runs = await generateCoveringRuns(spec, request);
+  for (const name of files.list(folder))
+    if (GENERATED_FILE.test(name)) files.remove(`${folder}/${name}`);
   for (const [index, run] of runs.entries()) {
     const name = `run-${String(index + 1).padStart(2, '0')}`;
-    const trace = traceOfCovering(run);
+    const trace = toCoveringTrace(run);
     write(`${folder}/${name}.json`, traceToJson(trace));
     write(`${folder}/${name}.itf.json`, traceToItf(trace));
     out.write(`${folder}/${name}.json  ${trace.steps.length} steps: ${run.covers[0]}\n`);

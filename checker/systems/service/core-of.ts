@@ -23,14 +23,14 @@ import type { LogMapping } from '../log/mapping.ts';
 import { type LogStep, ProcessSteps, type Reached } from '../log/process-steps.ts';
 import { Projection } from '../log/projection.ts';
 import { linesOf } from '../log/write.ts';
-import { type Event, placeOf, reactionsOf, type Sendable } from './events.ts';
-import { refuseMinifiedNames } from './minified-names.ts';
-import { sampleOf } from './sample.ts';
-import { TypesSeen } from './types-seen.ts';
+import { createEventHandler, type Event, findProcessIndex, type Sendable } from './events.ts';
+import { rejectMinifiedNames } from './minified-names.ts';
+import { sampleProtocol } from './sample.ts';
+import { ObservedTypes } from './types-seen.ts';
 import {
-  refuseUncheckedFaults,
+  rejectUncheckedFaults,
   type ServiceFault,
-  warnOfOrderlyNetwork,
+  warnOfNetworkAssumptions,
 } from './unchecked-faults.ts';
 
 export type { Event, Sendable } from './events.ts';
@@ -118,36 +118,42 @@ export function coreOf<
       `coreOf: ${spec.name} is a spec of ${spec.model.name}, not of ${model.name}.`,
     );
   // The spec is of a protocol.
-  const protocol = serving(configure(withoutRanges(spec), { set }).model) as ProtocolInstance;
-  const at = placeOf(protocol, role, self);
-  refuseUncheckedFaults(spec, role, never);
-  warnOfOrderlyNetwork(spec, never);
+  const protocol = withRealEnvironment(
+    configure(withoutRanges(spec), { set }).model,
+  ) as ProtocolInstance;
+  const at = findProcessIndex(protocol, role, self);
+  rejectUncheckedFaults(spec, role, never);
+  warnOfNetworkAssumptions(spec, never);
 
-  const possible = new ProcessSteps(protocol);
-  const { form, types, always } = formsOf(protocol, role, possible, records);
+  const processSteps = new ProcessSteps(protocol);
+  const {
+    form,
+    types,
+    always: requiredFields,
+  } = learnSchema(protocol, role, processSteps, records);
   const projection = log && new Projection(protocol, log);
 
-  const sentForm = (sent: LogStep['sent']) =>
+  const serializeSent = (sent: LogStep['sent']) =>
     sent.map(({ from, to, message }) => ({
       from: String(from),
       to: String(to),
       // A serialized message has the same fields; see `Sendable`.
       message: form.write(message) as Sendable<M>,
     }));
-  const stepOf = ({ local, steps }: Reached, input?: unknown): Step<Local, M> => ({
+  const toPublicStep = ({ local, steps }: Reached, input?: unknown): Step<Local, M> => ({
     // The functions of this role return states of this role.
     next: local as Local,
-    sent: steps.flatMap(({ sent }) => sentForm(sent)),
-    timers: steps.flatMap((one) => one.timers),
+    sent: steps.flatMap(({ sent }) => serializeSent(sent)),
+    timers: steps.flatMap((step) => step.timers),
     lines: projection && log ? linesOf(steps, projection, log, input) : [],
   });
-  const after = reactionsOf(protocol, at, possible, form, types);
+  const react = createEventHandler(protocol, at, processSteps, form, types);
 
-  const start = possible.starts(at)[0]!;
+  const start = processSteps.starts(at)[0]!;
   return {
     first: {
       next: start.local as Local,
-      sent: sentForm(start.sent),
+      sent: serializeSent(start.sent),
       timers: Object.entries(start.timers).map(([timer, ticks]) => ({ timer, ticks })),
       lines: [],
     },
@@ -155,15 +161,15 @@ export function coreOf<
       const from = { at, local, timers, steps: [], taken: 0 };
       const hasEffect = ({ local: next, steps }: Reached) =>
         next !== local || steps.some(({ sent, timers }) => sent.length + timers.length > 0);
-      return after(from, event)
+      return react(from, event)
         .filter(hasEffect)
-        .map((one) => stepOf(one, 'act' in event ? event.input : undefined));
+        .map((step) => toPublicStep(step, 'act' in event ? event.input : undefined));
     },
     write: (local) => form.write(local),
     read: (stored) => {
       const local = form.read(stored);
-      types.refuseOthers(`state of ${role}`, local);
-      const missing = always.filter((name) => !fieldsOf(local).includes(name));
+      types.validate(`state of ${role}`, local);
+      const missing = requiredFields.filter((name) => !fieldNames(local).includes(name));
       if (missing.length > 0)
         throw new ModelError(
           `${spec.name}: the stored state lacks these fields: ${missing.join(', ')}. Either an older model wrote it, or it was only partly saved. Add them before reading it.`,
@@ -174,46 +180,46 @@ export function coreOf<
 }
 
 /** The model with the real clock and real random numbers in its mutable roles. */
-const serving = (model: ModelInstance): ModelInstance =>
+const withRealEnvironment = (model: ModelInstance): ModelInstance =>
   wrapModelFunctions(model, (_, run) => {
-    const served = (...given: never[]) => {
+    const asService = (...args: never[]) => {
       caller.isService = true;
       try {
-        return run(...given);
+        return run(...args);
       } finally {
         caller.isService = false;
       }
     };
     // The wrapper has the same signature as the function.
-    return markAsWrapper(served, run) as typeof run;
+    return markAsWrapper(asService, run) as typeof run;
   });
 
 /** Samples a role to learn how to serialize its states and messages, which types occur in them, and which fields every state has. */
-function formsOf(
+function learnSchema(
   protocol: ProtocolInstance,
   role: string,
-  possible: ProcessSteps,
+  processSteps: ProcessSteps,
   records: readonly (() => object)[],
 ) {
-  const form = new StoredForm(possible.idOf);
-  const given = records.map((factory) => factory());
-  given.forEach(form.registerTypes);
+  const form = new StoredForm(processSteps.idOf);
+  const declaredRecords = records.map((factory) => factory());
+  declaredRecords.forEach(form.registerTypes);
   for (const index of protocol.processes.keys())
-    for (const { local } of possible.starts(index)) form.registerTypes(local);
-  const { messages, sent, states } = sampleOf(protocol, role);
+    for (const { local } of processSteps.starts(index)) form.registerTypes(local);
+  const { messages, sent, states } = sampleProtocol(protocol, role);
   messages.forEach(form.registerTypes);
-  [given, states, sent].forEach(refuseMinifiedNames);
-  const types = new TypesSeen();
+  [declaredRecords, states, sent].forEach(rejectMinifiedNames);
+  const types = new ObservedTypes();
   for (const message of messages) types.add(`message ${message.kind}`, message);
   for (const state of states) types.add(`state of ${role}`, state);
-  const always = states
-    .map(fieldsOf)
-    .reduce((all, one) => all.filter((name) => one.includes(name)));
-  return { form, types, always };
+  const requiredFields = states
+    .map(fieldNames)
+    .reduce((all, names) => all.filter((name) => names.includes(name)));
+  return { form, types, always: requiredFields };
 }
 
 /** The names of the fields of a plain object. A Record has defaults for those that are missing. */
-const fieldsOf = (state: unknown): readonly string[] =>
+const fieldNames = (state: unknown): readonly string[] =>
   isObject(state) && !isImmutable(state)
     ? Object.keys(state).filter((name) => !isHiddenField(name))
     : [];

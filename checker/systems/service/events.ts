@@ -7,7 +7,7 @@ import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { StoredForm } from '../../search/engine/stored-form.ts';
 import type { ProcessSteps, Reached } from '../log/process-steps.ts';
-import type { TypesSeen } from './types-seen.ts';
+import type { ObservedTypes } from './types-seen.ts';
 
 /** A message as JSON, outside the process. Ids and collections are serialized as by `write`. */
 export type Sendable<M extends Message> = M extends Message
@@ -30,49 +30,54 @@ export type Event<M extends Message> =
   | { readonly restarts: true };
 
 /** The index of a process. Default: the first of its role. */
-export function placeOf(
+export function findProcessIndex(
   { name, processes }: ProtocolInstance,
   role: string,
   self?: string,
 ): number {
-  const own = processes.filter(({ roleName }) => roleName === role).map(({ id }) => String(id));
-  const wanted = self ?? own[0] ?? role;
-  if (!own.includes(wanted))
-    throw new ModelError(`${name}: ${unknownName(`process of role ${role}`, wanted, own)}`);
+  const ids = processes.filter(({ roleName }) => roleName === role).map(({ id }) => String(id));
+  const wanted = self ?? ids[0] ?? role;
+  if (!ids.includes(wanted))
+    throw new ModelError(`${name}: ${unknownName(`process of role ${role}`, wanted, ids)}`);
   return processes.findIndex(({ id }) => String(id) === wanted);
 }
 
 /** Returns a function that computes the possible states of a process after an event. */
-export function reactionsOf(
+export function createEventHandler(
   { processes, roles }: ProtocolInstance,
-  at: number,
-  possible: ProcessSteps,
+  processIndex: number,
+  processSteps: ProcessSteps,
   form: StoredForm,
-  types: TypesSeen,
+  types: ObservedTypes,
 ) {
-  const { id: to, roleName, role } = processes[at]!;
+  const { id: to, roleName, role } = processes[processIndex]!;
   const { on = {}, actions = {} } = role;
-  const messageIn = (stored: unknown): Message => {
+  const parseMessage = (stored: unknown): Message => {
     const message = form.read(stored);
     const kind = String(Reflect.get(Object(message), 'kind'));
-    const place = `message ${kind}`;
+    const path = `message ${kind}`;
     // A message for other roles has no effect.
-    const isHandled = Object.values(roles).some((one) => Object.hasOwn(one.on ?? {}, kind));
-    if (!isHandled && !types.has(place))
+    const isHandled = Object.values(roles).some((anyRole) => Object.hasOwn(anyRole.on ?? {}, kind));
+    if (!isHandled && !types.has(path))
       throw new ModelError(unknownName(`message to ${roleName}`, kind, Object.keys(on)));
-    types.refuseOthers(place, message);
+    types.validate(path, message);
     // Its kind was checked above.
     return message as Message;
   };
   return (from: Reached, event: Event<Message>): readonly Reached[] => {
-    if ('restarts' in event) return possible.restart(from, 0);
+    if ('restarts' in event) return processSteps.restart(from, 0);
     if ('receives' in event) {
-      const message = messageIn(event.receives);
-      return possible.receive(from, { from: possible.idOf(event.from), to, message }, undefined, 0);
+      const message = parseMessage(event.receives);
+      return processSteps.receive(
+        from,
+        { from: processSteps.idOf(event.from), to, message },
+        undefined,
+        0,
+      );
     }
     const { act, input } = event;
     const timers = Object.hasOwn(actions, act) ? from.timers : { ...from.timers, [act]: 0 };
-    return possible.act({ ...from, timers }, act, 0, () => {
+    return processSteps.act({ ...from, timers }, act, 0, () => {
       if (input === undefined)
         throw new ModelError(`${act} requires external input: { act: '${act}', input: … }.`);
       return input;

@@ -11,17 +11,17 @@ const MINIFIED =
   /^(class( [\w$]+)? extends ?\(*(0,)?[\w$]{1,3}([.(]\S*)?\{(?!\s)|function( [\w$]+)?\([\w$]*\)\{)/;
 
 /** Whether a minifier chose the name of a Record type. A build that preserves names has them as strings in the classes. */
-function isMadeUp(name: string, type: object): boolean {
+function isMinifiedName(name: string, type: object): boolean {
   if (name.length > 3 || Object(type).displayName === name) return false;
   const code = String(type);
   return MINIFIED.test(code) && !code.includes(JSON.stringify(name));
 }
 
 /** @throws ModelError if a value contains a Record with a minified name */
-export const refuseMinifiedNames = (value: unknown): void =>
+export const rejectMinifiedNames = (value: unknown): void =>
   forEachObject(value, (part) => {
     const name = isTyped(part) ? Record.getDescriptiveName(part) : '';
-    if (isMadeUp(name, part.constructor))
+    if (isMinifiedName(name, part.constructor))
       throw new ModelError(
         `the Record type with the fields ${Object.keys(Object(part).toObject()).join(', ')} was named "${name}" by the minifier. The next build may choose another name, and would then be unable to read stored data. Give the type a stable name: Record({ … }, 'Account').`,
       );

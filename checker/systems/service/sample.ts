@@ -10,16 +10,16 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
 import { ProcessSteps, type Reached } from '../log/process-steps.ts';
-import { typesIn } from './types-seen.ts';
+import { typesByPath } from './types-seen.ts';
 
 /** How many functions of the model are called for the sample. */
-const MOST_RUNS = 3000;
+const MAX_CALLS = 3000;
 
 /** Messages of the same shape between the same processes rarely lead to new shapes, so only a few of them are delivered. */
-const MOST_ALIKE = 4;
+const MAX_PER_SHAPE = 4;
 
 /** A sample of the messages of all processes, and of the states of one role. */
-export interface Sample {
+export interface ProtocolSample {
   readonly messages: readonly Message[];
   /** The messages that the role sends. */
   readonly sent: readonly Message[];
@@ -28,28 +28,28 @@ export interface Sample {
 }
 
 /** Delivers every sent message to its receiver in each of its known states, whether or not both can occur in one execution. */
-export function sampleOf(protocol: ProtocolInstance, roleName: string): Sample {
+export function sampleProtocol(protocol: ProtocolInstance, roleName: string): ProtocolSample {
   const { processes } = protocol;
-  const possible = new ProcessSteps(protocol);
+  const processSteps = new ProcessSteps(protocol);
   const random = randomNumbers(1);
   const states = processes.map(() => new Map<string, Reached>());
   const inboxes = processes.map((): Envelope[] => []);
-  const alike = new Map<string, number>();
-  const all: Envelope[] = [];
-  const open: (() => readonly Reached[])[] = [];
-  const receive = (state: Reached, one: Envelope) =>
-    open.push(() => possible.receive(state, one, undefined, 0));
+  const countByShape = new Map<string, number>();
+  const envelopes: Envelope[] = [];
+  const pending: (() => readonly Reached[])[] = [];
+  const receive = (state: Reached, envelope: Envelope) =>
+    pending.push(() => processSteps.receive(state, envelope, undefined, 0));
 
-  const send = (one: Envelope) => {
-    const { from, to, message } = one;
-    const looks = `${from} ${to} ${message.kind} ${[...new Set([...typesIn(message)].map(String))]}`;
-    const count = alike.get(looks) ?? 0;
-    if (count === MOST_ALIKE) return;
-    alike.set(looks, count + 1);
-    all.push(one);
+  const send = (envelope: Envelope) => {
+    const { from, to, message } = envelope;
+    const shape = `${from} ${to} ${message.kind} ${[...new Set([...typesByPath(message)].map(String))]}`;
+    const count = countByShape.get(shape) ?? 0;
+    if (count === MAX_PER_SHAPE) return;
+    countByShape.set(shape, count + 1);
+    envelopes.push(envelope);
     const at = processes.findIndex(({ id }) => id === to);
-    inboxes[at]!.push(one);
-    for (const state of states[at]!.values()) receive(state, one);
+    inboxes[at]!.push(envelope);
+    for (const state of states[at]!.values()) receive(state, envelope);
   };
   const reach = (state: Reached) => {
     const { at, local } = state;
@@ -58,24 +58,24 @@ export function sampleOf(protocol: ProtocolInstance, roleName: string): Sample {
     const { actions, timers = {} } = processes[at]!.role;
     const due = Object.fromEntries(Object.keys(timers).map((timer) => [timer, 0]));
     for (const name of Object.keys({ ...actions, ...timers }))
-      open.push(() => possible.act({ ...state, timers: due }, name, 0));
-    open.push(() => possible.restart(state, 0));
-    for (const one of inboxes[at]!) receive(state, one);
+      pending.push(() => processSteps.act({ ...state, timers: due }, name, 0));
+    pending.push(() => processSteps.restart(state, 0));
+    for (const envelope of inboxes[at]!) receive(state, envelope);
   };
 
-  const starts = processes.flatMap((_, at) => possible.starts(at));
+  const starts = processes.flatMap((_, at) => processSteps.starts(at));
   starts.forEach(reach);
   for (const one of [...alphabets(protocol), ...starts.flatMap(({ sent }) => sent)]) send(one);
-  for (let run = 0; run < MOST_RUNS && open.length > 0; run++) {
-    const [next] = open.splice(random(open.length), 1);
+  for (let calls = 0; calls < MAX_CALLS && pending.length > 0; calls++) {
+    const [next] = pending.splice(random(pending.length), 1);
     for (const one of next ? unlessItFails(next) : []) {
       for (const { sent } of one.steps) sent.forEach(send);
       reach({ ...one, steps: [] });
     }
   }
   return {
-    messages: all.map(({ message }) => message),
-    sent: all.filter(({ from }) => from.role === roleName).map(({ message }) => message),
+    messages: envelopes.map(({ message }) => message),
+    sent: envelopes.filter(({ from }) => from.role === roleName).map(({ message }) => message),
     states: processes.flatMap((one, at) =>
       one.roleName === roleName ? [...states[at]!.values()].map(({ local }) => local) : [],
     ),

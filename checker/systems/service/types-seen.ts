@@ -9,22 +9,22 @@ import { isHiddenField } from '../../language/values/shape.ts';
  * The types that occurred in a sample of a model's values, by path, such as `message pay.amount`. `holds/core` uses them to validate data
  * from outside. A sample may be incomplete, so an unknown path is accepted, and only a type that contradicts the whole sample is an error.
  */
-export class TypesSeen {
+export class ObservedTypes {
   readonly #types = new Map<string, Set<string>>();
 
-  has(place: string): boolean {
-    return this.#types.has(place);
+  has(path: string): boolean {
+    return this.#types.has(path);
   }
 
-  add(place: string, value: unknown): void {
-    for (const [part, type] of typesIn(value, place))
+  add(path: string, value: unknown): void {
+    for (const [part, type] of typesByPath(value, path))
       if (type !== 'null')
         this.#types.set(part, (this.#types.get(part) ?? new Set<string>()).add(type));
   }
 
   /** @throws ModelError for the first part whose type never occurred at its path */
-  refuseOthers(place: string, value: unknown): void {
-    for (const [part, type] of typesIn(value, place)) {
+  validate(path: string, value: unknown): void {
+    for (const [part, type] of typesByPath(value, path)) {
       const seen = this.#types.get(part);
       if (type !== 'null' && seen?.has(type) === false)
         throw new ModelError(
@@ -35,27 +35,27 @@ export class TypesSeen {
 }
 
 /** The types of a value and of everything in it, with their paths. The items of a collection share a path. */
-export function* typesIn(
+export function* typesByPath(
   value: unknown,
-  place = '',
+  path = '',
 ): Iterable<readonly [path: string, type: string]> {
   if (value === undefined) return;
-  yield [place, typeOf(value)];
+  yield [path, describeType(value)];
   if (typeof value !== 'object' || value === null) return;
   if (value instanceof ProcessId || isRising(value)) return;
   if (Record.isRecord(value) || isPlain(value)) {
     const fields = Record.isRecord(value) ? value.toObject() : value;
     for (const [name, part] of Object.entries(fields))
-      if (!isHiddenField(name)) yield* typesIn(part, `${place}.${name}`);
+      if (!isHiddenField(name)) yield* typesByPath(part, `${path}.${name}`);
     return;
   }
-  const inside = `${place}[]`;
+  const itemPath = `${path}[]`;
   // All other data are arrays and collections.
-  for (const item of (value as readonly unknown[]).values()) yield* typesIn(item, inside);
+  for (const item of (value as readonly unknown[]).values()) yield* typesByPath(item, itemPath);
 }
 
 /** Describes the type of a value for an error message. */
-function typeOf(value: unknown): string {
+function describeType(value: unknown): string {
   if (value === null) return 'null';
   if (typeof value !== 'object') return `a ${typeof value}`;
   if (value instanceof ProcessId) return 'a process id';

@@ -12,29 +12,29 @@ import type { Spec } from '../../language/spec/spec.ts';
 export type ServiceFault = (typeof COMMON_FAULTS)[number] | 'overtaking' | 'outliving';
 
 /** The values of a setting in all scopes. */
-const inScopes = (spec: Spec, setting: string) =>
+const valuesInScopes = (spec: Spec, setting: string) =>
   scopesOf(spec, true).map(
     (scope = '') => spec.scopes[scope]?.[setting] ?? spec.parameters[setting]?.default ?? 0,
   );
 
-const hasAnyNetwork = (spec: Spec) => inScopes(spec, 'network').includes('any');
+const hasAnyNetwork = (spec: Spec) => valuesInScopes(spec, 'network').includes('any');
 
 const isPossible = (spec: Spec, fault: string) =>
-  inScopes(spec, fault).some((one) => one !== 0) ||
+  valuesInScopes(spec, fault).some((value) => value !== 0) ||
   ((fault === 'loss' || fault === 'duplication') && hasAnyNetwork(spec));
 
 /** The faults that no scope of the spec allows for a role, so that no search has tried them. */
 export const uncheckedFaults = (spec: Spec, role: string): readonly ServiceFault[] =>
   COMMON_FAULTS.filter((fault) => {
-    const isOfProcess = fault === 'crash' || fault === 'restart';
-    return !isPossible(spec, fault) || (isOfProcess && !isAmong(role, spec.choices.crashing));
+    const isProcessFault = fault === 'crash' || fault === 'restart';
+    return !isPossible(spec, fault) || (isProcessFault && !isAmong(role, spec.choices.crashing));
   });
 
 /**
  * @param never the faults that cannot happen in this service, or do not matter to it
  * @throws ModelError if any other fault is unchecked
  */
-export function refuseUncheckedFaults(
+export function rejectUncheckedFaults(
   spec: Spec,
   role: string,
   never: readonly ServiceFault[],
@@ -47,14 +47,14 @@ export function refuseUncheckedFaults(
 }
 
 /** Warns if every search assumed stronger delivery guarantees than most services have. */
-export function warnOfOrderlyNetwork(spec: Spec, never: readonly ServiceFault[]): void {
+export function warnOfNetworkAssumptions(spec: Spec, never: readonly ServiceFault[]): void {
   const warn = (fault: ServiceFault, text: string) => {
     if (never.includes(fault)) return;
     const warning = `${spec.name} ${text} If this cannot happen in your service, declare that with never: ['${fault}'].`;
     // A browser has no process.
     (globalThis.process?.emitWarning ?? console.warn)(warning);
   };
-  if (inScopes(spec, 'network').every((order) => order === 'fifo'))
+  if (valuesInScopes(spec, 'network').every((order) => order === 'fifo'))
     warn(
       'overtaking',
       "was never checked with reordered messages, which a queue can deliver after a failure. Add a scope such as unordered: { network: 'unordered' }.",

@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest';
 import { runsToDrive } from '../../../checker/commands/library/vitest.ts';
 import { descriptionOf } from '../../../checker/search/semantics/transition-text.ts';
-import { type CoverOptions, coveringRuns } from '../../../checker/systems/driving/covering-runs.ts';
+import {
+  type CoverOptions,
+  generateCoveringRuns,
+} from '../../../checker/systems/driving/covering-runs.ts';
 import { transactionCommit } from '../../../models/transaction-commit.ts';
 import { circuitBreakerSpec } from '../../../specs/circuit-breaker.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';
 import { transactionCommitSpec } from '../../../specs/transaction-commit.ts';
 
 const covers = async (spec = lockServerSpec, options?: CoverOptions) =>
-  (await coveringRuns(spec, options)).map((run) => run.covers);
+  (await generateCoveringRuns(spec, options)).map((run) => run.covers);
 
 test('a few runs do all that the model can do', async () => {
   expect(await covers()).toMatchInlineSnapshot(`
@@ -47,7 +50,7 @@ test('a few runs do all that the model can do', async () => {
 
 test('they are the same in every call', async () => {
   const texts = async () =>
-    (await coveringRuns(circuitBreakerSpec)).map(({ run }) =>
+    (await generateCoveringRuns(circuitBreakerSpec)).map(({ run }) =>
       run.steps.map(({ transition }) => descriptionOf(transition)),
     );
   expect(await texts()).toEqual(await texts());

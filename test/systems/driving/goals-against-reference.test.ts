@@ -8,8 +8,15 @@ import {
   type ModelExecution,
   withStep,
 } from '../../../checker/search/trace/execution.ts';
-import { goalsOf, nextSteps, type Scope } from '../../../checker/systems/driving/change-pairs.ts';
-import { scopeOf, waysToGoals } from '../../../checker/systems/driving/covering-runs.ts';
+import {
+  type CoverageScope,
+  goalsOfStep,
+  nextSteps,
+} from '../../../checker/systems/driving/change-pairs.ts';
+import {
+  findPathsToGoals,
+  toCoverageScope,
+} from '../../../checker/systems/driving/covering-runs.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
 import { runs } from '../../reference/runs.ts';
 import { symmetricSpecOf, symmetricTables } from '../../reference/symmetric-protocols.ts';
@@ -17,7 +24,7 @@ import { symmetricSpecOf, symmetricTables } from '../../reference/symmetric-prot
 const MOST_STATES = 200;
 
 /** The length of a shortest run to each goal, by a search on plain values; undefined if there are too many states. */
-function distances(scope: Scope): ReadonlyMap<string, number> | undefined {
+function distances(scope: CoverageScope): ReadonlyMap<string, number> | undefined {
   const found = new Map<string, number>();
   const queue: ModelExecution[] = [];
   const seen = new Set<string>();
@@ -30,7 +37,7 @@ function distances(scope: Scope): ReadonlyMap<string, number> | undefined {
   for (const run of queue) {
     if (seen.size > MOST_STATES) return undefined;
     for (const step of nextSteps(scope.configuration, run)) {
-      for (const goal of goalsOf(scope, run, step, {}).goals)
+      for (const goal of goalsOfStep(scope, run, step, {}).goals)
         if (!found.has(goal)) found.set(goal, run.steps.length + 1);
       add(withStep(run, step));
     }
@@ -39,16 +46,16 @@ function distances(scope: Scope): ReadonlyMap<string, number> | undefined {
 }
 
 const expectShortest = async (spec: Spec) => {
-  const { configuration, ...rest } = scopeOf(configure(spec));
+  const { configuration, ...rest } = toCoverageScope(configure(spec));
   const scope = { ...rest, configuration: { ...configuration, properties: [] } };
   const expected = distances(scope);
   fc.pre(expected !== undefined);
-  const ways = await waysToGoals(scope, Infinity);
+  const ways = await findPathsToGoals(scope, Infinity);
   for (const { goal, steps, run } of ways) {
     const way = run();
     expect(way.steps).toHaveLength(steps);
     const last = { ...way, steps: way.steps.slice(0, -1) };
-    expect(goalsOf(scope, last, way.steps.at(-1)!, {}).goals).toContain(goal);
+    expect(goalsOfStep(scope, last, way.steps.at(-1)!, {}).goals).toContain(goal);
   }
   expect(Object.fromEntries(ways.map(({ goal, steps }) => [goal, steps]))).toEqual(
     Object.fromEntries(expected ?? []),
