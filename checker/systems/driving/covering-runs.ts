@@ -11,14 +11,14 @@ import type { Successor } from '../../search/semantics/transition-system.ts';
 import { replayPath, traceOfExecution } from '../../search/trace/build-trace.ts';
 import { type ModelExecution, statesOf, withStep } from '../../search/trace/execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { type CoverProjections, Goals } from './goals.ts';
 import {
   type CoverageScope,
   findPathsToPairs,
   type GoalPath,
   nextSteps,
   reachedGoals,
-} from './change-pairs.ts';
-import { type CoverProjections, Goals } from './goals.ts';
+} from './reached-goals.ts';
 
 /** Options that select the executions that cover a model. */
 export interface CoverOptions {

@@ -21,7 +21,7 @@ import {
 import { type CoverOptions, generateCoveringRuns } from './covering-runs.ts';
 import { drive, findDivergence } from './drive.ts';
 import type { Driver } from './driver.ts';
-import { loadCounterexample } from './run-in-file.ts';
+import { loadCounterexample } from './load-counterexample.ts';
 
 /** Options of `runsToDrive`. */
 export interface DriveOptions<S extends Subject = Subject> extends CoverOptions {

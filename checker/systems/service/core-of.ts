@@ -25,8 +25,8 @@ import { Projection } from '../log/projection.ts';
 import { linesOf } from '../log/write.ts';
 import { createEventHandler, type Event, findProcessIndex, type Sendable } from './events.ts';
 import { rejectMinifiedNames } from './minified-names.ts';
+import { ObservedTypes } from './observed-types.ts';
 import { sampleProtocol } from './sample.ts';
-import { ObservedTypes } from './types-seen.ts';
 import {
   rejectUncheckedFaults,
   type ServiceFault,

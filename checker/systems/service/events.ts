@@ -7,7 +7,7 @@ import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { StoredForm } from '../../search/engine/stored-form.ts';
 import type { ProcessSteps, Reached } from '../log/process-steps.ts';
-import type { ObservedTypes } from './types-seen.ts';
+import type { ObservedTypes } from './observed-types.ts';
 
 /** A message as JSON, outside the process. Ids and collections are serialized as by `write`. */
 export type Sendable<M extends Message> = M extends Message

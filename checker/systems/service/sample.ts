@@ -10,7 +10,7 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
 import { ProcessSteps, type Reached } from '../log/process-steps.ts';
-import { typesByPath } from './types-seen.ts';
+import { typesByPath } from './observed-types.ts';
 
 /** How many functions of the model are called for the sample. */
 const MAX_CALLS = 3000;
