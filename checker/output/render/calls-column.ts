@@ -1,3 +1,5 @@
+/** Draws the call history of a linearizability check beside a sequence diagram, to show which call cannot be linearized. */
+
 import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
@@ -14,7 +16,7 @@ import {
 import { type Box, boxAt, INSET, type Line, PADDING, type Picture } from './picture.ts';
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 
-/** The positions of a chart's steps. */
+/** The coordinates of the sequence diagram, with which the calls are aligned. */
 export interface Times {
   /** The upper edge and the height of the lane headers. */
   readonly top: number;
@@ -30,7 +32,7 @@ export interface Times {
 const GAP = 26;
 const WIDEST = 150;
 
-/** The box with the place of a call in the order, on the left side of its bar. */
+/** The size of the box that shows a call's position in the linearization, on the left side of its bar. */
 const PLACE_WIDTH = 20;
 const PLACE_HEIGHT = 16;
 
@@ -41,9 +43,8 @@ interface Lane {
 }
 
 /**
- * The calls of a shared object, to the right of the chart: a lane for each client, and a bar for each call from the step
- * that invokes it to the step that ends it. Numbers show a linearization, each at a moment when its call may have taken
- * effect; a call that fits nowhere is marked. Empty for other traces.
+ * Draws a lane for each client, and a bar for each call from its invocation to its completion. Numbers show a linearization, each at a
+ * point where its call may have taken effect; a call that cannot be linearized is marked. Empty for a trace without a history.
  */
 export function callsColumn(trace: Trace, times: Times): Picture & { readonly right: number } {
   const { calls = [] } = trace.calls ?? {};
@@ -86,7 +87,7 @@ function headerOf({ client, left, width }: Lane, index: number, { top, header }:
   return boxAt(`calls_${index + 1}`, place, text, LANE_HEADER, 'centre');
 }
 
-/** The text of a bar: the call, then how it ended unless it was answered as the linearization says. */
+/** The label of a bar: the call, and how it ended unless its response agrees with the linearization. */
 function textOf(call: CallForm): readonly Paragraph[] {
   const { text, end, instead } = call;
   const title = paragraph(text, TITLE, WIDEST);
@@ -99,11 +100,11 @@ function textOf(call: CallForm): readonly Paragraph[] {
   ];
 }
 
-/** A call that was cut off may take effect later, so its place may be below its bar. */
+/** An interrupted call may take effect later, so its linearization point may be below its bar. */
 const cutOff = ({ place }: CallForm): string =>
   place === undefined ? 'interrupted' : `interrupted, ordered at ${place}`;
 
-/** Whether a call was answered, but has no place in the linearization or another answer there. */
+/** Whether a call returned, but is missing from the linearization or has a different result there. */
 export const fitsNowhere = ({ end, place, instead }: CallForm): boolean =>
   end === 'answered' && (place === undefined || instead !== undefined);
 
@@ -112,7 +113,7 @@ function barOf(call: CallForm, index: number, { left, width }: Lane, times: Time
   const height = endOf(call, times) - top;
   const text = textOf(call);
   const fitting = heightOf(text) + INSET / 2 <= height ? text : text.slice(0, 1);
-  const look = callLook(fitsNowhere(call) ? 'misfit' : call.end);
+  const look = callLook(fitsNowhere(call) ? 'unlinearizable' : call.end);
   return boxAt(`call_${index + 1}`, { left, top, width, height }, fitting, look, 'centre');
 }
 
@@ -150,8 +151,8 @@ function placeOf(
 }
 
 /**
- * The y coordinate at which each call takes effect, by its place: after all calls before it, and within its bar unless it was cut
- * off. An order that keeps only the order within each client has no such moments; the middle of each bar is used.
+ * The y coordinate of each linearization point, by position: after all earlier calls, and within the call's bar unless it was interrupted.
+ * A sequentially consistent order has no such points, so the middle of each bar is used.
  */
 function momentsOf({ calls: form }: Trace, times: Times): ReadonlyMap<number, number> {
   const { keeps, calls = [] } = form ?? {};

@@ -1,3 +1,5 @@
+/** Draws the message arrows of a sequence diagram, with their labels and the marks of lost and duplicated messages. */
+
 import { ARROW_HEAD, type Layout, MARK } from './chart-layout.ts';
 import type { Arrival, Row } from './chart-rows.ts';
 import { CROSS, TITLE } from './chart-style.ts';
@@ -8,7 +10,7 @@ import { heightOf, paragraph } from './text.ts';
 /** Half the height of the mark of a loss or a duplication. */
 const HALF_MARK = 9;
 
-/** The distance from the lane of the arrow of a message to oneself. */
+/** How far the arrow of a self-addressed message extends from its lane. */
 const ROUND = 10;
 
 /** The distance between a mark and its text. */
@@ -17,7 +19,6 @@ const BEFORE = 15;
 /** The range of heights above the first row where initial messages start; each lane has its own height. */
 const ABOVE_FIRST = [14, 2] as const;
 
-/** The arrows of a chart, with their texts and the marks of losses and duplications. */
 export function arrowsOf(
   rows: readonly Row[],
   layout: Layout,
@@ -49,7 +50,7 @@ export function arrowsOf(
   };
 }
 
-/** Straight from the sender to the gutter before the receiver's lane, slanting through it, and straight into the lane. */
+/** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
 function pointsOf(flight: Flight, rows: readonly Row[], layout: Layout): readonly Point[] {
   const { fromStep, toStep, fromMark, into } = flight;
   const target = targetOf(flight, rows, layout);
@@ -66,8 +67,8 @@ function pointsOf(flight: Flight, rows: readonly Row[], layout: Layout): readonl
 }
 
 /**
- * Straight from the sender to the gutter before the receiver's lane, and down to the end of the cycle.
- * @param share how far into the gutter, so that such arrows do not cover each other
+ * The route of a message that arrives in the next iteration of a cycle: to the gutter before the receiver's lane, then down to the end.
+ * @param share how far into the gutter it turns, so that such arrows do not overlap
  */
 function pointsOnward(
   flight: Flight,
@@ -126,7 +127,7 @@ function markAt(flight: Flight, step: number, rows: readonly Row[], layout: Layo
   return { x: to + BEFORE * Math.sign(from - to), y };
 }
 
-/** The texts above and below the end of an arrow, beside the lane, and its mark if it has one. */
+/** The labels above and below the end of an arrow, and its mark if it has one. */
 function boxesOf(arrival: Arrival, rows: readonly Row[], layout: Layout): readonly Box[] {
   const { flight, text, width, side } = arrival;
   const { x, y } = targetOf(flight, rows, layout);

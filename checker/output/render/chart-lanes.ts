@@ -1,3 +1,7 @@
+/**
+ * Chooses the lanes of a sequence diagram, one for each process that takes part, and builds their headers, which show the initial state.
+ */
+
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
@@ -11,15 +15,15 @@ import type { Trace } from '../../search/trace/trace.ts';
 import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
 
-/** The first lane, for transitions of the whole system and for shared fields. Charts without these omit it. */
+/** The name of the first lane, which has global transitions and shared fields. Diagrams without these omit it. */
 function wholeOf(trace: Trace): string {
   if (trace.processes.length > 0) return 'time and network';
   return lanesOf(trace).length === 0 ? 'state' : 'shared state';
 }
 
 /**
- * The names of the lanes, without that of an abstract system: the processes that take part, or that the reason names; all processes of a
- * run that may continue. A plain system in which no member acts has a single lane.
+ * The lanes to draw, apart from that of a refinement's abstract system: the processes that take part or that the violation names, or all
+ * processes in the explorer (`isLive`). A state-machine model whose actions belong to no process has a single lane.
  */
 export function lanesToDraw(
   trace: Trace,
@@ -41,8 +45,8 @@ export function lanesToDraw(
 }
 
 /**
- * The texts above the lanes, and above that of the abstract system of a refinement: a name, and how it begins.
- * @param usedWidths the width of the texts of the steps in each lane
+ * The header of each lane, including that of a refinement's abstract system: its name and its initial state.
+ * @param usedWidths the width of the step labels in each lane
  */
 export const headersOf = (
   trace: Trace,

@@ -1,19 +1,21 @@
+/** Computes the coordinates of a sequence diagram's lanes and rows from the sizes of their labels. */
+
 import type { Row } from './chart-rows.ts';
 import { isToSelf, type Side } from './flight.ts';
 import { PADDING } from './picture.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
 
-/** The column of a process, or of something else that changes. */
+/** The horizontal extent of a lane. */
 interface Lane {
   readonly left: number;
   readonly right: number;
 }
 
-/** The space between two lanes: arrows slant in the middle, their texts are at the sides. */
+/** The space between two lanes. Arrows slant in the middle, and their labels are at the sides. */
 interface Gutter {
-  /** The right edge of the texts of messages to the lane on the left. */
+  /** The right edge of the labels of messages to the lane on the left. */
   readonly slantLeft: number;
-  /** The left edge of the texts of messages to the lane on the right. */
+  /** The left edge of the labels of messages to the lane on the right. */
   readonly slantRight: number;
 }
 
@@ -32,15 +34,15 @@ const NARROWEST_LANE = 84;
 const SLANT = 40;
 const ROW_GAP = 9;
 
-/** Space between the end of an arrow and its text. */
+/** Space between the end of an arrow and its label. */
 export const ARROW_HEAD = 14;
 
-/** The width of the arrow of a message to oneself, beside its text. */
+/** The width of the arrow of a self-addressed message, beside its label. */
 export const MARK = 26;
 
 /**
- * @param headers the texts above the lanes
- * @param gapBefore extra space above a row, given by its index
+ * Positions the lanes from left to right, and the rows downward from `top`.
+ * @param gapBefore extra space above the row with that index
  */
 export function layoutOf(
   headers: readonly (readonly Paragraph[])[],
@@ -78,7 +80,7 @@ function laneWidth(header: readonly Paragraph[], lane: number, rows: readonly Ro
   return Math.max(NARROWEST_LANE, widthOfAll(header), ...texts) + 2 * PADDING;
 }
 
-/** The width that the texts of messages need on one side of a lane. */
+/** The width that message labels need on one side of a lane. */
 function roomBeside(lane: number, side: Side, rows: readonly Row[]): number {
   const rooms = rows.flatMap(({ lane: reached, arrival }) => {
     if (reached !== lane || arrival?.side !== side) return [];

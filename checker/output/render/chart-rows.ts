@@ -1,3 +1,5 @@
+/** Builds and measures the rows of a sequence diagram, one for each step, so that the layout can position them. */
+
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
 import { abstractLook, CHANGE, READ, SHARED, stepLook, TITLE } from './chart-style.ts';
 import { type Flight, type Side, sideIn, sideOut } from './flight.ts';
@@ -5,7 +7,7 @@ import { type BoxLook, INSET, outerHeight } from './picture.ts';
 import { type ArrowText, arrowText, stepText } from './step-text.ts';
 import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 
-/** One step of a chart: its texts, its arrows and its height, before the layout gives it a position. */
+/** One step: its boxes, its arrows and its height. */
 export interface Row {
   readonly scene: DisplayStep;
   readonly lane: number;
@@ -19,7 +21,7 @@ export interface Row {
   readonly height: number;
 }
 
-/** A box of a step in a lane: what happens there, what a member reads or changes in shared fields, or what the abstract system does. */
+/** A box in one lane: the step itself, its accesses to shared fields, or the matching step of the abstract system. */
 export interface Cell {
   readonly name: 'step' | 'shared' | 'abstract';
   readonly lane: number;
@@ -27,7 +29,7 @@ export interface Cell {
   readonly look: BoxLook;
 }
 
-/** The arrow of the message that a step takes, with its text and side. */
+/** The arrow of the message that a step receives, with its label and side. */
 export interface Arrival {
   readonly flight: Flight;
   readonly text: ArrowText;
@@ -35,19 +37,19 @@ export interface Arrival {
   readonly side: Side;
 }
 
-/** The least distance from the top of a row to an arrow: it is beside the first line of the box. */
+/** The minimum distance from the top of a row to an arrow, which puts it beside the first line of the box. */
 const PORT = 16;
 
 /** Space between two arrows that leave a box. */
 const APART = 9;
 
-/** The greatest widths of texts in boxes and beside arrows. */
+/** The maximum widths of the labels in boxes and beside arrows. */
 export interface Widths {
   readonly box: number;
   readonly arrow: number;
 }
 
-/** What the rows of a chart have in common. */
+/** The data that all rows share. */
 interface Chart {
   /** The number of lanes without that of an abstract system, which is the last. */
   readonly lanes: number;

@@ -1,3 +1,5 @@
+/** The fonts, colours and box styles of all diagrams. */
+
 import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { AbstractDisplayStep } from '../../search/trace/display-steps.ts';
@@ -5,8 +7,8 @@ import type { Trace } from '../../search/trace/trace.ts';
 import type { BoxLook, Line } from './picture.ts';
 import type { TextStyle } from './text.ts';
 
-// Colours that people with any kind of colour vision can tell apart (Okabe and Ito). No information is in the colour alone:
-// words or the style of a line repeat it.
+// The colours are distinguishable with any kind of colour vision (Okabe and Ito). No information is conveyed by colour alone: a label or a
+// line style repeats it.
 const INK = '#1A1A1A';
 const GREY = '#666666';
 const VERMILION = '#C04A00';
@@ -18,7 +20,7 @@ export const SMALL: TextStyle = { size: 9, colour: GREY };
 export const LANE_NAME: TextStyle = { size: 12, colour: INK, bold: true };
 export const TITLE: TextStyle = { size: 10.5, colour: INK, bold: true };
 export const CHANGE: TextStyle = { size: 9.5, colour: INK };
-/** Where a variant decides otherwise than the model. */
+/** A result in which a variant differs from the original model. */
 export const DECISION: TextStyle = { size: 10, colour: VERMILION, bold: true };
 export const ASIDE: TextStyle = { size: 8.5, colour: GREY };
 export const CROSS: TextStyle = { size: 22, colour: VERMILION, bold: true };
@@ -33,9 +35,9 @@ const GOOD: BoxLook = { fill: '#DDF2EA', border: GREEN };
 const BAD: BoxLook = { fill: '#FBE1D3', border: VERMILION };
 const CALM: BoxLook = { fill: '#F5F5F5', border: '#8A8A8A' };
 
-/** What a member of a plain system changes in shared fields. */
+/** A write to the shared fields of a state-machine model. */
 export const SHARED: BoxLook = { fill: '#FFF4D6', border: '#8A5A00' };
-/** A shared field that a member only reads. */
+/** A read of a shared field. */
 export const READ: BoxLook = { ...SHARED, fill: '#FFFFFF', dashed: true };
 export const LANE_HEADER: BoxLook = { fill: '#EDEDED', border: '#8A8A8A' };
 
@@ -72,7 +74,7 @@ export function messageColours({ steps }: Trace): (kind: string) => string {
 
 export const messageName = (colour: string): TextStyle => ({ size: 9.5, colour, bold: true });
 
-/** The look of a step's box. */
+/** The style of a step's box. */
 export function stepLook(transition: Transition): BoxLook {
   switch (transition.kind) {
     case 'act':
@@ -107,26 +109,26 @@ export function stepLook(transition: Transition): BoxLook {
   }
 }
 
-/** The look of the box of an abstract system's step. */
+/** The style of the box of an abstract system's step. */
 export const abstractLook = (kind: AbstractDisplayStep['kind']): BoxLook =>
   kind === 'astray' ? { ...BAD, thickness: 3 } : { fill: '#F3EAF7', border: '#6A3D8F' };
 
 export const FITS_NOWHERE: TextStyle = { size: 10.5, colour: VERMILION, bold: true };
 export const PLACE_NAME: TextStyle = { size: 10.5, colour: '#FFFFFF', bold: true };
-/** The place of a call in a linearization. */
+/** The position of a call in a linearization. */
 export const PLACE: BoxLook = { fill: GREEN, border: GREEN };
-/** From a step to the call that it invokes or ends. */
+/** The line from a step to the call that it invokes or completes. */
 export const GUIDE = { colour: '#B5B5B5', style: 'dotted', thickness: 1 } as const;
 
-/** The look of a call's bar. */
-export function callLook(end: CallForm['end'] | 'misfit'): BoxLook {
+/** The style of a call's bar. */
+export function callLook(end: CallForm['end'] | 'unlinearizable'): BoxLook {
   switch (end) {
     case 'answered':
       return GOOD;
     case 'pending':
     case 'cut off':
       return { ...CALM, dashed: true };
-    case 'misfit':
+    case 'unlinearizable':
       return { ...BAD, thickness: 3 };
   }
 }
@@ -142,8 +144,7 @@ export const verdictLook = ({ property }: Trace): BoxLook => ({
 });
 
 /**
- * The look of the last step's box, which shows the violation or the witness. A trace without a reason shows neither, and in a cycle no
- * step is the last.
+ * Highlights the last step, where the violation or the witness occurs. A trace without a reason has neither, and a cycle has no last step.
  */
 export const lastLook = (trace: Trace, look: BoxLook): BoxLook =>
   trace.property.reason === '' || (trace.loop !== undefined && trace.loop < trace.steps.length)
@@ -165,7 +166,7 @@ export const CELL_TEXT: TextStyle = { size: 11, colour: INK };
 export const CELL: BoxLook = { fill: '#FFFFFF', border: '#8A8A8A' };
 /** A cell that stands out, such as a committed entry. */
 export const FRAMED_CELL: BoxLook = { ...GOOD, thickness: 2.5 };
-/** One tick that is left. */
+/** One remaining tick of a timer. */
 export const TICK: BoxLook = { fill: '#8A5A00', border: '#8A5A00' };
 
 export const TABLE_HEADER: BoxLook = { fill: LANE_HEADER.fill, border: LANE_HEADER.fill };

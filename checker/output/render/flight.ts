@@ -1,9 +1,10 @@
+/** Derives the message arrows of a sequence diagram from a trace: which step and lane each starts at, and where it ends. */
+
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
 import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 
 /**
- * One arrow of a chart: a message from the step that sent it to the step that took it. Where the network duplicates the
- * message, one arrow ends and another starts.
+ * A message, from the step that sent it to the step that consumed it. Where the network duplicates it, one arrow ends and another starts.
  */
 export interface Flight {
   readonly journey: MessageLifetime;
@@ -13,14 +14,20 @@ export interface Flight {
   readonly toStep: number;
   /** Whether it starts at the mark of a duplication, not at the box of its sender. */
   readonly fromMark: boolean;
-  /** Its end: the box of its receiver, the mark of a loss or a duplication, or the end of a cycle, after which it arrives. */
+  /**
+   * Where it ends: at its receiver's box, at the mark of a loss or a duplication, or at the end of a cycle if it arrives in the next
+   * iteration.
+   */
   readonly into: 'box' | 'loss' | 'duplication' | 'next round';
 }
 
 /** The side of a lane. */
 export type Side = 'left' | 'right';
 
-/** The arrows of a chart: one to each step that takes a message, and those that leave a cycle. Others that are still in flight have none. */
+/**
+ * One arrow to each step that consumes a message, and one for each message that leaves a cycle. Other messages that stay in flight have
+ * none.
+ */
 export const flightsOf = (
   story: readonly DisplayStep[],
   processes: readonly string[],
@@ -48,7 +55,7 @@ export const flightsOf = (
   ]);
 };
 
-/** The side on which an arrow leaves its sender. A message to oneself leaves and arrives on the right. */
+/** The side on which an arrow leaves its sender. A self-addressed message leaves and arrives on the right. */
 export const sideOut = ({ fromLane, toLane }: Flight): Side =>
   toLane < fromLane ? 'left' : 'right';
 

@@ -1,3 +1,5 @@
+/** The title and verdict lines of a trace, which the terminal, the diagrams and the export formats share. */
+
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { headingSettings } from '../../language/spec/heading-settings.ts';
@@ -11,7 +13,7 @@ import { faultBudgets } from '../report/fault-budgets.ts';
 export const headline = ({ spec, variant, steps, loop }: Trace): string =>
   `${spec}${variant === null ? '' : `, variant ${variant}`}: ${describeLength(steps.length, loop)}`;
 
-/** What a diagram shows: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
+/** The title of a diagram: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
 export function finding({ property: { shows, name, label } }: Trace): string {
   const what = label === undefined ? `“${name}”` : `${label} (“${name}”)`;
   return `${WORDS[shows].title} ${what}`;
@@ -29,7 +31,7 @@ export const verdictLine = ({ property: { shows, name, label } }: Trace): string
     ? 'The trace ends here.'
     : `${WORDS[shows].verdict}: ${name}${label === undefined ? '' : ` (${label})`}`;
 
-/** The parameters worth showing, then the fault budgets. A plain system has no network. */
+/** The parameters worth showing, then the fault budgets. A state-machine model has no network. */
 export const settings = ({ parameters, processes }: Trace): readonly string[] => [
   ...headingSettings(parameters)
     .filter(([name]) => name !== 'network' || processes.length > 0)
@@ -41,7 +43,9 @@ export const settings = ({ parameters, processes }: Trace): readonly string[] =>
 const isBudget = (name: string, value: ParameterValue): boolean =>
   FAULTS.some((fault) => fault === name) && (typeof value === 'number' || value === UNLIMITED);
 
-/** What a variant does wrong: `This variant sets r to 1 instead of 2.`, and where it first breaks each rule. */
+/**
+ * Describes a variant's bug: the settings that it changes (`This variant sets r to 1 instead of 2.`), and where it first breaks each rule.
+ */
 export function variantChanges({ parameters, instead = {}, steps }: Trace): readonly string[] {
   const set = Object.entries(instead).map(
     ([name, own]) => `${name} to ${parameters[name]} instead of ${own}`,

@@ -1,3 +1,5 @@
+/** Marks the cycle of a liveness counterexample in its sequence diagram. */
+
 import { describeEnding } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { FOR_EVER, LOOP_TEXT, REGION } from './chart-style.ts';
@@ -13,7 +15,7 @@ const BELOW = 30;
 /** The width that a text beside the cycle may have where the lanes are narrower. */
 const TEXT_WIDTH = 280;
 
-/** The distance of the arrow back from the drawing. */
+/** The distance between the diagram and the arrow that leads back to the start of the cycle. */
 const ASIDE = 20;
 
 /** The part of a drawing that shows the cycle. */
@@ -24,8 +26,8 @@ interface Extent {
 }
 
 /**
- * The decoration of the cycle of an infinite run, with its height below the last step: a shaded region with an arrow back to
- * its top, or a closing line where the run stops. Empty for a finite trace.
+ * Draws a shaded region with an arrow back to its top, or a closing line if the execution stops. Also returns the height that this adds
+ * below the last step. Empty for a finite trace.
  */
 export function loopOf(
   trace: Trace,
@@ -71,7 +73,7 @@ const line = (name: string, points: readonly Point[]): Line => ({
   arrow: true,
 });
 
-/** A text on one line or more, given by the height of its middle. */
+/** A label whose vertical centre is at `y`. */
 function textAt(name: string, words: string, y: number, widest: number): Box {
   const text = [paragraph(words, FOR_EVER, Math.max(widest, TEXT_WIDTH))];
   const height = heightOf(text);

@@ -2,8 +2,8 @@ import { type Box, INSET, type Line, PADDING, type Picture, type Point } from '.
 import { heightOf, type Paragraph, type TextStyle } from './text.ts';
 
 /**
- * A picture as Graphviz text for the engine neato, with all nodes pinned. Lines are edges between nodes of size 0. Each
- * paragraph of a box is a node, since a Graphviz built without an XML parser has no labels in several styles.
+ * Serialises a laid-out diagram for the `.dot` file of a counterexample. It uses the engine neato, with all nodes pinned. Lines are edges
+ * between nodes of size 0. Each paragraph of a box is a node, since a Graphviz built without an XML parser cannot mix styles in a label.
  */
 export function pictureToDot({ boxes, lines }: Picture): string {
   return [

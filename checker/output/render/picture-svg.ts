@@ -1,10 +1,12 @@
+/** Serialises a laid-out diagram as SVG, for counterexample files and the explorer, without needing Graphviz. */
+
 import { type Box, INSET, type Line, PADDING, type Picture, type Point } from './picture.ts';
 import { heightOf, LINE_HEIGHT, type Paragraph } from './text.ts';
 
-/** Space around a picture, in points. */
+/** Space around a diagram, in points. */
 const MARGIN = 22;
 
-/** A picture as a file. */
+/** A complete SVG document. */
 export function pictureToSvg(picture: Picture): string {
   const corners = [
     ...picture.lines.flatMap(({ points }) => points),
@@ -24,7 +26,7 @@ export function pictureToSvg(picture: Picture): string {
   ].join('\n');
 }
 
-/** The lines and boxes of a picture, for the inside of an SVG element. */
+/** The lines and boxes of a diagram, as the contents of an SVG element. */
 export const drawingOf = ({ boxes, lines }: Picture): string =>
   [...lines.flatMap(strokesOf), ...boxes.flatMap(labelOf)].join('\n');
 
@@ -85,6 +87,6 @@ const textOf = (
 
 const number = (value: number): string => String(Math.round(value * 100) / 100 + 0);
 
-/** Escapes a line of a paragraph, which is `visible` already. */
+/** Escapes a line for XML. Its control characters are already escaped. */
 const escaped = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');

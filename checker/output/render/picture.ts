@@ -1,3 +1,5 @@
+/** The boxes and lines that diagrams are made of. Drawing code produces these, and the SVG and Graphviz writers serialise them. */
+
 import { heightOf, type Paragraph } from './text.ts';
 
 /** Space between the sides of a box and its text, in points. */
@@ -19,7 +21,7 @@ export interface BoxLook {
   readonly dashed?: boolean;
 }
 
-/** A box with text in it; without a look, only the text. */
+/** A box with text in it. Without a style, only the text is drawn. */
 export interface Box {
   readonly name: string;
   readonly centre: Point;
@@ -34,7 +36,7 @@ export interface Box {
 export const outerHeight = (text: readonly Paragraph[]): number =>
   text.length === 0 ? 0 : heightOf(text) + 2 * INSET;
 
-/** A box given by its upper left corner. */
+/** Creates a box from its upper left corner and its size. */
 export const boxAt = (
   name: string,
   { left, top, width, height }: Record<'left' | 'top' | 'width' | 'height', number>,
@@ -51,7 +53,7 @@ export const boxAt = (
   look,
 });
 
-/** A line through some points. */
+/** A polyline, optionally with an arrowhead at its end. */
 export interface Line {
   readonly name: string;
   readonly points: readonly Point[];

@@ -5,9 +5,9 @@ import { isList, isObject } from '../../language/values/shape.ts';
 const WIDTH = 100;
 
 /**
- * Readable JSON text: a value that fits on a line is on one line. Keeps the order of keys.
- *
- * @param indent the indentation of the line where it starts
+ * Formats JSON for committed files, so that diffs are easy to read: a value that fits on one line stays on one line, and keys keep their
+ * order.
+ * @param indent the indentation of the line where the value starts
  * @param used the number of characters before it on that line
  */
 export function prettyJson(json: Json, indent = '', used = 0): string {
@@ -36,5 +36,5 @@ function oneLine(json: Json): string {
   return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
 }
 
-/** A value that is neither a list nor an object. */
+/** Formats a primitive value. */
 const literal = (json: Json): string => escapeInvisible(JSON.stringify(json));

@@ -1,3 +1,5 @@
+/** Draws a trace as a sequence diagram: a lane for each process, time running downward, and an arrow for each message. */
+
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { callsColumn } from './calls-column.ts';
@@ -11,7 +13,7 @@ import { LOOP_GAP, loopOf } from './loop.ts';
 import { type Box, boxAt, type Line, outerHeight, type Picture } from './picture.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
 
-/** A picture with its right and bottom edges. */
+/** A diagram with its right and bottom edges. */
 export interface Drawing extends Picture {
   readonly right: number;
   readonly bottom: number;
@@ -19,13 +21,12 @@ export interface Drawing extends Picture {
 
 const HEADER = 28;
 
-/** The number of steps from which on a chart repeats the names of the lanes at the bottom. */
+/** A diagram with at least this many steps repeats the lane names at the bottom. */
 const MANY = 12;
 
 /**
- * A space-time chart: a lane for each process, time downward, arrows from send to receive. In a plain system the members that act have
- * lanes, with what belongs to them; shared fields are beside them.
- * @param live the widths of texts, for a run in the explorer, which may continue: then every process and every step is drawn
+ * Draws the diagram downward from `top`. In a state-machine model, each process that acts has a lane, and shared fields have their own.
+ * @param live the label widths in the explorer, where the user can extend the trace, so that every process and every step is drawn
  */
 export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawing {
   const isLive = live !== undefined;
@@ -87,11 +88,11 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
   };
 }
 
-/** The index of the lane of a step. The lane of the whole comes first, and a member may have the same name. */
+/** The index of a step's lane. The global lane comes first, and a process may have the same name. */
 const laneIn = (lanes: readonly string[], { lane }: DisplayStep): number =>
   lane === undefined ? 0 : lanes.lastIndexOf(lane);
 
-/** A line through all lanes for a transition of the environment that happens to all. */
+/** A line across all lanes, for an environment transition that affects every process. */
 function acrossAll(
   { scene, height }: Row,
   index: number,
@@ -112,7 +113,7 @@ function acrossAll(
   ];
 }
 
-/** For the steps of a plain system in which no member acts. */
+/** The widths for a state-machine model that has no processes, and so a single lane. */
 const SINGLE: Widths = { box: 420, arrow: 0 };
 
 function widthsFor(lanes: number): Widths {
@@ -120,7 +121,7 @@ function widthsFor(lanes: number): Widths {
   return lanes <= 5 ? { box: 165, arrow: 105 } : { box: 145, arrow: 95 };
 }
 
-/** The names of the lanes, above them with what they begin with. Without steps, this shows the violation or the witness. */
+/** The headers or footers of the lanes. In a trace without steps, they are highlighted as the violation or the witness. */
 const laneNames = (
   trace: Trace,
   prefix: string,
@@ -144,7 +145,7 @@ const stepBoxes = (trace: Trace, row: Row, index: number, layout: Layout): reado
     return boxAt(`${name}_${row.scene.number}`, place, text, isLast ? lastLook(trace, look) : look);
   });
 
-/** The arrow from a step of a member to the shared fields that it changes; dashed if it only reads them. */
+/** The arrow from a step to the shared fields that it writes; dashed if it only reads them. */
 const accesses = ({ scene, lane, cells }: Row, index: number, layout: Layout): readonly Line[] =>
   cells
     .filter(({ name }) => name === 'shared')
@@ -161,7 +162,7 @@ const accesses = ({ scene, lane, cells }: Row, index: number, layout: Layout): r
       };
     });
 
-/** The lifelines of all processes: dotted and pale while down, dashed while paused, red while Byzantine. */
+/** The lifelines of all processes: a grey bar while down, a dashed bar while paused, and red while Byzantine. */
 function lifelines(rows: readonly Row[], layout: Layout, top: number): readonly Line[] {
   return layout.lanes.flatMap(({ left, right }, lane) => {
     const turns = rows.flatMap((row, index) => {

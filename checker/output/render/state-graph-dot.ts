@@ -8,10 +8,13 @@ import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
 import { escaped } from './picture-dot.ts';
 
-/** The longest line of a state, in characters. The tooltip has the whole state. */
+/** The maximum length of a line in a node. The tooltip has the whole state. */
 const LONGEST = 48;
 
-/** A state graph as Graphviz text, from the top down. Each state shows the parts that are not the same in all states. */
+/**
+ * Formats a small model's whole state graph for Graphviz, as the `graph` command draws it. Nodes show only the fields that vary between
+ * states.
+ */
 export function stateGraphToDot({ states, initial, steps }: StateGraph): string {
   const varying = varyingFields(states);
   const nodes = states.map((state, number) => {
@@ -40,7 +43,7 @@ export function stateGraphToDot({ states, initial, steps }: StateGraph): string 
   ].join('\n');
 }
 
-/** A part of a state in a line; none for an empty network. Of messages only the kind and the receiver are shown. */
+/** One line for a field of a state; none for an empty network. A message shows only its kind and its receiver. */
 function partText(name: string, value: Json): readonly string[] {
   const isNetwork = name === 'network' && isList(value);
   const messages = messagesIn(value).map(({ to, message }) => `${message.kind} to ${to}`);

@@ -1,3 +1,5 @@
+/** The labels of the step boxes and message arrows in a sequence diagram. */
+
 import { describeEvent } from '../../search/semantics/transition-text.ts';
 import {
   type DisplayStep,
@@ -32,7 +34,7 @@ const asidesOf = (scene: DisplayStep): readonly string[] => [
   ...describeUndelivered(scene),
 ];
 
-/** The text of an arrow: the kind of the message above its end, the fields below. */
+/** The label of an arrow: the kind of the message above its end, and the fields below. */
 export interface ArrowText {
   readonly above: readonly Paragraph[];
   readonly below: readonly Paragraph[];

@@ -1,3 +1,8 @@
+/**
+ * Draws the storyboard that a spec declares: a grid of frames above a long sequence diagram, each a snapshot of the processes at a key
+ * step.
+ */
+
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import { type DisplayStep, displayStepsOf } from '../../search/trace/display-steps.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
@@ -30,14 +35,14 @@ const BESIDE = 9;
 
 const ROW = 22;
 
-/** The least width of a frame. */
+/** The minimum width of a frame. */
 const NARROWEST = 220;
 
 const MOST_COLUMNS = 4;
 
 /**
- * The frames that a long trace begins with, in a grid of a given width. Empty for a trace without frames.
- * @param most the greatest magnification of its texts
+ * Draws the frames in a grid of the specified width. Empty for a trace without frames.
+ * @param maxScale the maximum magnification of the text
  */
 export function storyboard(trace: Trace, top: number, width: number, most: number): Drawing {
   const frames = withoutIdle(trace.frames ?? []);
@@ -80,7 +85,7 @@ function withoutIdle(frames: readonly StoryboardFrame[]): readonly StoryboardFra
   }));
 }
 
-/** The number of a step, with its milestone, or else with what happens. */
+/** The number of a step, followed by its milestone or else by its event. */
 export function headingOf({ step, text }: StoryboardFrame, scene: DisplayStep): string {
   const { transition, lane = '' } = scene;
   const what =
@@ -90,7 +95,7 @@ export function headingOf({ step, text }: StoryboardFrame, scene: DisplayStep): 
   return `${step}. ${text ?? what}`;
 }
 
-/** The heading of a frame, then the decisions in which the variant differs from the model. */
+/** The heading of a frame, then the results in which the variant differs from the original model. */
 function titleOf(
   frame: StoryboardFrame,
   scene: DisplayStep,
@@ -140,7 +145,7 @@ const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + BESIDE
 const partsWidth = (parts: readonly StoryboardPart[]): number =>
   parts.reduce((sum, part) => sum + partWidth(part) + BESIDE, 0);
 
-/** The drawing of a part: words, and a row of cells. */
+/** How a part is drawn: a label, followed by a row of cells. */
 interface Look {
   readonly words: string;
   readonly cells: readonly { readonly text: string; readonly look: BoxLook }[];

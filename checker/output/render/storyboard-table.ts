@@ -1,3 +1,8 @@
+/**
+ * Draws the default storyboard: a table of the key steps and fields above a long sequence diagram, so that the first screen shows the
+ * cause.
+ */
+
 import { differences } from '../../language/values/differences.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isFault } from '../../search/semantics/configured-system.ts';
@@ -37,14 +42,14 @@ import { transitionText } from './trace-text.ts';
 /** The width that the columns of fields leave for the description of a step. */
 const EVENT_WIDTH = 270;
 
-/** The most characters of a value. Of a longer one, a cell shows how the step changes it. */
+/** The maximum length of a value. For a longer one, a cell shows only what the step changed. */
 const LONGEST = 22;
 const CELL_WIDTH = 150;
 
 /** A table has at least this many steps, even if they do not fit. */
 const FEWEST_STEPS = 4;
 
-/** The texts of a row: the step, its description, and a cell for each column. */
+/** The contents of a row: the step, its description, and a cell for each column. */
 interface Row {
   readonly name: string;
   readonly cells: readonly (readonly Paragraph[])[];
@@ -52,7 +57,7 @@ interface Row {
   readonly step?: number;
 }
 
-/** The default storyboard: the most important fields and steps, as many as fit in the given room. */
+/** Draws as many of the most important fields and steps as fit into `width` and `height`. */
 export function storyboardTable(trace: Trace, top: number, width: number, height: number): Drawing {
   const story = displayStepsOf(trace);
   const all = columnsOf(trace);
@@ -73,12 +78,12 @@ export function storyboardTable(trace: Trace, top: number, width: number, height
     owner === columns[at - 1]?.owner ? [] : [paragraph(owner, TABLE_NAME, Infinity)],
   );
   const head = [
-    { name: 'owners', cells: [[], [], ...owners], look: TABLE_HEADER },
-    { name: 'fields', cells: [[], [], ...columns.map(headerOf)], look: TABLE_HEADER },
+    { name: 'owners', cells: [[], [], ...owners], style: TABLE_HEADER },
+    { name: 'fields', cells: [[], [], ...columns.map(headerOf)], style: TABLE_HEADER },
     {
       name: 'frame_0',
       cells: [[INITIALLY], [], ...columns.map((one) => cellOf(one, 0))],
-      look: ROW,
+      style: ROW,
     },
   ].filter(() => columns.length > 0);
   const end = describeEnding(trace);
@@ -94,7 +99,7 @@ export function storyboardTable(trace: Trace, top: number, width: number, height
         name: `frame_${step}`,
         step,
         cells,
-        look: step === story.length ? lastLook(trace, look) : look,
+        style: step === story.length ? lastLook(trace, look) : look,
       };
     })
     .filter(({ cells }, at) => {
@@ -122,7 +127,7 @@ export function storyboardTable(trace: Trace, top: number, width: number, height
 const nameOf = ({ number, lane = '' }: DisplayStep) =>
   paragraph(`${number}. ${lane}`, TABLE_NAME, CELL_WIDTH);
 
-/** What happens in a step, with its milestone and its changes to the fields that have no column. */
+/** Describes a step, with its milestone and its changes to the fields that have no column. */
 function eventOf({ frames }: Trace, scene: DisplayStep, hidden: readonly Column[], width: number) {
   const milestone = frames?.find(({ step }) => step === scene.number)?.text ?? [];
   const effects = [milestone, changesIn(hidden, scene), describeUndelivered(scene)]
@@ -181,7 +186,7 @@ function cellOf({ values, changes, isRead }: Column, step: number): readonly Par
   return [paragraph(clip(shown, 3 * LONGEST), isDecisive ? TABLE_NAME : CHANGE, CELL_WIDTH)];
 }
 
-/** Places the rows, highlights the cells that their steps change, and draws a line to the left of each owner. */
+/** Positions the rows, highlights the cells that their steps change, and draws a line to the left of each owner's columns. */
 function drawn(
   rows: readonly Row[],
   widths: readonly number[],

@@ -1,7 +1,9 @@
-/** Runs Graphviz on a text, and returns SVG. */
+/** Renders state graphs with the bundled Graphviz, and works around its lack of font metrics for non-ASCII characters. */
+
+/** Runs Graphviz on DOT source, and returns SVG. */
 export type Graphviz = (dot: string) => Promise<string>;
 
-/** Renders Graphviz text as SVG. Deterministic, byte for byte. */
+/** Renders DOT source as SVG. Deterministic, byte for byte. */
 export async function dotToSvg(dot: string, graphviz: Graphviz): Promise<string> {
   const unknown = [...new Set(dot.match(UNKNOWN))];
   return restored(await graphviz(measurable(dot, unknown)), unknown);
@@ -10,10 +12,10 @@ export async function dotToSvg(dot: string, graphviz: Graphviz): Promise<string>
 /** The characters that Graphviz has no width for, and `|`, which starts a code. */
 const UNKNOWN = /[|\u0080-\u{10ffff}]/gu;
 
-/** The digits of codes: narrow characters, so that a text does not become much wider. */
+/** The digits of the codes. They are narrow characters, so that a label does not become much wider. */
 const DIGITS = 'ijl.,:;!';
 
-/** Replaces characters whose width Graphviz does not know; `restored` puts them back. Otherwise Graphviz writes a warning for each. */
+/** Replaces the characters that Graphviz cannot measure, and would warn about, by codes. `decode` puts them back. */
 const measurable = (dot: string, unknown: readonly string[]): string =>
   dot.replaceAll(UNKNOWN, (one) => `|${code(unknown.indexOf(one), digitsFor(unknown))}`);
 

@@ -1,6 +1,8 @@
+/** Measures and wraps the text in diagrams. Widths are estimated without a font, so that the layout is the same on every machine. */
+
 import { escapeInvisible } from '../../language/values/escape.ts';
 
-/** The font of a text. The size is in points. */
+/** A font. The size is in points. */
 export interface TextStyle {
   readonly size: number;
   readonly colour: string;
@@ -19,16 +21,16 @@ export const magnified = (style: TextStyle, scale: number): TextStyle => ({
   size: style.size * scale,
 });
 
-/** The height of a line, in sizes of its font. */
+/** The height of a line, as a multiple of the font size. */
 export const LINE_HEIGHT = 1.2;
 
-/** The most lines of a paragraph. The rest is cut off. */
+/** The maximum number of lines in a paragraph. The rest is truncated. */
 const MOST_LINES = 8;
 
-/** More characters than the lines of a paragraph have. */
+/** More characters than `MAX_LINES` lines can hold. */
 const MOST_CHARACTERS = 10_000;
 
-/** Breaks a text into lines of at most a width. Lines after the first are indented. */
+/** Wraps a string to a maximum width. Lines after the first are indented. */
 export function paragraph(text: string, style: TextStyle, width: number): Paragraph {
   const lines: string[] = [];
   let line = '';
@@ -57,7 +59,7 @@ export const widthOfAll = (paragraphs: readonly Paragraph[]): number =>
     ...paragraphs.flatMap(({ lines, style }) => lines.map((line) => widthOf(line, style))),
   );
 
-/** Estimates the width of a text, generously enough for the wider common sans-serif fonts. */
+/** Estimates the width of a string, generously enough for the wider common sans-serif fonts. */
 export function widthOf(text: string, { size, bold = false }: TextStyle): number {
   let ems = 0;
   for (const character of text) ems += emsOf(character);

@@ -1,3 +1,5 @@
+/** Writes and reads the JSON files in which counterexamples are saved, committed and replayed. Reading validates every field. */
+
 import { UsageError } from '../../language/errors.ts';
 import {
   a,
@@ -16,7 +18,7 @@ import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import { prettyJson } from './pretty-json.ts';
 
-/** The text of a trace file. */
+/** Serialises a trace, with its members in a fixed order. */
 export function traceToJson(trace: Trace): string {
   const steps = trace.steps.map((step) =>
     ordered({ ...step, transition: ordered(step.transition, TRANSITION) }, Object.keys(STEP)),
@@ -30,15 +32,15 @@ export function traceToJson(trace: Trace): string {
 /** The order of the members of a transition. */
 const TRANSITION = ['kind', 'process', 'action', 'timer', 'member', 'choice', 'from', 'message'];
 
-/** An object with its members in an order; those without a name in `names` follow. */
+/** Copies an object with its members in the order of `names`; any others follow. */
 const ordered = (value: object, names: readonly string[]): object => {
   const first = names.filter((name) => Object.hasOwn(value, name)).map((name) => [name, null]);
   return { ...Object.fromEntries(first), ...value };
 };
 
 /**
- * Reads the text of a trace file. Keeps unknown members, so that a replay reports them.
- * @throws UsageError with one line that names the malformed place
+ * Parses a trace file. Keeps unknown members, so that a replay reports them.
+ * @throws UsageError with one line that names the malformed field
  */
 export function traceFromJson(text: string): Trace {
   const json = parse(text);

@@ -1,3 +1,5 @@
+/** Composes the diagram of a counterexample or witness: its title, a storyboard if it is long, the sequence diagram, and the verdict. */
+
 import { displayStepsOf } from '../../search/trace/display-steps.ts';
 import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -30,7 +32,7 @@ import { heightOf, magnified, type Paragraph, paragraph, widthOfAll } from './te
 
 const NARROWEST = 460;
 
-/** What a browser shows of a diagram on a screen of 1366 × 768 pixels, in points and without the margins. */
+/** The area of a diagram that a browser shows on a screen of 1366 × 768 pixels, in points and without the margins. */
 const SCREEN = { width: 965, height: 550 };
 
 /** Draws a trace. Unless its chart fits on the first screen, a storyboard comes first, with the verdict below it. */
@@ -92,7 +94,7 @@ export function traceToPicture(trace: Trace): Picture {
 /** A table of so few steps would only repeat the chart. */
 const FEW_STEPS = 4;
 
-/** The width from which on the words around a chart grow with it, so that they stay readable when the whole picture is shown. */
+/** Above this width, the title and verdict grow with the chart, so that they stay readable when the whole diagram is scaled to fit. */
 const USUAL = 900;
 const MOST_SCALE = 1.7;
 

@@ -1,3 +1,5 @@
+/** Formats a trace for the terminal, as numbered steps with their changes to the state. */
+
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatRecordFields } from '../../language/values/format.ts';
@@ -17,7 +19,7 @@ import { hanging } from '../report/layout.ts';
 import { headline, omittedText, variantTexts, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';
 
-/** The widest line that joins several parts, in columns. */
+/** The maximum width of a line that joins several parts, in columns. */
 const WIDTH = 100;
 
 /** A trace as text for the terminal: its execution, then the verdict. */
@@ -64,13 +66,14 @@ function reasonLines(trace: Trace): readonly string[] {
   ];
 }
 
-/** The most lines of an execution that a terminal of 40 lines shows together with the verdict. */
+/** The number of trace lines that a terminal of 40 lines can show together with the verdict. */
 const VISIBLE_LINES = 24;
 const KEY_STEPS = 5;
 
 /**
- * Why a trace violates its property. If its beginning scrolls away, its key steps are repeated, with only the changes that the property reads.
- * @param lines the number of lines of its execution
+ * Explains why a trace violates its property. If its beginning will scroll out of view, the key steps are repeated, with only the changes
+ * that the property reads.
+ * @param lines the number of lines that its steps take
  */
 export function causeToText(trace: Trace, lines: number): string {
   const isLong = lines > VISIBLE_LINES && !trace.primaryKeys && !trace.outline;
@@ -96,7 +99,7 @@ export function causeToText(trace: Trace, lines: number): string {
 const OUTLINE =
   '  There was no time to replay this trace in full. The replay command confirms and completes it.';
 
-/** The steps of a trace alone, also those without an effect. */
+/** Only the steps of a trace, including those without an effect. */
 export function stepsToText(trace: Trace): string {
   const lane = laneWidth(trace);
   return displayStepsOf(trace)
@@ -160,7 +163,9 @@ export function transitionText({ number, transition, isByzantine, received }: Di
   return `${text} (${received.isCopy ? 'copy, ' : ''}step ${received.start})`;
 }
 
-/** The changes, the decisions of a variant, and the sent messages that never arrive. Other messages appear in the step that receives them. */
+/**
+ * The changes, a variant's wrong results, and the sent messages that never arrive. Other messages appear in the step that receives them.
+ */
 const effects = (scene: DisplayStep): readonly string[] => [
   ...(isIgnored(scene) ? ['no effect'] : []),
   ...[...scene.changes, ...scene.shared, ...scene.historyChanges]

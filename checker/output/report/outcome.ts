@@ -27,7 +27,7 @@ export interface CheckReport {
   readonly hasFaults?: boolean | undefined;
   /** The property that the variant must violate; undefined without a variant. */
   readonly violates: string | undefined;
-  /** Whether every scope was searched with the settings that the spec declares. */
+  /** Whether all scopes had the settings that the spec declares, so that every witness must be reached. */
   readonly hasDeclaredSettings: boolean;
   /** The option to suggest for trying larger configurations, if there is one. */
   readonly wideningOption?: string | undefined;

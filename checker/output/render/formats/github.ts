@@ -1,3 +1,5 @@
+/** Formats results for GitHub Actions: annotations on source lines, and a Markdown job summary. */
+
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { counted, duration } from '../../report/numbers.ts';
@@ -6,8 +8,8 @@ import { traceToMermaid } from './mermaid.ts';
 import { type Case, hasFailed, placeOf, type Suite } from './suite.ts';
 
 /**
- * The failures of checks as commands that GitHub shows as annotations, at the lines of the properties. For a check without failures, its
- * undecided properties. Warnings follow, as errors if the check is strict.
+ * Formats failures as workflow commands, which GitHub shows as annotations on the lines of the properties. A check without failures reports
+ * its undecided properties instead. Warnings follow, as errors if the check is strict.
  */
 export const toAnnotations = (suites: readonly Suite[]): string => {
   const errors = suites.flatMap(({ name, cases }) =>
@@ -37,7 +39,7 @@ export const toAnnotations = (suites: readonly Suite[]): string => {
 /** GitHub shows no more annotations of a level than this for one step. */
 const MOST_SHOWN = 10;
 
-/** Makes the last annotation that is shown say how many others there are. */
+/** If there are too many annotations, makes the last visible one say how many more there are. */
 const withRest = (level: 'error' | 'warning', all: readonly string[]): readonly string[] =>
   all.length <= MOST_SHOWN
     ? all
@@ -65,9 +67,9 @@ const escaped = (text: string, characters: RegExp): string =>
 export const MOST_BYTES = 2 ** 20;
 
 /**
- * Checks in Markdown, for the summary of a job on GitHub, with each counterexample as a diagram and as text. If there are several checks,
- * the passed ones are only counted.
- * @param most the bytes that it may take; what does not fit is left out, counterexamples first
+ * Formats the job summary, with each counterexample as a diagram and as text. If there are several checks, the passed ones are only
+ * counted.
+ * @param maxBytes the size limit; counterexamples are the first thing to be left out
  */
 export function toSummary(suites: readonly Suite[], most = MOST_BYTES): string {
   const shown = suites.filter(
@@ -122,21 +124,20 @@ const counterexample = ({ trace }: Case): readonly string[] =>
         `<details><summary>Steps</summary>\n\n${fenced('text', endOf(traceToText(trace)))}\n</details>\n`,
       ];
 
-/** The most characters of the text of a counterexample. */
+/** The maximum length of a counterexample's text. */
 const MOST_TEXT = 50_000;
 
-/** The last lines of a text that is too long. */
+/** Keeps only the last lines of a string that is too long. */
 const endOf = (text: string): string =>
   text.length <= MOST_TEXT
     ? text
     : `… earlier steps are omitted\n${text.slice(text.indexOf('\n', text.length - MOST_TEXT) + 1)}`;
 
-/** A block of code. Its fence is longer than any in the text. */
+/** A fenced code block. Its fence is longer than any in the text. */
 function fenced(language: string, text: string): string {
   const fence = '`'.repeat(Math.max(3, ...(text.match(/`+/g) ?? []).map((one) => one.length + 1)));
   return `${fence}${language}\n${text.trimEnd()}\n${fence}\n`;
 }
 
-/** Escapes a text for Markdown. */
 const plain = (text: string): string =>
   escapeInvisibleInLines(text).replaceAll(/[\\`*_{}[\]<>#|~&$]/g, '\\$&');

@@ -8,8 +8,9 @@ import { headline, verdictLine } from '../heading.ts';
 import { prettyJson } from '../pretty-json.ts';
 
 /**
- * A trace in the Informal Trace Format of Apalache and Quint. Each slot of the state is a variable, `network` the messages
- * in flight. As in traces of Quint, `mbt::actionTaken` is the action that led to a state, and `mbt::nondetPicks` has its parameters.
+ * Exports a trace in the Informal Trace Format (ITF), so that the tools of Apalache and Quint can read it. Each top-level field of the
+ * state is a variable, and `network` has the messages in flight. As in Quint's traces, `mbt::actionTaken` is the action that led to a
+ * state, and `mbt::nondetPicks` has its parameters.
  */
 export function traceToItf(trace: Trace): string {
   const states = statesOf(trace);
@@ -37,9 +38,9 @@ export function traceToItf(trace: Trace): string {
   })}\n`;
 }
 
-/** Every state of a trace, whole, with the messages in flight. */
+/** Reconstructs every state of a trace in full, with the messages in flight. */
 function statesOf(trace: Trace): readonly JsonObject[] {
-  // In the order of their start.
+  // Reversed, so that the earliest message is at the end.
   const journeys = [...messageLifetimes(trace)].reverse();
   let inFlight: readonly MessageLifetime[] = [];
   const inFlightAfter = (step: number): Json => {
@@ -55,7 +56,10 @@ function statesOf(trace: Trace): readonly JsonObject[] {
   });
 }
 
-/** The parameters of a step: those of its transition, what it chose and sent, and the number of the state with the message that it received first. */
+/**
+ * The parameters of a step: those of its transition, its choice, the messages that it sent, and the index of the state in which the message
+ * that it received first appeared.
+ */
 const picksOf = ({ transition, choice, sentAt, sent }: TraceStep): JsonObject => {
   const { kind: _, action: __, ...others }: JsonObject = { ...transition };
   return {
@@ -66,7 +70,7 @@ const picksOf = ({ transition, choice, sentAt, sent }: TraceStep): JsonObject =>
   };
 };
 
-/** The action that led to a state, and its parameters, each as an option. @param names those of the parameters of all actions */
+/** The action that led to a state, and its parameters as option values. @param names the parameter names of all actions */
 function cause(taken: TraceStep | undefined, names: readonly string[]): JsonObject {
   const picks = taken === undefined ? {} : picksOf(taken);
   return {
@@ -82,7 +86,7 @@ function cause(taken: TraceStep | undefined, names: readonly string[]): JsonObje
 
 const NONE: Json = { tag: 'None', value: { '#tup': [] } };
 
-/** A value as an expression of the format, which has neither null nor fractions. */
+/** Converts a value to an ITF expression. The format has neither null nor fractions. */
 export function expressionOf(form: Json): Json {
   if (form === null) return NONE;
   if (typeof form === 'string' || typeof form === 'boolean') return form;

@@ -5,7 +5,10 @@ import { isUntested } from '../../report/outcome.ts';
 import { traceToText } from '../trace-text.ts';
 import type { Case, Suite } from './suite.ts';
 
-/** Checks as JUnit XML: a suite for each check, a test case for each property, and in each failure the counterexample. */
+/**
+ * Formats results as JUnit XML for CI servers: a suite for each check, a test case for each property, and the counterexample in each
+ * failure.
+ */
 export function toJUnit(checks: readonly Suite[]): string {
   const suites = checks.map(withStrictCases);
   const all = suites.flatMap(({ cases }) => cases);
@@ -67,7 +70,7 @@ const counts = (cases: readonly Case[]) => ({
 const countOf = (cases: readonly Case[], state: Case['state']): number =>
   cases.filter((one) => one.state === state).length;
 
-/** An element on lines of its own. @param content elements, or a text that is already escaped */
+/** An XML element on its own lines. @param content child elements, or text that is already escaped */
 function element(
   name: string,
   attributes: Readonly<Record<string, string | number>>,
@@ -86,7 +89,7 @@ function element(
 /** Escapes an attribute, in which XML reads a line break as a space unless it is escaped. */
 const attribute = (text: string): string => escaped(text).replaceAll('\n', '&#10;');
 
-/** Escapes a text for XML 1.0. */
+/** Escapes a string for XML 1.0. */
 const escaped = (text: string): string =>
   escapeInvisibleInLines(text).replaceAll(
     /[&<>"]/g,

@@ -4,7 +4,8 @@ import { instrumentation } from '../../../search/diagnostics/coverage/instrument
 import type { CheckResult } from '../../../search/engine/result.ts';
 
 /**
- * The coverage of some checks as an LCOV tracefile. Every count is 0 or 1, because the engine memoises calls.
+ * Formats the branch coverage that checks reached in the user's model as an LCOV tracefile, for coverage viewers. Every count is 0 or 1,
+ * because the engine memoises calls.
  * @throws Error if a search did not measure its coverage
  */
 export function toLcov(checks: readonly CheckResult[]): string {
@@ -33,6 +34,7 @@ export function toLcov(checks: readonly CheckResult[]): string {
     .join('');
 }
 
+/** The LCOV record of one file. A line counts as executed unless it lies in a block whose probe never ran. */
 function recordOf(
   file: string,
   linesWithCode: readonly number[],

@@ -16,8 +16,8 @@ import { withKeyedRows } from '../statements/rows.ts';
 const MOST = 45_000;
 
 /**
- * A trace as a sequence diagram of Mermaid, which GitHub draws in Markdown. An arrow stands where its message arrives, or is
- * lost. Of a trace that is too long for Mermaid, the last steps are shown.
+ * Exports a trace as a Mermaid sequence diagram, which GitHub renders in Markdown. Each arrow appears at the step where its message arrives
+ * or is lost. If the trace is too long for Mermaid, only its last steps are shown.
  */
 export function traceToMermaid(trace: Trace): string {
   const { steps, loop = steps.length } = trace;
@@ -68,8 +68,8 @@ function linesOf(
   const effects = effectsOf(scene);
   if (!('message' in transition))
     return [note(here, [`${number}. ${briefDescriptionOf(transition)}`, ...effects])];
-  const { arrow, word } = ARROWS[transition.kind];
-  const text = `${number}. ${word}${formatMessage(transition.message)}`;
+  const { arrow, prefix } = ARROWS[transition.kind];
+  const text = `${number}. ${prefix}${formatMessage(transition.message)}`;
   return [
     `  ${placeOf(transition.from)}${arrow}${here}: ${escaped(text)}`,
     ...(effects.length === 0 ? [] : [note(here, effects)]),
@@ -79,15 +79,15 @@ function linesOf(
 const note = (place: string, lines: readonly string[]): string =>
   `  Note over ${place}: ${lines.map(escaped).join('<br/>')}`;
 
-/** The arrow of a message, and the word after it. */
+/** The arrow for each kind of message transition, and the prefix of its label. */
 const ARROWS = {
-  deliver: { arrow: '->>', word: '' },
-  discard: { arrow: '-x', word: 'missed: ' },
-  loss: { arrow: '--x', word: 'lost: ' },
-  duplication: { arrow: '-->>', word: 'duplicated: ' },
+  deliver: { arrow: '->>', prefix: '' },
+  discard: { arrow: '-x', prefix: 'missed: ' },
+  loss: { arrow: '--x', prefix: 'lost: ' },
+  duplication: { arrow: '-->>', prefix: 'duplicated: ' },
 } as const;
 
-/** Escapes a text for Mermaid and HTML. */
+/** Escapes a string for Mermaid and HTML. */
 const escaped = (text: string): string =>
   escapeInvisible(text)
     .replaceAll(/[#;<>&]/g, (character) => `#${character.charCodeAt(0)};`)

@@ -1,3 +1,5 @@
+/** Finds the source lines of a spec's properties and handlers by searching its files, so that CI annotations can point at them. */
+
 import type { Transition } from '../../../search/semantics/transition.ts';
 
 /** A line of a source file, or the file as a whole. */
@@ -6,7 +8,7 @@ export interface Place {
   readonly line?: number;
 }
 
-/** The source lines of a spec and its model. */
+/** Looks up source lines in a spec and its model. */
 export interface Places {
   /** The line that names a property. */
   ofProperty(name: string): Place;
@@ -20,10 +22,10 @@ interface Line extends Required<Place> {
   readonly part: string | undefined;
 }
 
-/** Returns the text of a file; undefined if there is no such file. */
+/** Returns the contents of a file, or undefined if there is no such file. */
 export type Read = (path: string) => string | undefined;
 
-/** Finds the places of a spec in its file and in those that it imports. */
+/** Creates a locator for a spec's file and the files that it imports. */
 export function placesIn(file: string, read: Read): Places {
   const lines = linesOf(file, read);
   const placeOf = ([found, another]: readonly Line[]): Place =>
@@ -74,7 +76,7 @@ const linesOf = (file: string, read: Read): readonly Line[] =>
     });
   });
 
-/** The texts of a file and of those that it imports, each file once. */
+/** The contents of a file and of those that it imports, each file once. */
 export function sourcesOf(
   file: string,
   read: Read,

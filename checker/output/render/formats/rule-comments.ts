@@ -3,7 +3,7 @@ import type { Trace } from '../../../search/trace/trace.ts';
 import { type Read, sourcesOf } from './places.ts';
 
 /**
- * Adds to a trace the source comments of the rules that the variant overrules.
+ * Adds the doc comments of the rules that a variant breaks to its trace, so that the diagram can state the correct behaviour.
  * @param file the file of the spec, if known
  */
 export function withRuleComments(trace: Trace, file: string | undefined, read: Read): Trace {
@@ -16,13 +16,13 @@ export function withRuleComments(trace: Trace, file: string | undefined, read: R
   return found.length === 0 ? trace : { ...trace, rules: found.map(({ text }) => text) };
 }
 
-/** The text of a rulebook. */
+/** Matches the source of a `rulebook({…})` call. */
 const RULEBOOK = /\brulebook\(\{$.*?^\}\)/gms;
 
 /** A comment, the name of the rule after it, and its parameters. */
 const COMMENTED = /\/\*\*((?:(?!\*\/).)*)\*\/\s*(\w+)(?:: \(([^)]*)\))?/gs;
 
-/** The rules of a source text that have comments, each with its parameters: `mayBeCounted(entry, own): Only entries of …`. */
+/** The documented rules in a source file, each with its parameters: `mayBeCounted(entry, own): Only entries of …`. */
 function ruleComments(source: string): readonly { readonly name: string; readonly text: string }[] {
   const rulebooks = source.match(RULEBOOK) ?? [];
   return rulebooks.flatMap((rules) =>

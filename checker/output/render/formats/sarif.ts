@@ -11,8 +11,8 @@ import { type Case, hasFailed, placeOf, type Suite } from './suite.ts';
 const MOST_STEPS = 1000;
 
 /**
- * The failures of checks in the Static Analysis Results Interchange Format, for code scanning: each at the line of its
- * property, with a code flow that goes through the lines of the actions in the counterexample. Warnings follow, under their codes.
+ * Formats failures as SARIF, for GitHub code scanning. Each is located at its property, and has a code flow through the handlers that its
+ * counterexample runs. Warnings follow, under their diagnostic codes.
  */
 export function toSarif(suites: readonly Suite[]): string {
   const failures = suites.flatMap((suite) =>
@@ -93,7 +93,7 @@ const warningResults = ({ name, warnings = [], isStrict }: Suite): readonly obje
     };
   });
 
-/** The last steps of a trace. */
+/** The code flow of a trace, limited to its last steps. */
 const codeFlowOf = (trace: Trace, places: Places): object => ({
   threadFlows: [
     {

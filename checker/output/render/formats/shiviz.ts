@@ -15,9 +15,9 @@ const EVENT = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 type Clock = Readonly<Record<string, number>>;
 
 /**
- * A trace as a log for ShiViz, which draws it by its vector clocks. The first two lines tell ShiViz how to read the log. Transitions of
- * messages in flight or of all processes are events of the host `network`. In a plain system the members that act are hosts. They share
- * the state, so each event comes after the one before it.
+ * Exports a trace as a log for the visualiser ShiViz, which orders events by vector clocks. The first two lines are the pattern that parses
+ * the log. Network and global transitions are events of the host `network`. The processes of a state-machine model share their state, so
+ * there each event comes after the previous one.
  */
 export function traceToShiViz(trace: Trace): string {
   const clocks: Clock[] = [];
@@ -37,7 +37,7 @@ export function traceToShiViz(trace: Trace): string {
 function hostOf({ processes, spec }: Trace, { transition, lane }: DisplayStep): string {
   const isOnTheWay = transition.kind === 'loss' || transition.kind === 'duplication';
   const whole = processes.length === 0 ? spec : 'network';
-  // A blank ends the name.
+  // ShiViz ends a host name at whitespace.
   return escapeInvisible((isOnTheWay ? undefined : lane) ?? whole).replaceAll(/\s/g, '_');
 }
 

@@ -1,3 +1,5 @@
+/** Converts results to test suites and cases, the common input of the CI formats (JUnit, SARIF and GitHub). */
+
 import { escapeInvisible, escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
@@ -16,7 +18,7 @@ import {
 import { explainVerdict, failureText, VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
 import type { Place, Places } from './places.ts';
 
-/** One check, for the formats for continuous integration. */
+/** The results of one check. */
 export interface Suite {
   /** The spec, and its variant if there is one. */
   readonly name: string;
@@ -33,12 +35,12 @@ export interface Suite {
   readonly command?: string;
   /** Whether the warnings fail the check. */
   readonly isStrict?: boolean | undefined;
-  /** The places of its model; undefined if it is not known which file the spec is from. */
+  /** Finds source lines; undefined if the spec's file is unknown. */
   readonly places: Places | undefined;
 }
 
 /**
- * The checks with the paths of their places changed.
+ * Rewrites the file paths in suites.
  * @param pathOf returns another path for the same file
  */
 export const placedBy = (
@@ -110,7 +112,7 @@ export function suiteOfRegression(regression: Regression, places: Places | undef
   };
 }
 
-/** What could not be checked, with one case: the error. */
+/** The suite of a spec that could not be checked, with the error as its only case. */
 export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite => ({
   name: escapeInvisible(checkName(subject)),
   verdict: 'NOT CHECKED',
@@ -127,7 +129,7 @@ export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite =
   ],
 });
 
-/** The files about all specs that a regression run compares. */
+/** The suite of the generated files that cover all specs, with a case for each file. */
 export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   name: 'generated files',
   verdict: files.every(isCurrent) ? 'CURRENT' : 'OUTDATED',

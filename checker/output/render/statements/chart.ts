@@ -1,3 +1,5 @@
+/** Draws the diagram of a trace against a real database: its statements from top to bottom, beside the rows that they changed. */
+
 import type { Trace } from '../../../search/trace/trace.ts';
 import { CHANGE, DECISION, SHARED, SMALL, TITLE } from '../chart-style.ts';
 import { boxAt, INSET, outerHeight, PADDING } from '../picture.ts';
@@ -15,7 +17,7 @@ const TASK_LOOKS = [
   { fill: '#DDF2EA', border: '#00785A' },
 ];
 
-/** Draws the steps of a trace with real servers. Statements are long, so the tasks have overlapping columns instead of lanes. */
+/** Statements are long, so the tasks have overlapping columns instead of lanes. */
 export function statementChart(trace: Trace, start: number): Drawing {
   const entries = entriesOf(trace);
   const tasks = [...new Set(entries.map(({ task }) => task))];

@@ -1,3 +1,7 @@
+/**
+ * Condenses a long trace against a real database to the statements that are marked as relevant, by folding the others into summary lines.
+ */
+
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { describeEvent } from '../../../search/semantics/transition-text.ts';
@@ -5,7 +9,7 @@ import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
 import { atMost, rowChanges, tableOf, withKeyedRows } from './rows.ts';
 
-/** A step of a trace with real servers, or a run of steps of one task that is folded into one line. */
+/** One step, or consecutive steps of one task that are folded into one line. */
 export interface Entry {
   /** Undefined if it is folded. */
   readonly number: number | undefined;
@@ -13,7 +17,7 @@ export interface Entry {
   readonly task: string;
   readonly text: string;
   readonly changes: readonly string[];
-  /** Of a marked step: why it matters, and the line that has issued it. */
+  /** Why a marked step matters, and the source line that issued its statement. */
   readonly note: string | undefined;
 }
 
@@ -23,7 +27,7 @@ const MOST_UNFOLDED = 12;
 const taskOf = ({ transition }: TraceStep): string =>
   transition.kind === 'action' ? String(transition.member ?? '') : '';
 
-/** Unless `isWhole`, a long trace keeps only its marked steps. */
+/** The entries to display. Unless `isWhole`, a long trace keeps only its marked steps. */
 export function entriesOf(trace: Trace, isWhole = false): readonly Entry[] {
   const { initial, steps, focus = [] } = withKeyedRows(trace);
   const tasks = steps.map(taskOf);

@@ -1,3 +1,8 @@
+/**
+ * Describes changes to database tables by primary key and column (`accounts[1].balance 100 → 101`), so that traces need not print whole
+ * rows.
+ */
+
 import { areEqualForms } from '../../../language/values/canonical.ts';
 import { differences } from '../../../language/values/differences.ts';
 import { formatForm } from '../../../language/values/format.ts';
@@ -42,7 +47,7 @@ export const tableOf = (text: string): string => text.replace(/[[ ].*/s, '');
 /** The row or key of a change: `db.accounts[1]`. */
 export const rowOf = (change: string): string => /^[^[ ]*(\[.*?\])?/.exec(change)?.[0] ?? '';
 
-/** The changes between two keyed states, apart from the statuses of tasks. Long values are cut short. */
+/** The changes between two keyed states, apart from the statuses of tasks. Long values are truncated. */
 export const rowChanges = (
   before: StateForm,
   after: StateForm,

@@ -2,7 +2,7 @@ import type { Trace } from '../../../search/trace/trace.ts';
 import { maxLength, WIDTH } from '../../report/layout.ts';
 import { entriesOf } from './folding.ts';
 
-/** The steps of a trace with real servers, for the terminal. A star marks those that matter. */
+/** Formats the statements of a trace against a real database for the terminal. A star marks those that are relevant to the violation. */
 export function statementLines(trace: Trace, isWhole: boolean): readonly string[] {
   const entries = entriesOf(trace, isWhole);
   const width = maxLength(entries.map(({ task }) => task)) + 2;
