@@ -1,4 +1,5 @@
 import { ModelError } from '../language/errors.ts';
+import { NO_HANG, NO_OPEN_TRANSACTION } from '../language/model/monitor.ts';
 import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
 import type { System } from '../language/model/system.ts';
 import {
@@ -21,8 +22,14 @@ import type {
   View,
 } from './definition.ts';
 import { replaceObject } from './modules/replaced-object.ts';
-import { consistsOfServers, LIVE_BOUNDS, reexecutedInstance } from './reexecution/model.ts';
+import {
+  consistsOfServers,
+  LIVE_BOUNDS,
+  LIVE_CAPABILITIES,
+  reexecutedInstance,
+} from './reexecution/model.ts';
 import type { World as Members, Program } from './reexecution/program.ts';
+import { LIVE_FAULTS } from './reexecution/program.ts';
 import { replaceGlobals } from './runtime/globals.ts';
 import { connectTo, type Replaced } from './snapshot/clients.ts';
 import { type Fake, fakesOf } from './snapshot/fakes/fake.ts';
@@ -31,6 +38,7 @@ import type { Code } from './snapshot/replay/execution.ts';
 import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
 import { Process } from './snapshot/scheduler/process-steps.ts';
 import type { BuiltInBound, Settings, State } from './snapshot/scheduler/state.ts';
+import { FAULTS } from './snapshot/scheduler/state.ts';
 import { transitionSystem } from './snapshot/scheduler/transition-system.ts';
 import { watchBugClasses } from './tasks/deliberate-errors.ts';
 
@@ -105,9 +113,10 @@ function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
     kind: 'system',
     rules: {},
     bounds: LIVE_BOUNDS,
-    hasFaults: true,
+    faults: LIVE_FAULTS,
     isAsync: true,
-    isReexecuted: true,
+    capabilities: LIVE_CAPABILITIES,
+    builtInProperties: [NO_HANG, NO_OPEN_TRANSACTION],
     parameters: { ...definition.parameters, ...PARAMETERS, delay: budget },
     instantiate: (values) => {
       const tasks = Object.entries(definition.runs).map(
@@ -133,7 +142,7 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
     kind: 'system',
     rules: {},
     bounds: BOUNDS,
-    hasFaults: true,
+    faults: FAULTS,
     isAsync: true,
     parameters: { ...definition.parameters, ...PARAMETERS },
     instantiate: (values) => {

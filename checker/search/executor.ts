@@ -15,6 +15,7 @@ export interface Executed
       'complete' | 'stopped' | 'states' | 'transitions' | 'depth' | 'actions'
     >,
     Required<Pick<SearchStatistics, 'reexecution'>>,
+    Pick<SearchStatistics, 'method'>,
     Evidence {
   readonly properties: readonly PropertyResult[];
   /** The number of moves that each bound pruned, by its name. */

@@ -1,5 +1,5 @@
 import type { Configuration } from '../language/spec/configuration.ts';
-import type { Executor } from './executor.ts';
+import { checkConfiguration } from './check.ts';
 import type { ReplayResult } from './trace/replay.ts';
 import type { Trace } from './trace/trace.ts';
 
@@ -10,7 +10,7 @@ export type ScheduleReplay = ReplayResult & { readonly current?: Trace | undefin
 export async function replaySchedule(
   { schedule, property }: Trace,
   configuration: Configuration,
-  executor: Executor,
+
   signal: AbortSignal,
 ): Promise<ScheduleReplay> {
   if (schedule === undefined) {
@@ -18,7 +18,7 @@ export async function replaySchedule(
     return { verdict: 'differs', at: 'heading', differences: [difference] };
   }
   const options = { strategy: 'bfs', seed: 1, limits: {}, schedule, signal } as const;
-  const { properties } = await executor.search(
+  const { properties } = await checkConfiguration(
     { ...configuration, violates: property.name },
     options,
   );

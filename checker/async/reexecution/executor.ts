@@ -1,5 +1,6 @@
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import { findingKey } from '../../language/findings/finding.ts';
+import { requireFeature } from '../../language/model/capabilities.ts';
 import { NO_HANG, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
@@ -40,6 +41,7 @@ export const reexecutorOf = (program: Program): Executor => ({
     const awaited = executed.stopped && limit.expiry?.awaited;
     return {
       ...executed,
+      method: ['re-execution', 'fewest preemptions and faults first'],
       reexecution: executed.reexecution && { ...executed.reexecution, awaited },
     };
   },
@@ -158,9 +160,10 @@ function rejectIdle({ runner, judge }: ScheduleSearch, hasServers: boolean): voi
 }
 
 function rejectUnsupported(
-  { properties, bounds }: Configuration,
+  configuration: Configuration,
   { strategy, engine = 'auto', disk, limits }: SearchOptions,
 ): void {
+  const { spec, properties, bounds } = configuration;
   const property = properties.find(({ kind }) => kind !== 'invariant' && kind !== 'reachable');
   if (property !== undefined)
     throw new ModelError(
@@ -171,16 +174,11 @@ function rejectUnsupported(
     throw new ModelError(
       `the bound ${bound.name} needs stored states, which real servers and live fakes do not have. Limit the search with the settings interruptions and answers.`,
     );
-  const option = [
-    strategy !== 'bfs' && `--strategy ${strategy}`,
-    engine !== 'auto' && `--engine ${engine}`,
-    disk !== undefined && '--disk',
-    limits.depth !== undefined && 'A depth limit',
-  ].find(Boolean);
-  if (option)
-    throw new UsageError(
-      `${option} does not work with real servers or live fakes, because the code is re-executed for each schedule and no states are stored.`,
-    );
+  if (strategy !== 'bfs')
+    requireFeature(spec, configuration, 'strategies', `--strategy ${strategy}`);
+  if (engine !== 'auto') requireFeature(spec, configuration, 'states', `--engine ${engine}`);
+  if (disk !== undefined) requireFeature(spec, configuration, 'states', '--disk');
+  if (limits.depth !== undefined) requireFeature(spec, configuration, 'states', 'A depth limit');
 }
 
 /** A schedule with other task names would be skipped entirely, and so would test nothing. */

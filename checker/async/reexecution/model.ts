@@ -1,9 +1,17 @@
 import { ModelError } from '../../language/errors.ts';
+import { type Capabilities } from '../../language/model/capabilities.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import type { BuiltInBound } from '../../language/model/model.ts';
 import type { Executor } from '../../search/executor.ts';
 import { isServer } from '../servers/server.ts';
 import type { Program, World } from './program.ts';
+
+/** Searches cannot run in parallel, because they would share a database. Most branches of an application are not meant to run. */
+export const LIVE_CAPABILITIES: Capabilities = {
+  features: ['schedules', 'atEnd'],
+  reason:
+    'uses real servers or live fakes. Its code is re-executed in this process for each schedule, and no states are stored.',
+};
 
 /** The executor applies these bounds itself. */
 export const LIVE_BOUNDS = {

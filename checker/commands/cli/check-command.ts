@@ -1,4 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
+import { requireFeature } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
@@ -17,7 +18,6 @@ import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/ch
 import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { needsStates } from '../../search/semantics/configured-system.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { nextSeed } from '../../search/widening/guided-plan.ts';
 import { KeptSearches, keptIn } from '../../search/widening/kept-searches.ts';
@@ -133,7 +133,7 @@ async function checkAndReport(
 ): Promise<Finished> {
   const { io } = tools;
   const { time, keep, format, details } = request;
-  if (spec.model.isReexecuted) refuseStateOptions(spec, request);
+  refuseStateOptions(spec, request);
   // A file with other content is rejected before the search.
   if (keep !== undefined) keptIn(keep, io.files);
   const start = saved && (await startingPointOf(spec, saved.trace, request, saved.file));
@@ -174,10 +174,11 @@ async function checkAndReport(
 }
 
 /** @throws UsageError if an option needs stored states */
-function refuseStateOptions({ name }: Spec, { time, outputs }: CheckRequest): void {
-  if (time !== undefined) throw needsStates(name, '--for');
+function refuseStateOptions({ name, model }: Spec, { time, outputs }: CheckRequest): void {
+  if (time !== undefined) requireFeature(name, model, 'states', '--for');
   const output = outputs.find(({ format }) => [...GRAPH_FORMATS, 'html'].includes(format));
-  if (output !== undefined) throw needsStates(name, `The output format ${output.format}`);
+  if (output !== undefined)
+    requireFeature(name, model, 'states', `The output format ${output.format}`);
 }
 
 /** The finished and unfinished scopes of a check; undefined if it has a result that further searches would not change. */

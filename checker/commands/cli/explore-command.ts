@@ -1,5 +1,6 @@
 import { hashOf } from '../../async/tasks/values/snapshot.ts';
 import { UsageError } from '../../language/errors.ts';
+import { requireFeature } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
@@ -12,7 +13,6 @@ import { sourcesOf } from '../../output/explorer/sources.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
-import { needsStates } from '../../search/semantics/configured-system.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../outside/io.ts';
@@ -62,8 +62,7 @@ export async function runExplore(
 async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
   const isTrace = request.spec.endsWith('.json');
   const start = await runInMacrotask(() => (isTrace ? traceStart : chosenStart)(request, all, io));
-  if (specNamed(all.specs, start.spec).model.isReexecuted)
-    throw needsStates(start.spec, 'The explorer');
+  requireFeature(start.spec, specNamed(all.specs, start.spec).model, 'states', 'The explorer');
   const { specs } = specsFor(all, isTrace ? start.spec : request.spec);
   const sources = await runInMacrotask(() => sourcesOf(specs, io.files.read));
   const data = { start, found: [], sources };

@@ -1,4 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
+import { supports } from '../../language/model/capabilities.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -147,7 +148,10 @@ export async function finished(
     pruned,
     failsAnyway: await stoppable(io, (signal) => failsAnyway(spec, timed, request, tools, signal)),
     // With --for, the larger and the guided searches follow anyway.
-    deeper: request.time === undefined ? optionsToGoDeeper(timed.result, request) : undefined,
+    deeper:
+      request.time === undefined && supports(spec.model, 'strategies')
+        ? optionsToGoDeeper(timed.result, request)
+        : undefined,
     isBudgeted: request.time !== undefined && timed.limits.seconds === request.time,
     beyond:
       request.time === undefined
@@ -158,7 +162,7 @@ export async function finished(
         : undefined,
     about: spec.about,
     labels: spec.labels,
-    hasFaults: spec.model.hasFaults,
+    hasFaults: spec.model.faults && true,
     choices: spec.choices,
     isUnchanged: found[0] !== undefined && playsNoPart(spec, found[0]),
   };
@@ -185,8 +189,7 @@ async function prunedOf(
   const configuration = configurations.find((one) => one.scope === scope?.scope);
   const property = configuration?.properties.find(({ name }) => name === open?.name);
   const isPruning = scope?.limits.some(({ cut }) => cut > 0);
-  if (!configuration || !property || !isPruning || !result.complete || result.reexecution)
-    return undefined;
+  if (!configuration || !property || !isPruning || !result.complete) return undefined;
   return stoppable(io, (signal) => {
     const deadline = new Deadline((limits.seconds ?? Infinity) - result.seconds, signal);
     return runInMacrotask(
@@ -197,16 +200,10 @@ async function prunedOf(
 
 /** The options that would continue an unfinished search with guided search, as far as the other options allow them. */
 function optionsToGoDeeper(
-  { strategy, reexecution, stopped, isCovering }: CheckResult,
+  { strategy, stopped, isCovering }: CheckResult,
   { engine, disk, from }: CheckRequest,
 ): string | undefined {
-  if (
-    strategy === 'guided' ||
-    reexecution ||
-    isCovering ||
-    engine === 'reference' ||
-    stopped === 'depth'
-  )
+  if (strategy === 'guided' || isCovering || engine === 'reference' || stopped === 'depth')
     return undefined;
   if (disk !== undefined) return '--strategy guided without --disk';
   const allowsBudget = strategy === 'bfs' && from === undefined;

@@ -1,4 +1,5 @@
 import { UsageError } from '../../language/errors.ts';
+import { supports } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { suggestion } from '../../language/suggestions.ts';
@@ -8,7 +9,6 @@ import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
-import { executorOf } from '../../search/executor.ts';
 import { replaySchedule, type ScheduleReplay } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -19,7 +19,7 @@ import { EXIT, type ExitCode } from './exit-code.ts';
 import { specNamed } from './load-specs.ts';
 import { stoppable } from './search-scopes.ts';
 
-/** Replays a trace file with the plain semantics, or re-executes its schedule, and reports whether the model confirms it. */
+/** Replays a trace file with the plain semantics, or runs its schedule, and reports whether the model confirms it. */
 export async function runReplay(file: string, specs: readonly Spec[], io: Io): Promise<ExitCode> {
   const written = traceIn(file, io.files);
   const spec = specNamed(specs, written.spec);
@@ -27,16 +27,16 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
     variant: written.variant ?? undefined,
     set: written.parameters,
   });
-  const executor = executorOf(configuration);
-  const replayed: ScheduleReplay = await (executor === undefined
+  const hasSchedules = supports(configuration, 'schedules');
+  const replayed: ScheduleReplay = await (!hasSchedules
     ? runInMacrotask(() => replayTrace(written, configuration))
-    : stoppable(io, (signal) => replaySchedule(written, configuration, executor, signal)));
+    : stoppable(io, (signal) => replaySchedule(written, configuration, signal)));
   const trace =
     replayed.verdict === 'confirmed'
       ? withRuleComments(replayed.trace, spec.file, io.files.read)
-      : executor === undefined
-        ? written
-        : replayed.current;
+      : hasSchedules
+        ? replayed.current
+        : written;
   const text =
     trace === undefined
       ? `${spec.name}: the schedule of ${file}`

@@ -1,4 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
+import { requireFeature, supports } from '../../language/model/capabilities.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import {
@@ -17,9 +18,7 @@ import {
   type SearchLimits,
   type SearchOptions,
 } from '../../search/engine/result.ts';
-import { executorOf } from '../../search/executor.ts';
 import { searchInRounds } from '../../search/guided/rounds.ts';
-import { needsStates } from '../../search/semantics/configured-system.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { SearchPath, Trace } from '../../search/trace/trace.ts';
 import type { Lanes } from '../../search/widening/schedule.ts';
@@ -74,7 +73,7 @@ export async function searchScopes(
   const { strategy, seed, declaredLimit } = chosenSearch(request, configurations[0]?.search);
   const { workers = queue === undefined ? io.cores : 1 } = request;
   const limits = { ...limitsOf(request, io), ...(declaredLimit && { states: declaredLimit }) };
-  const isReexecuted = configurations.some((one) => executorOf(one) !== undefined);
+
   rejectOptions(configurations, request);
   // A violation makes the searches of later scopes needless.
   const done = new AbortController();
@@ -85,7 +84,9 @@ export async function searchScopes(
     const part = scope === '' ? undefined : configuration.scope?.replaceAll(/[/\\]/g, '-');
     const display = new ProgressDisplay(io.err, prefix + scope);
     const run: typeof check =
-      strategy === 'guided' && !isReexecuted && !configuration.environment.isAnyNetwork
+      strategy === 'guided' &&
+      supports(configuration, 'strategies') &&
+      !configuration.environment.isAnyNetwork
         ? (one, options) => searchInRounds(one, options, check, lanes.most)
         : check;
     try {
@@ -109,7 +110,7 @@ export async function searchScopes(
   const { violates, model } = configurations[0]!;
   // The unchanged model is searched in every scope. Without a limit for all scopes together, the searches can run in parallel.
   const areIndependent =
-    !isReexecuted &&
+    supports(configurations[0]!, 'parallelism') &&
     strategy !== 'guided' &&
     violates === undefined &&
     limits.states === undefined &&
@@ -150,8 +151,8 @@ function rejectOptions(
     prefix,
   }: SearchFlags & { readonly prefix?: SearchPath | undefined },
 ): void {
-  if (queue !== undefined && configurations.some((one) => executorOf(one) !== undefined))
-    throw needsStates(configurations[0]!.spec, '--queue');
+  if (queue !== undefined)
+    for (const one of configurations) requireFeature(one.spec, one, 'parallelism', '--queue');
   rejectOptionsForAnyNetwork(configurations, {
     '--from': prefix,
     '--engine reference': engine === 'reference',
@@ -217,7 +218,7 @@ export async function failsAnyway(
   if (answer.result.prefix !== undefined) return false;
   const correct = correctForms(spec, variant, set, found.scope ?? scope, found.name);
   const { strategy, complete, states, isCovering } = answer.result;
-  const isInOrder = !spec.model.isReexecuted && !correct[0]?.environment.isAnyNetwork;
+  const isInOrder = supports(spec.model, 'states') && !correct[0]?.environment.isAnyNetwork;
   const hasDepth = found.path?.loop === undefined && isInOrder;
   const depth = hasDepth ? found.path?.steps.length : undefined;
   const isPartial = strategy !== 'bfs' || isCovering === true;

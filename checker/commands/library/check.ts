@@ -1,5 +1,6 @@
 import { replaceSavedFunctions } from '../../async/runtime/globals.ts';
 import { UsageError } from '../../language/errors.ts';
+import { requireFeature } from '../../language/model/capabilities.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import { isSpec } from '../../language/spec/exported-specs.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -192,10 +193,8 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     from,
     ...chosen
   } = options;
-  if (schedule !== undefined && !spec.model.isReexecuted)
-    throw new UsageError(
-      `${spec.name}: the option schedule needs real servers or live fakes. Replay other traces with holds replay.`,
-    );
+  if (schedule !== undefined)
+    requireFeature(spec.name, spec.model, 'schedules', 'The option schedule');
   if (schedule?.length === 0)
     throw new UsageError(
       `${spec.name}: the schedule is empty, so it would test only one arbitrary interleaving. Pass the schedule of a counterexample, or leave the option out.`,

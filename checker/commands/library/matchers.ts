@@ -1,8 +1,6 @@
 import { inspect } from 'node:util';
-import { LIVE_BOUNDS } from '../../async/reexecution/model.ts';
-import { LIVE_FAULTS } from '../../async/reexecution/program.ts';
 import { UsageError } from '../../language/errors.ts';
-import { NO_HANG, NO_OPEN_TRANSACTION, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
+import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { a, aBoolean, isObject, validateArguments } from '../../language/validators.ts';
@@ -12,10 +10,10 @@ import { diagnosticText } from '../../output/report/diagnostics.ts';
 import { wrapLines } from '../../output/report/layout.ts';
 import { counted } from '../../output/report/numbers.ts';
 import {
-  completedText,
   declaredLimitText,
   isUntested,
   MISSED_BY_ENGINE,
+  progressNotes,
   unitOf,
 } from '../../output/report/outcome.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
@@ -115,15 +113,16 @@ export const matchers = {
     if (holds) for (const text of shown) console.warn(`${spec.name}: ${text}`);
     return {
       pass: passes(this.isNot, checked, holds),
-      message: () => [`${spec.name}: ${textOf(checked)}`, ...shown].join('\n\n'),
+      message: () => [`${spec.name}: ${textOf(checked, spec)}`, ...shown].join('\n\n'),
     };
   },
   async toBeViolated(this: Context, spec: Spec, { by, ...options }: ViolationOptions = {}) {
     const checked = await check(spec, options);
     // Otherwise `.not.toBeViolated({ by })` would pass with any other name.
-    const builtIn = [NO_EXCEPTION, NO_TASK_FAILURE, NO_HANG, NO_OPEN_TRANSACTION];
     const names = [
-      ...(spec.model.isReexecuted ? builtIn : builtIn.slice(0, 2)),
+      NO_EXCEPTION,
+      NO_TASK_FAILURE,
+      ...(spec.model.builtInProperties ?? []),
       ...checked.properties.map(({ name }) => name),
     ];
     if (by !== undefined && !names.includes(by))
@@ -134,7 +133,7 @@ export const matchers = {
     return {
       pass: passes(this.isNot, checked, isBroken),
       message: () =>
-        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${textOf(checked)}`,
+        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${textOf(checked, spec)}`,
     };
   },
 };
@@ -161,16 +160,16 @@ const holding = (isNot: boolean, checked: Pick<CheckedHistory, 'outcome' | 'text
 });
 
 /** The result of a check as text, with the counterexample. */
-function textOf(checked: Checked): string {
-  const { outcome, unreached, reexecution, counterexample } = checked;
+function textOf(checked: Checked, spec: Spec): string {
+  const { outcome, unreached, counterexample } = checked;
   const size = `${checked.states} ${unitOf(checked)}s`;
   if (checked.missedLimit !== undefined)
     return declaredLimitText(checked.missedLimit, unitOf(checked));
   if (counterexample !== undefined) {
     const { property, text, trace } = counterexample;
-    const steps = reexecution === undefined ? text : withFoldedChanges(text);
+    const steps = trace.schedule === undefined ? text : withFoldedChanges(text);
     const isMissed = checked.properties.some(({ foundByAudit }) => foundByAudit);
-    return `"${property}" is violated.\n\n${steps}${replayHint(trace)}${isMissed ? `\n${MISSED_BY_ENGINE}` : ''}`;
+    return `"${property}" is violated.\n\n${steps}${replayHint(trace, spec)}${isMissed ? `\n${MISSED_BY_ENGINE}` : ''}`;
   }
   if (checked.from?.exhausted)
     return `the search is inconclusive: it found no violation in the ${size} reachable from the end of the trace, but did not check other executions. To expect this result, call check() and test that from.exhausted is true.`;
@@ -178,7 +177,10 @@ function textOf(checked: Checked): string {
   if (outcome === 'inconclusive' && checked.audit !== undefined && skipped.length > 0)
     return `the search is inconclusive, because network: 'any' does not decide ${skipped.map(({ name, reason }) => `"${name}" (${reason})`).join(', ')}. Add a scope with another network.`;
   if (outcome === 'inconclusive')
-    return `the search is inconclusive: it stopped after ${size}.${reexecution ? ` ${completedText(reexecution)}` : ''}`;
+    return [
+      `the search is inconclusive: it stopped after ${size}.`,
+      ...progressNotes(checked),
+    ].join(' ');
   if (unreached.length > 0)
     return `no property is violated, but these witnesses were never reached: ${unreached.join(', ')}.`;
   if (isUntested(checked)) return 'no property is violated, but nothing was tested.';
@@ -191,10 +193,10 @@ const withFoldedChanges = (trace: string): string =>
   trace.replace(/^ {6}.*$/gm, (line) => wrapLines(line).join('\n'));
 
 /** The options that run only the schedule of a trace, if it has one. */
-function replayHint({ schedule, variant, parameters }: Trace): string {
+function replayHint({ schedule, variant, parameters }: Trace, { model }: Spec): string {
   if (!schedule?.length) return '';
   const isIrrelevant = (name: string, value: unknown) =>
-    name in LIVE_BOUNDS || (value === 0 && LIVE_FAULTS.some((fault) => fault === name));
+    model.bounds?.[name] !== undefined || (value === 0 && model.faults?.includes(name));
   const set = Object.entries(parameters).filter(([name, value]) => !isIrrelevant(name, value));
   const options = {
     ...(variant !== null && { variant }),

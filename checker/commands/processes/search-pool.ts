@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { supports } from '../../language/model/capabilities.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { checkConfiguration } from '../../search/check.ts';
@@ -7,7 +8,6 @@ import {
   RESULT_NOT_NEEDED,
   type SearchOptions,
 } from '../../search/engine/result.ts';
-import { executorOf } from '../../search/executor.ts';
 import { resultOf, type SearchResponse } from '../queue/job.ts';
 import { SearchProcesses } from './search-processes.ts';
 
@@ -119,8 +119,7 @@ export class SearchPool {
   /** Runs a search in a child process, and again in this thread if the process had too little memory or was killed. */
   readonly #searchThere: Check = async (configuration, options) => {
     const { signal, onProgress: _, ...others } = options;
-    // Another process would connect to the same database.
-    if (executorOf(configuration) !== undefined) return this.#searchHere(configuration, options);
+    if (!supports(configuration, 'parallelism')) return this.#searchHere(configuration, options);
     // A child process would miss a signal that was aborted before. In this thread the search ends at once.
     if (signal?.aborted) return this.#searchHere(configuration, options);
     // The searches of many scopes may have the same signal.

@@ -2,18 +2,12 @@ import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
-import { count } from '../../output/report/figures.ts';
 import type { SpecResults } from '../../output/report/spec-results.ts';
-import { withSpecTable } from '../../output/report/spec-table.ts';
+import { savedUnitOf } from '../../output/report/spec-results.ts';
+import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../outside/files.ts';
 import type { HasMeaning } from './compare-files.ts';
-import {
-  COUNTEREXAMPLES,
-  filesOnDisk,
-  folderOf,
-  pictureOf,
-  type TextFile,
-} from './counterexample-files.ts';
+import { COUNTEREXAMPLES, filesOnDisk, folderOf, type TextFile } from './counterexample-files.ts';
 
 const RESULTS = `${COUNTEREXAMPLES}/results.json`;
 const TABLE = 'docs/specs.md';
@@ -37,7 +31,7 @@ export function resultsFiles(
   const results = [...new Set([...kept, ...names])].flatMap(
     (name) => known.find(({ spec }) => spec === name) ?? [],
   );
-  const table = withSpecTable(files.read(TABLE) ?? '', results, pictureOf);
+  const table = withSpecTable(files.read(TABLE) ?? '', results, folderOf);
   return {
     files: [
       { path: RESULTS, text: () => formatJsonFile(results) },
@@ -47,7 +41,7 @@ export function resultsFiles(
       const comparable = results.map((one) => withEarlierCounts(one, before));
       const isSame =
         path === TABLE
-          ? isAbout(text, comparable)
+          ? listsSpecs(text, comparable)
           : isSameResults(resultsOnFile(files, withRightFigures), comparable);
       return isSame && (comparable.some((one, at) => one !== results[at]) ? 'partly' : true);
     },
@@ -56,7 +50,7 @@ export function resultsFiles(
 
 /**
  * The results with the counts of the saved ones if these have an earlier format, so that only verdicts and settings are compared. The
- * number of executions of re-executed code is never compared, because it changes whenever Holds learns to explore more.
+ * number of executions is never compared, because it changes whenever Holds learns to explore more.
  */
 function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
@@ -65,7 +59,8 @@ function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]):
     const { states, transitions, depth } = earlier.scopes[at] ?? scope;
     return { ...scope, states, transitions, depth };
   });
-  if (earlier.format !== undefined) return results.isReexecuted ? { ...results, scopes } : results;
+  if (earlier.format !== undefined)
+    return savedUnitOf(results) === 'execution' ? { ...results, scopes } : results;
   return {
     ...results,
     scopes,
@@ -101,17 +96,6 @@ function agree(one: Json, other: Json): boolean {
     return one.length === other.length && one.every((item, at) => agree(item, other[at] ?? null));
   return one === other;
 }
-
-/** Whether a document names all specs, with their numbers of states and their variants. */
-const isAbout = (document: string, results: readonly SpecResults[]): boolean =>
-  results.every(({ spec, about, scopes, variants }) => {
-    const hasAll = (texts: readonly string[]) => texts.every((text) => document.includes(text));
-    const states = scopes.map((scope) => scope.states);
-    // Early versions listed the states of each scope, later ones their sum.
-    const hasStates =
-      hasAll(states.map(count)) || hasAll([count(states.reduce((sum, one) => sum + one, 0))]);
-    return hasStates && hasAll([spec, about, ...variants.map(({ name }) => name)]);
-  });
 
 /**
  * Refuses to update the results of one spec if this would lose the results of the others.

@@ -1,4 +1,5 @@
 import { a, isObject, type Validator } from '../validators.ts';
+import { type Capabilities } from './capabilities.ts';
 import type { ModelInstance } from './instance.ts';
 import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
 import type { Rules } from './rules.ts';
@@ -30,12 +31,14 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly rules: R;
   /** Bounds that every spec of the model has. */
   readonly bounds?: Readonly<Record<string, BuiltInBound>>;
-  /** Of a plain system: whether its parameters with the names of faults are fault budgets, as those of a protocol are. */
-  readonly hasFaults?: true;
+  /** For a state-machine model, the parameters that are fault budgets. */
+  readonly faults?: readonly string[];
   /** Whether the model runs async code. Its saved results have their own format. */
   readonly isAsync?: true;
-  /** Whether its code is run again for each schedule, so that it has no states to store, send or explore. */
-  readonly isReexecuted?: true;
+  /** The features that it supports, if they differ from those of a model with stored states. */
+  readonly capabilities?: Capabilities;
+  /** The names of the properties that it checks without being asked. */
+  readonly builtInProperties?: readonly string[];
   /** Never set: it only carries types, of what properties see and of the parameters. */
   readonly types?: { readonly subject: S; readonly parameters: Parameters };
   instantiate(values: ParameterValues): ModelInstance;

@@ -1,4 +1,5 @@
 import { ModelError, thrownMessage, UsageError } from '../errors.ts';
+import { type Capabilities, supports } from '../model/capabilities.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { type ParameterValue, type ParameterValues, parseParameter } from '../model/parameters.ts';
 import { type Rule, type Rules, withRules } from '../model/rules.ts';
@@ -49,6 +50,7 @@ export interface Configuration extends Selection {
   /** Whether the user chose this scope and left out others. */
   readonly isOneOfSeveral?: boolean;
   readonly model: ModelInstance;
+  readonly capabilities?: Capabilities | undefined;
   /** The rules of the model, as its functions call them. */
   readonly rules: Rules;
   /** The names of the rules that the variant replaces. */
@@ -111,7 +113,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
       : property,
   );
   if (model.kind === 'system') refuseRoles(specName, properties);
-  if (!spec.model.isReexecuted) refuseAtEnd(spec, properties);
+  if (!supports(spec.model, 'atEnd')) refuseAtEnd(spec, properties);
   return {
     ...selectionOf({ ...selection, spec: specName }),
     violates: variant?.violates,
@@ -120,6 +122,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
     replaced: replacedBy(spec, change, values),
     hasDeclaredSettings: Object.entries(values).every(([name, value]) => value === declared[name]),
     model,
+    capabilities: spec.model.capabilities,
     rules: spec.model.rules,
     replacedRules: Object.keys(change?.replaces ?? {}),
     variedRules: Object.values(variants).flatMap(({ replaces }) => Object.keys(replaces)),

@@ -1,5 +1,6 @@
 import { describeValue, ModelError } from '../errors.ts';
 import { Declaration } from '../findings/declaration.ts';
+import { supports } from '../model/capabilities.ts';
 import { aModel, type Model } from '../model/model.ts';
 import {
   describeRange,
@@ -222,7 +223,7 @@ export function spec<
   ];
   refuseDefaults(specName, parameters);
   refuseNoWitness(specName, definition.normalRun, properties);
-  refuseStrayVariants(specName, variants, properties, model.isReexecuted);
+  refuseStrayVariants(specName, variants, properties, model);
   refuseStrayLabels(specName, labels, properties);
   validateAccept(specName, accept);
   return {
@@ -278,12 +279,12 @@ function refuseStrayVariants(
   spec: string,
   variants: Readonly<Record<string, Variant>>,
   properties: readonly { readonly name: string }[],
-  isReexecuted = false,
+  model: Pick<Model<Subject, unknown>, 'capabilities'>,
 ): void {
   for (const [name, { violates, search: { strategy = 'bfs' } = {} }] of Object.entries(variants)) {
-    if (isReexecuted && strategy !== 'bfs')
+    if (strategy !== 'bfs' && !supports(model, 'strategies'))
       throw new ModelError(
-        `${spec}: variant ${name} declares the strategy ${strategy}, but code with real servers or live fakes is always re-executed with the fewest preemptions first. Remove the strategy.`,
+        `${spec}: variant ${name} declares the strategy ${strategy}, but code with real servers or live fakes is always searched with the fewest preemptions first. Remove the strategy.`,
       );
     const names = properties.map((property) => property.name);
     if (!names.includes(violates))

@@ -159,12 +159,7 @@ const ALL: Readonly<Record<string, Validator>> = { ...ENVIRONMENT, ...COMMON };
  */
 export function validateSpecFields(
   spec: string,
-  {
-    kind,
-    parameters,
-    isAsync,
-    isReexecuted,
-  }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'isAsync' | 'isReexecuted'>,
+  { kind, parameters, faults: own }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
   definition: EnvironmentDefinition<string>,
 ): void {
   const refuse = (what: string, name: string, known: readonly string[]) => {
@@ -176,15 +171,15 @@ export function validateSpecFields(
   const isItsOwn = (field: string) =>
     Object.hasOwn(COMMON, field) ||
     (field === 'faults' && Object.keys(faults).every((fault) => Object.hasOwn(parameters, fault)));
-  if (isAsync && !isReexecuted && 'delay' in faults)
+  if (own?.includes('delay') === false && 'delay' in faults)
     throw new ModelError(
-      `${spec}: the fault delay needs real servers or live fakes. With snapshots, late responses are explored within the bound interruptions.`,
+      `${spec}: the fault delay needs real servers or live fakes. With snapshots, late responses are explored within the bound preemptions.`,
     );
   if (kind === 'system' && !given.every(isItsOwn))
     throw new ModelError(
       `${spec}: a state-machine model has no network and no processes that could crash. Remove faults from the spec.`,
     );
   for (const fault of Object.keys(faults))
-    refuse('fault', fault, isReexecuted ? [...FAULTS, 'delay'] : FAULTS);
+    refuse('fault', fault, [...new Set([...FAULTS, ...(own ?? [])])]);
   validateArguments(spec, ALL, { ...definition });
 }

@@ -154,7 +154,7 @@ export function alignColumns(
 /** The speed and memory use of the search. */
 export function performanceLines(result: CheckResult): readonly string[] {
   const { states, transitions, seconds, modelRuns, hashBits } = result;
-  if (result.reexecution || result.isCovering)
+  if (unitOf(result) !== 'state')
     return [`  ${count(perSecond(states, seconds))} ${unitOf(result)}s/s`];
   return [
     `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${formatBytes(result.bytesPerState)} per state`,

@@ -5,12 +5,7 @@ import { CODES } from '../../language/findings/codes.ts';
 import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
-import type {
-  CheckResult,
-  PropertyResult,
-  Reexecution,
-  SearchLimits,
-} from '../../search/engine/result.ts';
+import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
 import type { Pruned } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { counted } from './numbers.ts';
@@ -148,14 +143,22 @@ export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): strin
 /** The size of a search: `12 states`, or `12 executions`. */
 export const sizeText = (result: Size): string => counted(result.states, unitOf(result));
 
-/** Describes the interleavings that an unfinished search of async code did complete. */
-export function completedText({ awaited, ...rest }: Reexecution): string {
-  if (awaited) return `The check was still waiting for ${awaited}. ${completedText(rest)}`;
-  const { completedCost } = rest;
-  if (completedCost < 0) return 'Not even the interleavings without preemptions were completed.';
-  if (completedCost === 0) return 'Every interleaving without preemptions or faults was run.';
-  return `Every interleaving with up to ${counted(completedCost, 'preemption or fault', 'preemptions or faults')} was run.`;
+/** Sentences on how far a search of schedules came before it was cut short; none for a search of states. */
+export function progressNotes({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] {
+  if (reexecution === undefined) return [];
+  const { awaited, completedCost } = reexecution;
+  const completed = completedText(completedCost);
+  return [awaited ? `The check was still waiting for ${awaited}. ${completed}` : completed];
 }
+
+function completedText(cost: number): string {
+  if (cost < 0) return 'Not even the interleavings without preemptions were completed.';
+  if (cost === 0) return 'Every interleaving without preemptions or faults was run.';
+  return `Every interleaving with up to ${counted(cost, 'preemption or fault', 'preemptions or faults')} was run.`;
+}
+
+/** Sentences on what a pass does not cover. */
+export const caveatsOf = ({ reexecution }: Size): readonly string[] => reexecution?.caveats ?? [];
 
 /** The settings of a result that may be fault budgets. */
 export const faultSettings = ({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] =>

@@ -10,7 +10,7 @@ import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
 import { WIDTH, wrapItems } from './layout.ts';
 import { count, counted, duration } from './numbers.ts';
-import { type CheckReport, continuationOf, faultSettings, sizeText } from './outcome.ts';
+import { type CheckReport, continuationOf, faultSettings, sizeText, unitOf } from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 
 /** Lists the parameters, bounds, faults and network, summarised over all scopes, and then the strategy and size of the search. */
@@ -31,7 +31,7 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
     .filter((name) => !listedElsewhere.has(name))
     .map((name) => `${name} = ${formatValues(valuesOf(name))}`);
   // A bound that the model declares itself does not qualify the result unless it pruned something.
-  const mayPrune = result.reexecution !== undefined && !result.complete;
+  const mayPrune = unitOf(result) === 'execution' && !result.complete;
   const relevant = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
   const bounds = [...new Set(relevant.map(({ name }) => name))].map((name) => {
     const values = limits.flatMap((search) => (search.name === name ? search.limit : []));
@@ -47,7 +47,7 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
     ...(parameters.length > 0 ? listLines('parameters', parameters, '; ') : []),
     ...listLines('bounds', bounds, '; '),
     ...(hasFaults
-      ? listLines('faults', faultBudgets(valuesOf, result.reexecution !== undefined))
+      ? listLines('faults', faultBudgets(valuesOf, faultSettings(result).includes('delay')))
       : []),
     ...(kind === 'protocol'
       ? listLines('network', [
@@ -89,7 +89,7 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
 }
 
 function searchText({ result, seed }: CheckReport): readonly string[] {
-  if (result.reexecution) return ['re-execution', 'fewest preemptions and faults first'];
+  if (result.method) return result.method;
   if (result.isCovering) return ['covering search', symmetryText(result)];
   return [
     STRATEGIES[result.strategy].title,
@@ -137,7 +137,7 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
 /** The numbers of states and transitions; with symmetry also the number of states that the orbits contain. */
 function sizeTexts(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
-  if (result.reexecution)
+  if (unitOf(result) === 'execution')
     return [sizeText(result), counted(transitions, 'step'), duration(seconds)];
   if (result.isCovering)
     return [`${sizeText(result)} (each stands for many states)`, duration(seconds)];

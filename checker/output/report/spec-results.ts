@@ -34,6 +34,10 @@ export interface SpecResults {
   }[];
 }
 
+/** The unit of the figures named `states`. */
+export const savedUnitOf = ({ isReexecuted }: SpecResults) =>
+  isReexecuted ? 'execution' : 'state';
+
 /** Collects the results from the checks of a spec and its variants, which must all have ended as expected. */
 export function collectSpecResults(
   { about, section, model }: Pick<Spec, 'about' | 'section' | 'model'>,

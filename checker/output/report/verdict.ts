@@ -14,7 +14,7 @@ import type { Colours } from './colours.ts';
 import { count, counted } from './numbers.ts';
 import {
   type CheckReport,
-  completedText,
+  caveatsOf,
   declaredLimitText,
   expectationOf,
   failureToShow,
@@ -24,6 +24,7 @@ import {
   MISSED_BY_ENGINE,
   missesDeclaredLimit,
   missingWitnesses,
+  progressNotes,
   shorteningOf,
   titleOf,
   unitOf,
@@ -94,7 +95,7 @@ export function explainVerdict(report: CheckReport, isTraceShown = false): reado
       if (report.result.isUnchecked) return [`${explainStop(report)} No violation was found.`];
       return [
         `${explainStop(report)} No violation was found, but the unexplored ${unitOf(report.result)}s may contain one.`,
-        ...(report.result.reexecution ? [completedText(report.result.reexecution)] : []),
+        ...progressNotes(report.result),
         ...anyNetworkRemarks(report.result),
         ...growthRemarks(report),
         ...(report.guidedOptions
@@ -138,14 +139,14 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
 }
 
 function explainPass(report: CheckReport): readonly string[] {
-  const { reexecution } = report.result;
-  if (report.result.properties.length === 0 && reexecution === undefined)
+  const unit = report.result.isCovering ? 'state' : unitOf(report.result);
+  if (report.result.properties.length === 0 && unit === 'state')
     return [
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
     ];
   return [
-    `Every ${reexecution ? 'execution' : 'state'} within these bounds was ${report.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${modelBoundsText(report.result)}`,
-    ...(reexecution?.caveats ?? []),
+    `Every ${unit} within these bounds was ${report.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${modelBoundsText(report.result)}`,
+    ...caveatsOf(report.result),
     ...anyNetworkRemarks(report.result),
     ...warningAdvice(report),
     report.isBudgeted
@@ -166,9 +167,10 @@ function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
 }
 
 /** A hint for a model that can have faults, and was searched without any. */
-function faultAdvice({ parameters, reexecution, scopes = [] }: CheckResult): readonly string[] {
+function faultAdvice(result: CheckResult): readonly string[] {
+  const { parameters, scopes = [] } = result;
   const all = [parameters, ...scopes.map((scope) => scope.parameters)];
-  const known = faultSettings({ reexecution }).filter((fault) => parameters[fault] !== undefined);
+  const known = faultSettings(result).filter((fault) => parameters[fault] !== undefined);
   if (known.length === 0 || known.some((fault) => all.some((settings) => settings[fault] !== 0)))
     return [];
   const suggested = (['crash', 'pause'] as const).filter((fault) => known.includes(fault));
@@ -276,9 +278,9 @@ function shorteningRemark(
   return format(`${from}may not be the shortest`);
 }
 
-/** Re-execution finds the counterexample with the fewest preemptions and faults instead. */
-const isShortest = ({ strategy, reexecution, isCovering }: CheckResult): boolean =>
-  strategy === 'bfs' && reexecution === undefined && !isCovering;
+/** Only a breadth-first search of ordinary states finds a shortest counterexample. */
+const isShortest = (result: CheckResult): boolean =>
+  result.strategy === 'bfs' && unitOf(result) === 'state';
 
 /** The end of a sentence about a violation: its reason, and where an exception was thrown. */
 function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {

@@ -1,10 +1,10 @@
 import { UsageError } from '../../language/errors.ts';
+import { requireFeature } from '../../language/model/capabilities.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { runInMacrotask } from '../engine/limits/macrotask.ts';
 import { runAttributed } from '../engine/limits/running-call.ts';
-import { needsStates } from '../semantics/configured-system.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { findMatches, isLegacyAsyncTrace } from '../trace/legacy-async-trace.ts';
 import {
@@ -59,7 +59,7 @@ export function namingSource<Result>(source: string, work: () => Result): Result
 function choicesFor(spec: Spec, trace: Trace, chosen: Choices): Choices {
   if (trace.spec !== spec.name)
     throw new UsageError(`It is a trace of the spec ${trace.spec}, not of ${spec.name}.`);
-  if (spec.model.isReexecuted) throw needsStates(spec.name, 'Continuing from a trace');
+  requireFeature(spec.name, spec.model, 'states', 'Continuing from a trace');
   const { variant = trace.variant ?? undefined, scope } = chosen;
   if (trace.variant !== null && variant !== trace.variant)
     throw new UsageError(

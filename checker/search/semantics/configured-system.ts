@@ -1,6 +1,7 @@
 /** The entry point of the reference semantics: builds a configuration's transition system, and checks bounds and deadlock on its states. */
 
-import { callNamed, ModelError, UsageError } from '../../language/errors.ts';
+import { callNamed, ModelError } from '../../language/errors.ts';
+import { requireFeature } from '../../language/model/capabilities.ts';
 import type { Configuration, Limit } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { formatForm } from '../../language/values/format.ts';
@@ -12,17 +13,13 @@ import type { Transition } from './transition.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';
 
 /** The transition system of a configured model. @throws UsageError if the model has no states */
-export function transitionSystemOf({ spec, model, environment }: Configuration): TransitionSystem {
+export function transitionSystemOf(configuration: Configuration): TransitionSystem {
+  const { spec, model, environment } = configuration;
+  requireFeature(spec, configuration, 'states', 'This command');
   if (model.kind === 'protocol') return protocolSystem(model, environment);
-  if (model.executor !== undefined) throw needsStates(spec, 'This command');
+
   return stateMachineSystem(model);
 }
-
-/** The error for a feature that does not work with a model whose code is re-executed. */
-export const needsStates = (spec: string, feature: string): UsageError =>
-  new UsageError(
-    `${feature} does not work with ${spec}, which uses real servers or live fakes. Its code is re-executed in this process for each schedule, and no states are stored.`,
-  );
 
 /** @throws ModelError if an initial state exceeds a bound, because a search would silently skip it and all its successors */
 export function validateInitialStates(configuration: Configuration): void {

@@ -106,7 +106,7 @@ export interface Trace {
   readonly starts?: readonly string[];
   /** For a refinement, the name of the abstract system and its initial state. */
   readonly abstract?: { readonly system: string; readonly initial: StateForm };
-  /** For re-executed async code, the scheduling choices that repeat this execution, such as `ann` and `bob:crash`. */
+  /** With real servers or live fakes, the scheduling choices that repeat this execution, such as `ann` and `bob:crash`. */
   readonly schedule?: readonly string[];
   /** With real servers, the columns that identify the rows of each table, such as `db.accounts`. */
   readonly primaryKeys?: Readonly<Record<string, readonly string[]>>;

@@ -1,3 +1,4 @@
+import { supports } from '../../language/model/capabilities.ts';
 import type { Parameter, ParameterValues } from '../../language/model/parameters.ts';
 import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
@@ -31,11 +32,14 @@ export function raisableIn(spec: Spec, scopes: readonly ParameterValues[]): read
 
 /** The option of `check` that tries larger settings; undefined if there are no larger settings. */
 export function optionBeyond(spec: Spec, scopes: readonly ParameterValues[]): string | undefined {
-  if (spec.model.isReexecuted)
-    return `--set interruptions=${Math.max(...scopes.map((scope) => Number(scope['interruptions']))) + 1}`;
-  if (raisableIn(spec, scopes).length > 0 && !scopes.every((one) => hasAnyNetwork(spec, one)))
+  const hasStates = supports(spec.model, 'states');
+  if (
+    hasStates &&
+    raisableIn(spec, scopes).length > 0 &&
+    !scopes.every((one) => hasAnyNetwork(spec, one))
+  )
     return '--for 10m';
-  for (const name of Object.keys(spec.model.parameters)) {
+  for (const name of Object.keys(hasStates ? spec.model.parameters : spec.bounds)) {
     const most = Math.max(...scopes.map((scope) => Number(scope[name])));
     if (most < mostOf(spec.parameters[name])) return `--set ${name}=${most + 1}`;
   }

@@ -1,5 +1,6 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
+import { supports } from '../../../language/model/capabilities.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { Guard } from '../../../loading/user-code.mjs';
@@ -11,18 +12,17 @@ import { hitsIn, probesAround, type Unreached, unreachedIn } from './branches.ts
  * @param results one for each scope
  */
 export function coverageFindings(
-  { model }: Configuration,
+  configuration: Configuration,
   results: readonly CheckResult[],
 ): readonly Finding[] {
   // A violation is reason enough to look at the model, and a violated property is not evaluated any more.
   if (results.some(({ outcome }) => outcome !== 'holds')) return [];
-  // Re-executed code is a whole application, most of which no task is meant to run.
-  if (results.some(({ reexecution }) => reexecution !== undefined)) return [];
+  if (!supports(configuration, 'coverage')) return [];
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
   const unreached = unreachedIn(results);
   const ofModel = unreached.filter(({ property }) => property === undefined);
   // Only async code has actions that belong to the checker.
-  const isAsync = model.actions.some(({ checksItself }) => checksItself);
+  const isAsync = configuration.model.actions.some(({ checksItself }) => checksItself);
   return [
     ...(isAsync ? unreachedCode(ofModel) : ofModel.map(unreachedBranch)),
     ...unreached.flatMap((branch) => unreachedConclusion(branch) ?? []),
