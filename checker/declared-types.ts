@@ -1,6 +1,6 @@
 /**
- * The types that the compiler writes into the declarations of models and specs. Users do not write them, but a project that emits
- * declarations can only export what has a type with an exported name.
+ * The types that the compiler writes into the declaration files of models and specs. Users never write them, but a project that emits
+ * declarations can only export values whose types have exported names.
  */
 
 export type { LiveView, ParametersAndBounds, View } from './async/definition.ts';

@@ -1,3 +1,5 @@
+/** The errors that end a check, and the helpers that turn an exception in the user's code into a message with a remedy. */
+
 import { formatFrame, type StackFrame } from './findings/source-location.ts';
 import { userFrames } from './findings/stack.ts';
 
@@ -11,7 +13,7 @@ export class ModelError extends Error {
   override readonly name = 'ModelError';
 }
 
-/** Processes or values that are declared symmetric are not treated alike. */
+/** A model distinguishes between processes or values that are declared symmetric. */
 export class Asymmetry extends ModelError {}
 
 /** A function has tried to change its frozen input. */
@@ -33,8 +35,7 @@ export class FunctionFailed extends ModelError {
 
 /**
  * Wraps an exception from a model function, which has either failed or tried to mutate its frozen input. The original is the `cause`.
- * @param place the name of the function
- * @param input text to add about the input
+ * @param input a description of the function's input, which is appended to the message
  */
 export function wrapFailure(place: string, error: unknown, input = ''): ModelError {
   const message = thrownMessage(error);
@@ -42,7 +43,7 @@ export function wrapFailure(place: string, error: unknown, input = ''): ModelErr
     return new ModelError(
       `${place} uses structuredClone, which cannot copy process ids or functions. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
     );
-  // For a TypeError, reports advise to run the compiler.
+  // Reports of a TypeError advise running the compiler.
   const said = error instanceof TypeError ? `TypeError: ${withParameter(message)}` : message;
   const isChange =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
@@ -53,7 +54,7 @@ export function wrapFailure(place: string, error: unknown, input = ''): ModelErr
     : new FunctionFailed(`${place} failed: ${said}`, input, { cause: error });
 }
 
-/** The number of frames that are shown of an exception. */
+/** The maximum number of stack frames in a report. */
 const MAX_FRAMES = 10;
 
 /** The frames of the user's code in which the cause of an error was thrown, the innermost first. */
@@ -64,10 +65,10 @@ export const stackOf = ({ cause }: Error): readonly StackFrame[] =>
 export const messageWithStack = (error: Error): string =>
   [error.message, ...stackOf(error).map(formatFrame)].join('\n  ');
 
-/** The functions of a context. In a bundle, a name may end with a number of its own. */
+/** Matches a call of a missing context function. A bundler may have appended a number to its name. */
 const OF_CONTEXT = /^(all|remaining|isRunning)\d* is not a function$/;
 
-/** Where to find a function of the context that a handler looks for in the message. */
+/** Adds a hint if a handler has looked for a context function in its message parameter. */
 const withParameter = (message: string): string =>
   message.replace(
     OF_CONTEXT,
@@ -76,16 +77,16 @@ const withParameter = (message: string): string =>
   );
 
 /**
- * Runs a function of a model or a spec.
- * @param place returns the name of the function
+ * Calls a function of a model or a spec, so that any exception names it.
+ * @param getName is called only after an exception
  * @throws ModelError for whatever the function throws
  */
-export function callNamed<Result>(place: () => string, run: () => Result): Result {
+export function callNamed<Result>string, run => (getName: () => string, run => string, run: () => Result): Result {
   try {
     return run();
   } catch (error) {
     if (error instanceof ModelError || error instanceof DeadlinePassed) throw error;
-    throw wrapFailure(place(), error);
+    throw wrapFailure(getName(), error);
   }
 }
 
@@ -103,10 +104,10 @@ const REMEDIES: Readonly<Record<Impurity, string>> = {
 
 /** A model function is not pure. The code that catches the error puts the name of the function before the message. */
 export class ImpurityError extends ModelError {
-  constructor(input: string, one: string, another: string, impurity: Impurity) {
+  constructor(input: string, first: string, second: string, impurity: Impurity) {
     super(
       'returned different results for the same input.\n' +
-        `  input: ${input}\n  one result: ${one}\n  another: ${another}\n` +
+        `  input: ${input}\n  one result: ${first}\n  another: ${second}\n` +
         REMEDIES[impurity],
     );
   }
@@ -125,10 +126,10 @@ export class LimitReached extends Error {
   override readonly name = 'LimitReached';
 }
 
-/** Unwinds work whose time is up; see `Deadline`. */
+/** Aborts work whose time is up; see `Deadline`. */
 export class DeadlinePassed extends LimitReached {}
 
-/** The disk of a search on disk is full. */
+/** A search with `--disk` has run out of disk space. */
 export class DiskFull extends LimitReached {}
 
 /** Describes an unexpected value in an error message. */

@@ -1,6 +1,9 @@
 import type { SourceLocation } from './findings/source-location.ts';
 
-/** Reveals what JavaScript hides from reflection. Only Node.js can do this, and the explorer also runs in a browser. */
+/**
+ * Reveals closure variables, private fields and other things that JavaScript hides from reflection, so that hidden state can be detected.
+ * It is injected, because it needs Node.js and the explorer also runs in a browser.
+ */
 export interface Inspector {
   /** The names of an object's private fields and internal slots. */
   hiddenSlotsOf(object: object): readonly string[];
@@ -9,14 +12,14 @@ export interface Inspector {
   isProxy(object: object): boolean;
   /** Where a function of the user begins, if that is known. */
   locationOf(run: object): SourceLocation | undefined;
-  /** Watches synchronous code until the returned function is called, which names any work that the code has left for later. */
+  /** Watches synchronous code until the returned function is called, which describes any timer or callback that the code has scheduled. */
   watchPendingWork(): () => string | undefined;
 }
 
 export interface HiddenVariable {
   readonly name: string;
   readonly value: unknown;
-  /** Whether its holder may assign to it. */
+  /** Whether the function or object that holds it may assign to it. */
   readonly isAssigned: boolean;
   /** The values that its holder compares by identity: its own, or those of its fields. */
   readonly compared: readonly unknown[];

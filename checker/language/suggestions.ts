@@ -1,6 +1,8 @@
+/** "Did you mean …?" suggestions for mistyped names in error messages. */
+
 import { closest, distance } from 'fastest-levenshtein';
 
-/** The candidate most similar to a mistyped word, in whatever case; undefined if more than half of the letters differ. */
+/** The candidate most similar to a mistyped name, ignoring case; undefined if more than half of the letters differ. */
 export function nearestName(word: string, candidates: readonly string[]): string | undefined {
   if (candidates.length === 0) return undefined;
   const typed = word.toLowerCase();
@@ -16,7 +18,7 @@ export function suggestion(word: string, candidates: readonly string[]): string 
   return guess === undefined ? '' : ` Did you mean ${guess}?`;
 }
 
-/** The most names that an error message lists. */
+/** The maximum number of names that an error message lists. */
 const MOST_NAMED = 20;
 
 /** The error message for an unknown name, with the most similar known name, or else all of them. @param what the kind of name: `spec` */
@@ -27,8 +29,8 @@ export function unknownName(what: string, name: string, known: readonly string[]
 }
 
 /**
- * The name that a mistyped one differs from by a letter, by the order of two letters or by case; undefined if there is none. Names of one or
- * two letters, and those that end with another number, are different names.
+ * The known name that differs from this one only by one letter, by the order of its letters or by case; undefined if there is none. Names
+ * of one or two letters, and names that end with a digit, may differ only by case.
  */
 export const intendedName = (name: string, known: readonly string[]): string | undefined => {
   const typed = name.toLowerCase();

@@ -1,20 +1,21 @@
-/** Validators for the arguments of the API. */
+/** Combinators that validate the arguments of the API at run time, and describe what is wrong with them. */
 
 import { describeValue, ModelError } from './errors.ts';
 import { unknownName } from './suggestions.ts';
 import { isLiteral } from './values/malformed-values.ts';
 
 /**
- * What a value given to the API must be: returns what is wrong with it, with its place, or undefined. The compiler finds the same
- * mistakes, but models also run without it, and a wrong argument may make a property hold.
+ * Returns the problem with a value, or undefined if it is valid. The compiler finds the same errors, but models also run without it, and a
+ * wrong argument may make a property hold.
+ * @param path the location of the value among the arguments, for the message
  */
 export type Validator = (value: unknown, place: string) => string | undefined;
 
 /**
- * Validates the arguments of a function of the API.
- * @param where the function, with a name that its caller knows: `invariant "one leader"`
+ * Validates the arguments of an API function.
+ * @param where the function, named so that its caller recognises it: `invariant "one leader"`
  * @param expected a validator for each argument, by name
- * @throws ModelError with the place, the value and what it must be
+ * @throws ModelError with the path, the actual value and the expected one
  */
 export function validateArguments<Name extends string>(
   where: string,
@@ -27,13 +28,13 @@ export function validateArguments<Name extends string>(
   }
 }
 
-/** @param description what the value must be: `a function` */
+/** Creates a validator from a test. @param description completes "it must be …": `a function` */
 export const a =
   (description: string, accepts: (value: unknown) => boolean): Validator =>
   (value, place) =>
     accepts(value) ? undefined : `${place} is ${describeValue(value)}; it must be ${description}.`;
 
-/** The arguments behind those that a function takes: a second predicate, say, would have no effect. */
+/** Validates a rest parameter that must be empty. A second predicate, for example, would be silently ignored. */
 export const noExtraArguments: Validator = (others) =>
   Array.isArray(others) && others.length > 0
     ? `there is an extra argument: ${describeValue(others[0])}. It would be ignored, so remove it.`
@@ -45,8 +46,8 @@ export const aBoolean = a('true or false', (value) => typeof value === 'boolean'
 export const aFunction = a('a function', (value) => typeof value === 'function');
 
 /**
- * A function of a model that returns what happens. A body in braces needs `return`; the compiler does not miss it, since undefined means
- * that nothing happens: `({ hour }) => { hour: hour + 1 }`.
+ * Rejects a model function whose body lacks a `return`, as in `({ hour }) => { hour: hour + 1 }`. The compiler accepts this, because
+ * undefined means that nothing happens.
  * @param remedy a sentence that says what to write, without its full stop
  */
 export const aFunctionThatReturns =
@@ -57,14 +58,14 @@ export const aFunctionThatReturns =
       ? `${place} returns nothing, because its body has no return statement. ${remedy}.`
       : undefined);
 
-/** Whether a function has a body in braces that returns nothing, and does nothing else that could be meant. */
+/** Whether a function has a body in braces that returns nothing, and has no other evident purpose such as throwing or logging. */
 export const lacksReturn = (source: string): boolean => {
   const arrow = source.indexOf('=>');
   const body = arrow < 0 ? source : source.slice(arrow + 2).trim();
   return (
     (arrow < 0 || body.startsWith('{')) &&
     !/\{\s*\}$|\b(return|throw|console|assert\w*)\b|\[native code\]/.test(body) &&
-    // Other messages are about generators and promises.
+    // Generators and async functions get their own error messages.
     !/^(async\b|function\s*\*|\*)/.test(source)
   );
 };
@@ -72,7 +73,7 @@ export const lacksReturn = (source: string): boolean => {
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-/** An object made by one of the functions of the API, which are named in `makers`. */
+/** Accepts an object that has the `fields` of the results of some API functions. @param creators the names of these functions */
 export const createdWith = (makers: string, ...fields: readonly string[]): Validator =>
   a(
     `created with ${makers}`,
@@ -84,7 +85,7 @@ export const optional =
   (value, place) =>
     value === undefined ? undefined : expected(value, place);
 
-/** @param description for a value that none accepts */
+/** Accepts a value that any of the validators accepts. @param description completes "it must be …" */
 export const either = (description: string, ...all: readonly Validator[]): Validator =>
   a(description, (value) => all.some((expected) => expected(value, '') === undefined));
 
@@ -92,10 +93,10 @@ export const listOf =
   (item: Validator): Validator =>
   (value, place) =>
     Array.isArray(value)
-      ? firstProblem(value, (one, at) => item(one, `${place}[${at}]`))
+      ? firstProblem(value, item(one, `${place}[${at}]`) => (element, index) => item(element, `${place}[${index}]`) => item(one, `${place}[${at}]`))
       : a('an array', () => false)(value, place);
 
-/** An object with any names, whose values are all alike. */
+/** Accepts an object with any keys, if `member` accepts all its values. */
 export const recordOf =
   (member: Validator): Validator =>
   (value, place) =>

@@ -1,6 +1,6 @@
 import type { FindingKind } from './finding-kind.ts';
 
-/** The findings about async code. */
+/** The diagnostic codes for async code, with the severity and the title of each. They are part of `CODES`. */
 export const ASYNC_CODES = {
   'no-task-succeeds': {
     severity: 'untested',

@@ -1,7 +1,10 @@
 import { ASYNC_CODES } from './async-codes.ts';
 import type { FindingKind } from './finding-kind.ts';
 
-/** Every kind of finding, by its code. Users name codes in `accept` and in CI, so a released code never changes. */
+/**
+ * Every kind of warning or note that a check can report, by its diagnostic code. Users name codes in `accept` and in CI, so a released code
+ * never changes.
+ */
 export const CODES = {
   'action-never-taken': {
     severity: 'warning',

@@ -1,7 +1,7 @@
 import type { SourceLocation } from './source-location.ts';
 import { callerLocation } from './stack.ts';
 
-/** The place in the user's source where a spec or a property is being declared. */
+/** Captures where in the user's source a spec or a property is declared, so that warnings and CI annotations can point there. */
 export class Declaration {
   // A private field keeps the function out of the inspection of a model's functions.
   readonly #locate = callerLocation();

@@ -1,4 +1,4 @@
-/** What all findings with one code have in common. */
+/** The attributes that all warnings with one diagnostic code share. */
 export interface FindingKind {
   /**
    * A `note` only informs. A `warning` changes the headline and fails a strict check. `untested` is a warning that also turns HOLDS into
@@ -6,8 +6,8 @@ export interface FindingKind {
    */
   readonly severity: 'note' | 'warning' | 'untested';
   /**
-   * When a finding stands in a spec with several scopes. A finding that something happened needs only `one scope`. A finding that something
-   * never happened needs `every scope`, or, if its subject exists only in some scopes, that `no scope refutes it`.
+   * The condition for reporting a finding in a spec with several scopes. A finding that something happened needs only `one scope`. A
+   * finding that something never happened needs `every scope`, or, if its subject exists only in some scopes, that `no scope refutes it`.
    */
   readonly needs: 'one scope' | 'every scope' | 'no scope refutes it';
   /** One line for lists of codes. */

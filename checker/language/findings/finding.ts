@@ -1,10 +1,12 @@
 import type { FindingCode } from './codes.ts';
 import type { SourceLocation } from './source-location.ts';
 
-/** A reason to doubt a verdict. It is plain data, so that it can be sent between processes. */
+/** A warning or note about a check: a reason to doubt its verdict. It is plain data, so that it can be sent between processes. */
 export interface Finding {
   readonly code: FindingCode;
-  /** What the finding is about, such as the name of a property. The code and the subject identify a finding across scopes and in `accept`. */
+  /**
+   * The thing that it is about, such as the name of a property. The code and the subject identify a finding across scopes and in `accept`.
+   */
   readonly subject: string;
   /** Distinguishes findings with the same code and subject, such as two calls in one function. It is never shown. */
   readonly site?: string;
@@ -12,11 +14,11 @@ export interface Finding {
   readonly property?: string | undefined;
   /** Where to look. If this is unknown, the finding is reported at the declaration of the property or the spec. */
   readonly location?: SourceLocation | undefined;
-  /** What was seen, as complete sentences. */
+  /** The observation, in complete sentences. */
   readonly seen: string;
   /** Why it matters. */
   readonly why: string;
-  /** What to do. */
+  /** The suggested fix. */
   readonly remedy: string;
 }
 

@@ -1,3 +1,5 @@
+/** Positions in the user's source, to which errors and warnings point. */
+
 /** A line of the user's source. The path is relative to the working directory, with forward slashes. */
 export interface SourceLocation {
   readonly file: string;

@@ -1,3 +1,8 @@
+/**
+ * Finds the user's own code in stack traces, so that errors and warnings can name a file and a line. It works in the command's bundle,
+ * under test runners and in browsers.
+ */
+
 import type { SourceLocation, StackFrame } from './source-location.ts';
 
 /** Finds the source of a position in the command's bundle, counted from 1. It returns undefined outside the user's code. */

@@ -1,3 +1,8 @@
+/**
+ * Patches `Date`, `performance` and the clocks of `process`, so that the code under test reads a virtual clock and a check is
+ * deterministic.
+ */
+
 import { node } from './node-globals.ts';
 import { isReplaced, REPLACED } from './patch.ts';
 import {
@@ -31,7 +36,7 @@ export function replaceClockFunctions(): void {
   replaceIn(process, { hrtime, uptime: (sources) => uptime(sources) / 1000 });
 }
 
-/** Marks and measures would read the real clock if they were given no time. */
+/** Marks and measures would read the real clock if they were called without a time. */
 function replaceUserTiming(): void {
   wrapMethod(performance, 'mark', (sources, { args: [name, options], original }) =>
     original(name, { startTime: uptime(sources), ...Object(options) }),
@@ -43,7 +48,7 @@ function replaceUserTiming(): void {
   });
 }
 
-/** A date format that is given no date formats the present one. */
+/** A date format that is called without a date would read the real clock. */
 function replaceDateFormats(): void {
   const { prototype } = Intl.DateTimeFormat;
   wrapMethod(prototype, 'formatToParts', (sources, { args: [date], original }) =>
@@ -59,7 +64,7 @@ function replaceDateFormats(): void {
   Reflect.defineProperty(prototype, 'format', { get: Object.assign(get, { [REPLACED]: true }) });
 }
 
-/** Does the same for `new Date()` and the other ways to read a clock, which modules do not save. */
+/** Does the same for `new Date()` and the other clock readers, of which modules keep no references. */
 export function replaceClockObjects(): void {
   replaceProperty(performance, 'timeOrigin', () => START - STARTUP);
   replaceUserTiming();

@@ -1,6 +1,11 @@
+/**
+ * Patches global functions so that they behave differently only while Holds runs the code under test. The virtual clock, the seeded random
+ * numbers and the async runtime are installed with it.
+ */
+
 import { shared } from './shared.ts';
 
-/** What a replaced function does while Holds runs code. */
+/** The behaviour of a patched function while Holds runs code. */
 export type GlobalReplacement<Runtime> = (runtime: Runtime, ...args: readonly unknown[]) => unknown;
 
 /** A replacement that gets the receiver, and can call the original function. */
@@ -15,7 +20,7 @@ export interface InterceptedCall {
 /** Marks the functions that Holds has installed, for all copies of this module that have the same global object. */
 export const REPLACED = shared('holds.replaced', () => Symbol('replaced'));
 
-/** Leads from an installed function to the one that it has replaced. */
+/** The property of an installed function that holds the original. */
 const ORIGINAL = Symbol.for('holds.original');
 
 /** Jest gives each test file its own global object and its own Holds, but all share the modules of Node.js. Each takes them over in turn. */
@@ -25,7 +30,7 @@ const originalOf = <Found>(found: Found): Found =>
 export const isReplaced = (value: unknown): boolean =>
   typeof value === 'function' && REPLACED in value;
 
-/** The functions that replace globals. @param currentRuntime returns undefined unless Holds is running code */
+/** Creates the patching functions for one runtime. @param currentRuntime returns undefined unless Holds is running code */
 export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
   /** Replaces methods of an object while Holds runs code. At other times they behave as before. */
   function replaceIn(

@@ -1,7 +1,10 @@
 import type { Finding } from '../findings/finding.ts';
 import { callerLocation } from '../findings/stack.ts';
 
-/** The functions from which code has drawn a number that it may branch on. The search follows only one value of each draw. */
+/**
+ * Records where the code under test draws a random number that it may branch on, and warns about it, because the search explores only one
+ * value of each draw.
+ */
 export class RandomChoices {
   readonly #firstUses = new Map<string, ReturnType<typeof callerLocation>>();
 

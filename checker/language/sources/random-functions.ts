@@ -1,8 +1,9 @@
+/** Patches `Math.random` and `crypto`, so that the code under test draws seeded random numbers and a check is deterministic. */
+
 import { node } from './node-globals.ts';
 import type { GlobalReplacement } from './patch.ts';
 import { replaceIn, type VirtualSources } from './sources.ts';
 
-/** Makes the sources of randomness use the fixed sequence of the running code. */
 export function replaceRandomFunctions(): void {
   replaceIn(Math, { random: (sources) => sources.choose('Math.random') });
   replaceIn(crypto, { randomUUID, getRandomValues: (sources, array) => fill(sources, array) });

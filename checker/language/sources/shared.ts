@@ -1,4 +1,7 @@
-/** A value that all copies of a module share. A program may load Holds twice, but the globals are replaced only once. */
+/**
+ * Returns a singleton that all copies of Holds in a process share. A program may load Holds twice, but the globals must be patched only
+ * once.
+ */
 export function shared<Value>(name: string, make: () => Value): Value {
   const key = Symbol.for(`${name}()`);
   if (!Reflect.has(globalThis, key)) {

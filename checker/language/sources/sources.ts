@@ -1,3 +1,8 @@
+/**
+ * The virtual clock and the seeded random numbers that replace the real ones in async code and in mutable roles, so that every execution
+ * can be repeated.
+ */
+
 import { patcherFor } from './patch.ts';
 import { shared } from './shared.ts';
 
@@ -14,7 +19,7 @@ export interface SourceOptions {
   readonly time: () => number;
   /** The date at the virtual time 0. Default: `START`. Code that talks to a real server needs a clock that agrees with the server's. */
   readonly origin?: number | undefined;
-  /** Is told when the code draws a number that it may branch on, with the name of the function. */
+  /** Called with the name of the function when the code draws a number that it may branch on. */
   readonly onChoice?: ((source: string) => void) | undefined;
 }
 
@@ -82,7 +87,7 @@ export class VirtualSources {
   }
 }
 
-/** Where the running code gets its sources from: a step of a mutable role, or async code. */
+/** The providers of the running code's sources: a step of a mutable role, or async code. */
 export const providers: {
   ofStep?: (() => VirtualSources) | undefined;
   ofAsyncCode?: () => VirtualSources | undefined;

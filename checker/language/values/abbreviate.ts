@@ -1,16 +1,18 @@
+/** Formats large values within a width, for diagrams and other places with little space. */
+
 import type { Json } from './canonical.ts';
 import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
-/** The least room for a part, in characters. */
+/** The minimum width of a part, in characters. */
 const LEAST = 24;
 
-/** The room that the sign for the other members of a collection takes. */
+/** The width of the summary that stands for the other members of a collection. */
 const SIGN = 22;
 
 /**
- * A value in one line of about `room` characters, with a sign for everything that is left out:
- * `{log [4 entries, the last {term 1, command set}], commit 0}`.
+ * Formats a value in one line of about `width` characters, and indicates every omission: `{log [4 entries, the last {term 1, command set}],
+ * commit 0}`.
  */
 export function formatAbbreviated(form: Json, room: number): string {
   const whole = formatForm(form);
@@ -36,7 +38,7 @@ export function formatAbbreviated(form: Json, room: number): string {
   }
 }
 
-/** The number of members, and the last of them; a single member alone. */
+/** Formats the number of members and the last of them, or just the member if there is only one. */
 function lastOf<Member>(
   members: readonly Member[],
   words: string,
@@ -49,7 +51,7 @@ function lastOf<Member>(
     : `${members.length} ${words} ${textOfMember(last)}`;
 }
 
-/** The fields of a record. The long ones share the room that the short ones leave. */
+/** Formats the fields of a record. The long ones share the width that the short ones leave. */
 function shortenedFields(fields: JsonObject, room: number): string {
   const all = Object.entries(fields).map(([name, form]) => ({
     name,

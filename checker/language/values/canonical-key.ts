@@ -1,3 +1,8 @@
+/**
+ * Computes the string that identifies a value, by which the search recognises equal states. This is the fast path: it caches the keys of
+ * frozen parts, and leaves rare values and errors to `canonical.ts`.
+ */
+
 import { isImmutable, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { exactForm, isComparedByIdentity, stringifyForm } from './canonical.ts';
 import {
@@ -11,10 +16,7 @@ import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, type RecordType, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
 
-/**
- * The deeply frozen values, each with its key. A value made of frozen parts only needs the keys of its new parts.
- * One map serves both purposes, because the lookup is the expensive part.
- */
+/** The deeply frozen values, each with its cached key. One map serves both purposes, because the lookup is the expensive part. */
 const keys = new WeakMap<object, string>();
 
 /** Marks a frozen value whose key is not computed yet. No key is empty. */
@@ -33,7 +35,7 @@ export function markFrozen(value: object): boolean {
 /** Whether a value is registered as deeply frozen, as all parts of states are. */
 export const isMarkedFrozen = (value: object): boolean => keys.has(value);
 
-/** Takes back `markFrozen`. */
+/** Undoes `markFrozen`. */
 export function unmarkFrozen(value: object): void {
   keys.delete(value);
 }
@@ -44,14 +46,14 @@ export function markFrozenAs(value: object, equal: object): void {
 }
 
 /**
- * The canonical key of a value: equal for equal values, different for different ones. It is the text of the value's
- * exact form, composed of the texts of its parts.
- * @throws ModelError with the place of a part that is not data
+ * The canonical key of a value: equal for equal values, and different for different ones. It is the JSON of the value's `exactForm`,
+ * composed from the keys of its parts.
+ * @throws ModelError with the path of a part that is not data
  */
 export const canonicalKey = (value: unknown): string =>
   keyOf(value, 0) ?? stringifyForm(exactForm(value));
 
-/** The part of a key that shows a field with this name. */
+/** The substring that a key contains if the value has a field with this name. */
 export const fieldInKey = (name: string): string => `${JSON.stringify(name)}:`;
 
 /**
@@ -122,7 +124,7 @@ function listed(
 ): string | undefined {
   const texts: string[] = [];
   for (const item of items) {
-    // Left to exactForm, which refuses it.
+    // `exactForm` rejects it.
     if (isSet && isComparedByIdentity(item)) return undefined;
     const text = keyOf(item, depth);
     if (text === undefined) return undefined;
@@ -139,15 +141,15 @@ function entries(
   const texts: string[] = [];
   for (const [key, item] of map) {
     if (isComparedByIdentity(key)) return undefined;
-    const one = keyOf(key, depth);
-    const other = keyOf(item, depth);
-    if (one === undefined || other === undefined) return undefined;
-    texts.push(`[${one},${other}]`);
+    const ofKey = keyOf(key, depth);
+    const ofItem = keyOf(item, depth);
+    if (ofKey === undefined || ofItem === undefined) return undefined;
+    texts.push(`[${ofKey},${ofItem}]`);
   }
   return `[${(sorted ? texts.sort() : texts).join()}]`;
 }
 
-/** The text of a plain object. */
+/** The key of a plain object. */
 function fields(value: object, depth: number): string | undefined {
   const names = Object.keys(value);
   if (objectProblem(value, names.length)) return undefined;
@@ -173,7 +175,7 @@ function composedOfRecord(record: Record<object>, depth: number): string | undef
   return `{${text}}`;
 }
 
-/** A field and the text before its value; if `field` is undefined, the whole text for the name of the record type. */
+/** A field with the prefix of its value in a key. If `field` is undefined, the label is the whole entry for the name of the record type. */
 interface Labelled {
   readonly field: string | undefined;
   readonly label: string;
@@ -200,7 +202,7 @@ const RESERVED = '';
 
 const labels = new globalThis.Map<string, string>();
 
-/** The text before the value of a field. Models have few field names, so all labels are kept. */
+/** The prefix of a field's value in a key. Models have few field names, so all labels are cached. */
 function labelOf(name: string): string {
   const known = labels.get(name);
   if (known !== undefined) return known;

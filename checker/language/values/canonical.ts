@@ -1,3 +1,8 @@
+/**
+ * Converts the values of a model to canonical JSON, the form in which states are compared, saved in traces and displayed. It rejects values
+ * that are not immutable data.
+ */
+
 import {
   isCollection,
   isImmutable,
@@ -26,18 +31,17 @@ import { sortedBy } from './sort-by-key.ts';
 
 export type { Json };
 
-/** A value nested deeper than this is taken to be circular. */
+/** A value that is nested more deeply is assumed to be circular. */
 const DEEPEST = 500;
 
-/** The most characters of a value in an error message. */
+/** The maximum length of a value in an error message. */
 const LONGEST = 100;
 
 /**
- * The canonical form of a value: JSON that is equal for equal values and different for different ones. Maps and sets
- * are sorted by the texts of their entries, so that the order of insertion does not matter. Lists become arrays and
- * records become objects; everything else has a tag that starts with `#`. Exception: rising numbers are written
- * like numbers (see `exactForm`).
- * @throws ModelError with the place of a part that is not data (a function, a native Map, a Date, …)
+ * The canonical form of a value: JSON that is equal for equal values and different for different ones. Maps and sets are sorted by the JSON
+ * of their entries, so that insertion order does not matter. Lists become arrays and records become objects; everything else has a tag that
+ * starts with `#`. Rising numbers are an exception: they look like numbers (see `exactForm`).
+ * @throws ModelError with the path of a part that is not data (a function, a native Map, a Date, …)
  */
 export const canonicalForm = (value: unknown): Json =>
   formOf(value, { path: '', isExact: false, depth: 0 });
@@ -46,7 +50,7 @@ export const canonicalForm = (value: unknown): Json =>
 export const exactForm = (value: unknown): Json =>
   formOf(value, { path: '', isExact: true, depth: 0 });
 
-/** The form of an argument or answer of a rule, which need not be data: it may be a lazy sequence, as long as no state contains it. */
+/** The form of a rule's argument or result, which need not be data: it may be a lazy sequence, as long as no state contains it. */
 export function formOfAnything(value: unknown, formOf = canonicalForm): Json {
   try {
     return formOf(value);
@@ -55,7 +59,7 @@ export function formOfAnything(value: unknown, formOf = canonicalForm): Json {
   }
 }
 
-/** Where a part is in a value, and whether its form is exact. */
+/** The position of a part in a value, and whether its form is exact. */
 interface Place {
   readonly path: string;
   readonly isExact: boolean;
@@ -87,7 +91,7 @@ function formOf(value: unknown, place: Place): Json {
   }
 }
 
-/** The text of a canonical form, with sorted object keys. */
+/** Serialises a canonical form, with sorted object keys. */
 export function stringifyForm(form: Json): string {
   const text = stringify(form);
   // stringify returns undefined only for undefined and functions, which Json excludes.
@@ -95,7 +99,7 @@ export function stringifyForm(form: Json): string {
   return text;
 }
 
-/** Whether two canonical forms have the same text. This is much faster than comparing the texts. */
+/** Whether two canonical forms are equal. This is much faster than comparing their serialisations. */
 export function areEqualForms(one: Json | undefined, other: Json | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
     return one === other;
@@ -108,7 +112,13 @@ export function areEqualForms(one: Json | undefined, other: Json | undefined): b
 }
 
 /** The exact form of a rising number; that of the family's `none` has no number. */
-const exactFormOf = (one: Rising): Json => ({
+({
+  '#rising': Number.isFinite(Rising.numberOf(one))
+    ? [one.family, Rising.numberOf(one)]
+    : [one.family], => const exactFormOf = (rising: Rising): Json => ({
+  '#rising': Number.isFinite(Rising.numberOf(rising))
+    ? [rising.family, Rising.numberOf(rising)]
+    : [rising.family], => ({
   '#rising': Number.isFinite(Rising.numberOf(one))
     ? [one.family, Rising.numberOf(one)]
     : [one.family],
@@ -132,7 +142,7 @@ function formOfObject(value: object, place: Place): Json {
   throw new NotImmutable(notData(path, `an instance of ${value.constructor.name}`).message);
 }
 
-/** The flaw of a value of a valid kind, and the remedy; undefined if there is none. */
+/** The problem with a value of a supported type, and the remedy; undefined if there is none. */
 function flawOf(value: object): string | undefined {
   if (Array.isArray(value)) return arrayProblem(value);
   if (Record.isRecord(value)) return recordProblem(value);
@@ -160,7 +170,7 @@ function formOfCollection(value: object, place: Place): Json {
   throw notData(place.path, 'a lazy sequence');
 }
 
-/** The forms of some items. @param step their place in the collection; default: their index */
+/** The forms of a collection's items. @param step the last segment of their path; default: their index */
 const formsOf = (items: Iterable<unknown>, place: Place, step?: string): readonly Json[] =>
   Array.from(items, (item, index) => formOf(item, inside(place, step ?? `[${index}]`)));
 
@@ -172,7 +182,7 @@ const entriesOf = (map: Iterable<readonly [unknown, unknown]>, place: Place): re
   ]);
 
 /** @throws ModelError if a set has a member, or a map a key, that Immutable.js compares by identity */
-function refuseIdentity(collection: object, place: string): void {
+function refuseIdentity(collection: object, path: string): void {
   const members = Map.isMap(collection)
     ? collection.keys()
     : Set.isSet(collection)
@@ -181,7 +191,7 @@ function refuseIdentity(collection: object, place: string): void {
   for (const member of members)
     if (isComparedByIdentity(member))
       throw new ModelError(
-        `${place === '' ? 'A state or message' : `The state or message at ${place}`} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyForm(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
+        `${describePath(path)} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyForm(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
       );
 }
 
@@ -203,10 +213,11 @@ export function isComparedByIdentity(value: unknown): boolean {
   return !Object.hasOwn(value, HIDDEN_FIELD);
 }
 
-const notData = (place: string, what: string): ModelError =>
-  refused(place, `${what}. Use Immutable.js collections, plain data and process ids`);
+const describePath = (path: string): string =>
+  path === '' ? 'A state or message' : `The state or message at ${path}`;
 
-const refused = (place: string, why: string): ModelError =>
-  new ModelError(
-    `${place === '' ? 'A state or message' : `The state or message at ${place}`} is ${why}.`,
-  );
+const notData = (path: string, what: string): ModelError =>
+  refused(path, `${what}. Use Immutable.js collections, plain data and process ids`);
+
+const refused = (path: string, why: string): ModelError =>
+  new ModelError(`${describePath(path)} is ${why}.`);

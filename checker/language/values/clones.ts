@@ -1,3 +1,8 @@
+/**
+ * The purity check. A model function is called again on clones of its input, which are equal but consist of other objects and iterate in
+ * other orders. A different result shows that it depends on identity, on iteration order or on hidden state.
+ */
+
 import { Map as ImmutableMap, Set as ImmutableSet, Record } from 'immutable';
 import type { Impurity } from '../errors.ts';
 import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical-key.ts';
@@ -9,28 +14,28 @@ import { ownFieldCount } from './value.ts';
 
 const asGiven: Reorder = (items) => items;
 
-/** Immutable.js orders more members by their hashes. */
+/** Immutable.js orders larger collections by hash, not by insertion. */
 const MOST_MEMBERS = 8;
 
-/** Objects that a model keeps outside of its functions, by their keys. */
+/** The objects that a model holds outside its functions, by their canonical keys. */
 export type ModelConstants = ReadonlyMap<string, readonly object[]>;
 
-/** Makes deeply frozen equal copies of values, in which no two parts are the same object. */
+/** Creates deeply frozen clones of values, in which no two parts are the same object. */
 export class Cloner {
   readonly order: Reorder;
-  /** The most members of a copied set or map whose order depends on that of adding them. */
+  /** The size of the largest cloned set or map that iterates in insertion order. */
   members = 0;
-  /** The greatest number of constants that equal a copied part. */
+  /** The maximum number of constants that equal one cloned part. */
   constants = 0;
   protected readonly allConstants: ModelConstants | undefined;
 
-  /** @param order the order of items whose order has no meaning */
+  /** @param order reorders items whose order has no meaning */
   constructor(order = asGiven, constants?: ModelConstants) {
     this.order = order;
     this.allConstants = constants;
   }
 
-  /** Items whose order has no meaning, as copies have them. */
+  /** Applies `order`, and updates `members`. */
   readonly reordered: Reorder = (items, areFields) => {
     if (!areFields && items.length <= MOST_MEMBERS)
       this.members = Math.max(this.members, items.length);
@@ -43,19 +48,19 @@ export class Cloner {
     return this.oneOf(value, () => this.#copied(value));
   };
 
-  /** The copy of an object. @param copied makes a new one */
+  /** The clone of an object. @param create creates a new one */
   oneOf<Value extends object>(value: Value, copied: () => object): Value {
     if (this.allConstants?.size) {
       const equal = this.allConstants.get(canonicalKey(value)) ?? [];
       this.constants = Math.max(this.constants, equal.length);
     }
     // Equal objects have the same type.
-    return copied() as Value;
+    return create() as Value;
   }
 
   #copied(value: object): object {
-    // `mapParts` returns a record itself if none of its fields change. The new one lacks private fields of its class, which no key
-    // shows: a function that reads them fails.
+    // `mapParts` returns the same record if none of its fields change. The new one lacks the private fields of its class, which are not in
+    // its key, so a function that reads them fails.
     const own =
       Record.isRecord(value) && ownFieldCount(value) === 0
         ? value.asMutable().asImmutable()
@@ -68,7 +73,7 @@ export class Cloner {
   }
 }
 
-/** Copies in which no two parts are the same object. That of a value is kept for later calls. */
+/** A `Cloner` that caches the clone of each frozen value for later calls. */
 class KeptCopies extends Cloner {
   readonly #kept = new WeakMap<object, readonly [copy: unknown, by: Cloner]>();
 
@@ -77,20 +82,20 @@ class KeptCopies extends Cloner {
     const [copy, { members, constants }] = this.#kept.get(value) ?? this.#copied(value);
     this.members = Math.max(this.members, members);
     this.constants = Math.max(this.constants, constants);
-    // It was made of this value.
+    // It is a clone of this value.
     return copy as Value;
   };
 
   #copied(value: object): readonly [copy: unknown, by: Cloner] {
     const by = new Cloner(this.order, this.allConstants);
-    const copied = [by.copyOf(value), by] as const;
-    // Others may still change.
-    if (isMarkedFrozen(value)) this.#kept.set(value, copied);
-    return copied;
+    const entry = [by.copyOf(value), by] as const;
+    // An unfrozen value may still change.
+    if (isMarkedFrozen(value)) this.#kept.set(value, entry);
+    return entry;
   }
 }
 
-/** The twin of each value: an equal copy, made once, in which all equal parts are one object. A pure function cannot tell it from the value. */
+/** Creates one clone for each canonical key, so that all equal parts are the same object. It also owns the other cloners of a search. */
 export class CloneCache extends Cloner {
   readonly #choice: number | undefined;
   readonly #byKey = new Map<string, object>();
@@ -99,43 +104,43 @@ export class CloneCache extends Cloner {
   readonly #rotated: CloneCache[] = [];
   readonly #apart: KeptCopies;
 
-  /** @param choice if it is given, this one of several constants takes the place of an equal part */
+  /** @param choice if present, a part that equals some constants is replaced with the one at this index */
   constructor(constants?: ModelConstants, order = reversed, choice?: number) {
     super(order, constants);
     this.#choice = choice;
     this.#apart = new KeptCopies(reversed, constants);
   }
 
-  override oneOf<Value extends object>(value: Value, copied: () => object): Value {
+  override oneOf<Value extends object>(value: Value, create: () => object): Value {
     // Objects with the same key have the same type.
-    return (this.#known.get(value) ?? this.#twinOf(value, copied)) as Value;
+    return (this.#known.get(value) ?? this.#twinOf(value, create)) as Value;
   }
 
-  /** Copies in the reverse order, in which all parts are different objects. */
+  /** A cloner that reverses the iteration order, and shares no parts. */
   get apart(): Cloner {
     this.#apart.members = 0;
     this.#apart.constants = 0;
     return this.#apart;
   }
 
-  /** Twins with constants in place of equal parts. */
+  /** A cloner that substitutes constants for equal parts. */
   withConstants(choice: number): CloneCache {
     this.#withConstants[choice] ??= new CloneCache(this.allConstants, asGiven, choice);
     return this.#withConstants[choice];
   }
 
-  /** Twins in which other members come first. */
+  /** A cloner that rotates the iteration order. */
   rotated(by: number): CloneCache {
     this.#rotated[by] ??= new CloneCache(undefined, (items) => rotated(items, by));
     return this.#rotated[by];
   }
 
-  #twinOf(value: object, copied: () => object): object {
+  #twinOf(value: object, create: () => object): object {
     const key = canonicalKey(value);
     const ordered = key + orderIn(value);
-    const twin = this.#byKey.get(ordered) ?? this.#constantLike(key) ?? copied();
+    const twin = this.#byKey.get(ordered) ?? this.#constantLike(key) ?? create();
     this.#byKey.set(ordered, twin);
-    // Others may still change.
+    // An unfrozen value may still change.
     if (isMarkedFrozen(value)) this.#known.set(value, twin);
     return twin;
   }
@@ -146,7 +151,10 @@ export class CloneCache extends Cloner {
   }
 }
 
-/** The order of a set or map: the twin of an equal one in another order could have that of this one. */
+/**
+ * The iteration order of a set or map. It is part of the cache key, because the clone of an equal collection in another order could iterate
+ * just like this one.
+ */
 const orderIn = (value: object): string =>
   (ImmutableMap.isMap(value) || ImmutableSet.isSet(value)) &&
   value.size > 1 &&
@@ -159,7 +167,7 @@ const rotated = <Item>(items: readonly Item[], by: number): readonly Item[] => {
   return [...items.slice(first), ...items.slice(0, first)];
 };
 
-/** The reverse. The middle one of an odd number of fields comes last, since there are no rotations of these. */
+/** Reverses the items. The middle one of an odd number of fields moves to the end, because fields are never rotated. */
 const reversed: Reorder = (items, areFields) => {
   const others = items.toReversed();
   return areFields && items.length % 2 === 1
@@ -168,31 +176,29 @@ const reversed: Reorder = (items, areFields) => {
 };
 
 /**
- * The items in their order number `order`, of as many as there are; the last one is the reverse.
- * Among the first n orders of n items, each item is once in each place.
+ * The permutation with this index; the last one is the reverse. In the first n permutations of n items, each item takes each position once.
  */
-function inOrder<Item>(items: readonly Item[], order: number): readonly Item[] {
+function inOrder<Item>(items: readonly Item[], index: number): readonly Item[] {
   const { length } = items;
   if (length < 2) return items;
-  const at = order % length;
-  const [first, ...others] = rotated(items, at);
-  return [first!, ...inOrder(others, Math.floor(order / length))];
+  const [first, ...others] = rotated(items, index % length);
+  return [first!, ...inOrder(others, Math.floor(index / length))];
 }
 
-/** In so many first calls other orders are tried, too, and copies in which equal parts are one object. */
+/** The first calls of a function also try other permutations, and clones in which equal parts are one object. */
 const FEW_CALLS = 64;
-/** All orders of four items. */
+/** The number of permutations of four items. */
 const ORDERS = 24;
-/** The most equal constants that are tried, one after the other. */
+/** The maximum number of equal constants that are tried in turn. */
 const MOST_CONSTANTS = 8;
 
 /**
- * Runs a function again on the twin of its input, and on copies with constants if the input has parts that equal any.
- * @param answer its answer for the input itself
- * @param call how often the function was called before, or only how often it gave such an answer
- * @param run runs the function on copies, or without a copier on the input itself
- * @returns the first answer that differs, and why; undefined if all are equal
- * @throws ModelError as of `withLookupCheck`
+ * Calls a function again on clones of its input, and on clones with constants if any equal a part of the input.
+ * @param result its result for the original input
+ * @param call the number of earlier calls, or only of those with such a result
+ * @param run calls the function on clones, or without a cloner on the original input
+ * @returns the first result that differs, and why; undefined if all are equal
+ * @throws ModelError as `withLookupCheck` does
  */
 export function findImpurity<Answer>(
   answer: Answer,

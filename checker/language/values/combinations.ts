@@ -1,3 +1,5 @@
+/** Enumerates subsets, functions and permutations, for models with many initial states or choices. */
+
 import { List, Map, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { a, type Validator, validateArguments } from '../validators.ts';
@@ -14,14 +16,14 @@ const ITEMS: Validator = a(
   (value) => Array.isArray(value) || Set.isSet(value) || List.isList(value),
 );
 
-/** All subsets of some items, the smallest first: `allSubsets(servers).filter((some) => some.size > 1)`. */
+/** All subsets of some items, the smallest first: `allSubsets(servers).filter((subset) => subset.size > 1)`. */
 export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   validateArguments('allSubsets', { items: ITEMS }, { items });
   const all = distinct(items);
   refuseMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
   const chosen = (number: number) => all.filter((_, at) => (number >> at) & 1);
   return Array.from({ length: 2 ** all.length }, (_, number) => Set(chosen(number))).toSorted(
-    (one, other) => one.size - other.size,
+    one.size - other.size => (left, right) => left.size - right.size => one.size - other.size,
   );
 };
 
@@ -39,7 +41,7 @@ export const allMaps = <Key, Value>(
   );
 };
 
-/** Every way to take one item of each list: `[[1, 2], [3]]` gives `[[1, 3], [2, 3]]`. */
+/** The Cartesian product of some lists: `[[1, 2], [3]]` gives `[[1, 3], [2, 3]]`. */
 export const combinationsOf = <Item>(
   lists: readonly (readonly Item[])[],
 ): readonly (readonly Item[])[] =>
@@ -48,7 +50,7 @@ export const combinationsOf = <Item>(
     [[]],
   );
 
-/** All orders of some items. */
+/** All permutations of some items. */
 export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   validateArguments('allOrders', { items: ITEMS }, { items });
   const all = distinct(items);
@@ -63,7 +65,7 @@ export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   return ordersOf(all).map((one) => List(one));
 };
 
-/** Equal items once, in an order that does not depend on how a collection was made. */
+/** Removes duplicates, and sorts the items so that their order does not depend on how the collection was built. */
 const distinct = <Item>(items: Items<Item>): readonly Item[] =>
   sortedBy(canonicalKey, [...Set(items)]);
 

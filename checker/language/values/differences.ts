@@ -1,3 +1,5 @@
+/** Describes how a value has changed, for the steps of a trace and for error messages. */
+
 import { type Json, stringifyForm } from './canonical.ts';
 import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
@@ -53,7 +55,7 @@ function ofMaps(before: Entries, after: Entries, place: string): readonly string
   return [...line(place, '−', lost), ...line(place, '+', gained), ...changed];
 }
 
-/** Short lists are shown whole; of longer lists only the replaced part in the middle. */
+/** Short lists are printed in full. Of longer lists, only the part between the common prefix and suffix is printed. */
 function ofLists(
   before: readonly Json[],
   after: readonly Json[],
@@ -91,7 +93,7 @@ const gainsAndLosses = (
   ...line(place, '+', gained.map(formatForm)),
 ];
 
-/** The lost or gained items in one line; no line if there are none. */
+/** The removed or added items in one line; no line if there are none. */
 const line = (place: string, sign: string, items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : [words(place, sign, items.join(', '))];
 

@@ -1,4 +1,8 @@
 /**
+ * Escapes the names and values of a model in output, so that they can neither hide text from the reader nor inject commands into CI logs.
+ */
+
+/**
  * The characters that a reader does not see, that change what is seen around them, or that XML cannot contain: control characters, line
  * breaks, marks for the direction of writing, halves of surrogate pairs, and code points that are no characters.
  */
@@ -7,10 +11,7 @@ const UNSEEN =
 
 const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
-/**
- * A name or value of a model for a line of text: what cannot be seen becomes an escape, such as `\u202e`. The escapes are those of JSON, so a
- * line of JSON keeps its value.
- */
+/** Replaces invisible characters with escapes such as `\u202e`. The escapes are those of JSON, so a line of JSON keeps its value. */
 export const escapeInvisible = (text: string): string =>
   text.replaceAll(
     UNSEEN,
@@ -19,16 +20,14 @@ export const escapeInvisible = (text: string): string =>
 
 const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** A text of several lines, each `escapeInvisible`. */
+/** Like `escapeInvisible`, but preserves line breaks. */
 export const escapeInvisibleInLines = (text: string): string =>
   text.split('\n').map(escapeInvisible).join('\n');
 
-/** Data as JSON of several lines, without unseen characters: they are escaped, and so keep their value. */
+/** Formats data as indented JSON with a final newline, with invisible characters escaped. */
 export const formatJsonFile = (data: unknown): string =>
   `${escapeInvisibleInLines(JSON.stringify(data, null, 2))}\n`;
 
-/**
- * A text for the output of a job on GitHub, without commands: `::` at the start of a line, and `##[` anywhere. Values in JSON stay equal.
- */
+/** Escapes the workflow commands of GitHub Actions: `::` at the start of a line, and `##[` anywhere. JSON keeps its value. */
 export const escapeWorkflowCommands = (text: string): string =>
   text.replaceAll(/^([^\S\n]*):(?=:)/gm, '$1\\u003a').replaceAll('##[', '#\\u0023[');

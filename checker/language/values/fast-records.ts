@@ -1,3 +1,5 @@
+/** Speeds up the Immutable.js Record methods that models call most often. */
+
 import { is } from 'immutable';
 
 /** The methods of Immutable.js by which collections and records are compared. */
@@ -6,10 +8,10 @@ interface Comparable {
   hashCode(): number;
 }
 
-/** What Immutable.js has in every record. */
+/** The internals of an Immutable.js record. */
 interface AnyRecord extends Comparable {
   readonly _keys: readonly string[];
-  /** The places of the fields in `_values`, which has undefined for a default. */
+  /** The indices of the fields in `_values`, which holds undefined for a default. */
   readonly _indices: Readonly<Record<string, unknown>>;
   readonly _values: { get(index: number): unknown };
   readonly _defaultValues: Readonly<Record<string, unknown>>;
@@ -20,8 +22,9 @@ interface AnyRecord extends Comparable {
 const quickened = new WeakSet<object>();
 
 /**
- * Replaces `get`, `equals` and `hashCode` of all records by faster methods with the same results: those of Immutable.js make two lazy sequences
- * in each call. A model may use another copy of Immutable.js than the checker, so this is called for a record of each class.
+ * Replaces `get`, `equals` and `hashCode` of all records with faster methods that have the same results. The originals create two lazy
+ * sequences in each call. A model may use a different copy of Immutable.js than the checker, so this is called for one record of each
+ * class.
  */
 export function speedUpRecords(record: object): void {
   const shared = sharedPrototypeOf(record);
@@ -53,7 +56,7 @@ function sharedPrototypeOf(value: object): AnyRecord {
   return isLast ? prototype : sharedPrototypeOf(prototype);
 }
 
-/** The fields of a record, with all that Immutable.js reads of a sequence to hash it. */
+/** A minimal sequence of a record's fields, with just the members that Immutable.js reads to hash it. */
 class Entries {
   readonly size: number;
   readonly #record: AnyRecord;

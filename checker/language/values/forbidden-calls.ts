@@ -1,3 +1,8 @@
+/**
+ * Patches built-in functions so that they throw while a model function runs, if their results would be nondeterministic (the clock, random
+ * numbers) or silently wrong (a JSON copy of a process id, a lookup by identity). This is part of the check that a model is pure.
+ */
+
 import { Collection, isKeyed } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { providers } from '../sources/sources.ts';
@@ -5,34 +10,32 @@ import { canonicalKey, isMarkedFrozen } from './canonical-key.ts';
 import { idsInJson, ProcessId } from './process-id.ts';
 import { toStateValue } from './state-value.ts';
 
-// While functions of a model run, calls of built-in functions are refused whose results are silently wrong, or others each time.
 
-/** The function that is running, and the error of the first refused call that it made: it may have caught that. */
-let running: { readonly place: string; refused: ModelError | undefined } | undefined;
+/** The running model function, with the error of its first forbidden call, which it may have caught. */
+let running: { readonly functionName: string; rejection: ModelError | undefined } | undefined;
 
 /**
- * Runs a function of a model.
- * @param place the name of the function
- * @throws ModelError if it made a call that is refused
+ * Runs a model function.
+ * @throws ModelError if it made a forbidden call
  */
-export function withCallsForbidden<Result>(place: string, run: () => Result): Result {
+export function withCallsForbidden<Result>(functionName: string, run: () => Result): Result {
   const outer = running;
-  const here = { place, refused: undefined };
+  const here = { functionName, rejection: undefined };
   running = here;
   // Clearing an empty set takes time, too.
   if (idsInJson.size > 0) idsInJson.clear();
   try {
     const result = run();
-    if (here.refused !== undefined) throw here.refused;
+    if (here.rejection !== undefined) throw here.rejection;
     return result;
   } catch (error) {
-    throw here.refused ?? error;
+    throw here.rejection ?? error;
   } finally {
     running = outer;
   }
 }
 
-/** Runs other code within a function of a model, whose calls are not refused: the checker answers them, always in the same way. */
+/** Lifts the ban for code inside a model function, when the checker itself gives these calls deterministic results. */
 export function withCallsAllowed<Result>(run: () => Result): Result {
   const [outer, outerSearches] = [running, refusesVainSearches];
   running = undefined;
@@ -48,20 +51,20 @@ export function withCallsAllowed<Result>(run: () => Result): Result {
 function refuse(what: string): void {
   // A step of a mutable role has a fixed clock and fixed random numbers.
   if (running === undefined || providers.ofStep !== undefined) return;
-  running.refused ??= new ModelError(
-    `${running.place} uses ${what}. A model must be pure: the same input must always produce the same result.`,
+  running.rejection ??= new ModelError(
+    `${running.functionName} uses ${what}. A model must be pure: the same input must always produce the same result.`,
   );
-  throw running.refused;
+  throw running.rejection;
 }
 
-const refusing = (what: string, own: () => number) => (): number => {
+const refusing = (what: string, number => original: () => number => number) => (): number => {
   refuse(what);
-  return own();
+  return original();
 };
 
 /**
- * In a copy of a state or message through JSON the process ids are texts, which equal no id. Texts that serve as keys, such as
- * `JSON.stringify([from, index])`, can be read again.
+ * Rejects a copy of a state or message through JSON, in which process ids become strings that equal no id. A string that serves as a key,
+ * such as `JSON.stringify([from, index])`, may be parsed.
  */
 function refuseCopy(text: string): void {
   if (running === undefined || idsInJson.size === 0 || !text.startsWith('{')) return;
@@ -72,21 +75,21 @@ function refuseCopy(text: string): void {
     );
 }
 
-/** Lets some functions of an object refuse calls of functions of a model, for good. */
+/** Permanently patches methods of an object, so that model functions cannot call them. */
 export function forbidCalls(place: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
-    // A function may have others as its fields.
-    const refusing = new Proxy(Reflect.get(owner, name) as () => unknown, {
-      apply(own, self, given) {
+    // A proxy preserves the function's own properties.
+    const guarded = new Proxy(Reflect.get(owner, name) as () => unknoriginal, {
+      apply(original, self, args) {
         refuse(`${place}.${name}`);
-        return Reflect.apply(own, self, given);
+        return Reflect.apply(original, self, args);
       },
     });
-    Reflect.set(owner, name, refusing);
+    Reflect.set(owner, name, guarded);
   }
 }
 
-/** Lets functions of a model not read some fields of an object, for good. */
+/** Permanently patches fields of an object, so that model functions cannot read them. */
 export function forbidReads(place: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     const value: unknown = Reflect.get(owner, name);
@@ -99,29 +102,29 @@ export function forbidReads(place: string, owner: object, names: readonly string
   }
 }
 
-/** Of a format for dates: without a date, it takes the present one. Returns the function that ends the refusal. */
+/** Forbids `Intl.DateTimeFormat` without a date, which would read the clock. Returns a function that undoes the patch. */
 function refusePresentDate(): () => void {
   const { prototype } = Intl.DateTimeFormat;
-  const own = Object.getOwnPropertyDescriptor(prototype, 'format');
+  const original = Object.getOwnPropertyDescriptor(prototype, 'format');
   // The language defines this getter. Fake timers of a test have a class without it.
-  if (own === undefined) return () => {};
+  if (original === undefined) return () => {};
   Object.defineProperty(prototype, 'format', {
-    ...own,
+    ...original,
     get(this: Intl.DateTimeFormat) {
-      const format = own.get!.call(this);
+      const format = original.get!.call(this);
       return (date?: Date | number) => {
         if (date === undefined) refuse('the current date, through Intl.DateTimeFormat');
         return format(date);
       };
     },
   });
-  return () => void Object.defineProperty(prototype, 'format', own);
+  return () => void Object.defineProperty(prototype, 'format', original);
 }
 
 let guards = 0;
 let restore = (): void => {};
 
-/** Lets built-in functions refuse what functions of a model must not call, until the returned function is called. Searches may overlap. */
+/** Patches the built-in functions until the returned function is called. Searches may overlap. */
 export function guardBuiltIns(): () => void {
   if (guards++ === 0) restore = replaceBuiltIns();
   return () => {
@@ -140,13 +143,13 @@ function replaceBuiltIns(): () => void {
   performance.now = refusing('performance.now', now.bind(performance));
   // Its methods belong to the prototype, unless something has replaced them. Old browsers have none.
   const dice = RANDOM.flatMap((name) => {
-    const own: unknown = crypto?.[name];
-    return typeof own === 'function' ? [{ name, own, isOwn: Object.hasOwn(crypto, name) }] : [];
+    const original: unknown = crypto?.[name];
+    return typeof original === 'function' ? [{ name, original, isOwn: Object.hasOwn(crypto, name) }] : [];
   });
-  for (const { name, own } of dice)
-    Reflect.set(crypto, name, (...given: readonly unknown[]) => {
+  for (const { name, original } of dice)
+    Reflect.set(crypto, name, (...args: readonly unknown[]) => {
       refuse(`crypto.${name}`);
-      return Reflect.apply(own, crypto, given);
+      return Reflect.apply(original, crypto, args);
     });
   JSON.parse = (text, reviver) => {
     refuseCopy(String(text));
@@ -157,16 +160,16 @@ function replaceBuiltIns(): () => void {
       refuse('Date');
       return target();
     },
-    construct(target, given, made) {
-      if (given.length === 0) refuse('new Date');
-      return Reflect.construct(target, given, made);
+    construct(target, args, made) {
+      if (args.length === 0) refuse('new Date');
+      return Reflect.construct(target, args, made);
     },
     get(target, name) {
       if (name === 'now') refuse('Date.now');
       return Reflect.get(target, name);
     },
   });
-  // It cannot clone an object that records how it is read.
+  // It cannot clone the proxies that track reads.
   globalThis.structuredClone = (value, options) => {
     try {
       return clone(value, options);
@@ -175,13 +178,13 @@ function replaceBuiltIns(): () => void {
       return clone(toStateValue(value), options);
     }
   };
-  for (const { owner, name, checked } of REPLACED) Reflect.set(owner, name, checked);
+  for (const { owner, name, replacement } of REPLACED) Reflect.set(owner, name, replacement);
   const allowPresentDate = refusePresentDate();
   return () => {
     allowPresentDate();
-    for (const { owner, name, own } of REPLACED) Reflect.set(owner, name, own);
-    for (const { name, own, isOwn } of dice)
-      if (isOwn) Reflect.set(crypto, name, own);
+    for (const { owner, name, original } of REPLACED) Reflect.set(owner, name, original);
+    for (const { name, original, isOwn } of dice)
+      if (isOwn) Reflect.set(crypto, name, original);
       else Reflect.deleteProperty(crypto, name);
     Math.random = random;
     performance.now = now;
@@ -191,7 +194,7 @@ function replaceBuiltIns(): () => void {
   };
 }
 
-type Method = (this: Iterable<unknown>, sought: unknown, ...others: readonly unknown[]) => unknown;
+type Method = (this: Iterable<unknown>, sought: unknoriginal, ...others: readonly unknown[]) => unknown;
 
 /** The methods that look for an item, by the prototypes that have them. */
 const METHODS: readonly (readonly [object, readonly string[]])[] = [
@@ -200,22 +203,24 @@ const METHODS: readonly (readonly [object, readonly string[]])[] = [
   [Collection.Indexed.prototype, ['indexOf', 'lastIndexOf']],
 ];
 
-/** Each method with its replacement. They are made once, since a prototype that gets new functions slows all that uses it. */
+/**
+ * Each method with its replacement. They are created once, because assigning new functions to a prototype slows down all code that uses it.
+ */
 const REPLACED = METHODS.flatMap(([owner, names]) =>
   names.map((name) => {
-    // Each of them has this form.
-    const own = Reflect.get(owner, name) as Method;
-    return { owner, name, own, checked: checked(name, own) };
+    // All these methods have this signature.
+    const original = Reflect.get(owner, name) as Method;
+    return { owner, name, original, replacement: checked(name, original) };
   }),
 );
 
-/** Whether a function is running that must not look for new objects. */
+/** Whether lookups by identity are being checked. */
 let refusesVainSearches = false;
 
 /**
- * Runs a function of a model, and refuses it if it looks for a new object in an array or collection that has only an equal one. Arrays compare
- * objects by identity, and Immutable.js does so with plain objects and arrays, so `list.includes({ kind: 'x' })` is false in every state.
- * Whether objects of the state are the same is tested by copies of them.
+ * Runs a model function, and rejects it if it looks for a new object in an array or collection that only has an equal one. Arrays compare
+ * objects by identity, and so does Immutable.js for plain objects and arrays, so `list.includes({ kind: 'x' })` is false in every state.
+ * Identity comparisons between objects of the state are detected by `clones.ts`.
  */
 export function withLookupCheck<Result>(run: () => Result): Result {
   const outer = refusesVainSearches;
@@ -227,9 +232,9 @@ export function withLookupCheck<Result>(run: () => Result): Result {
   }
 }
 
-function checked(name: string, own: Method): Method {
+function checked(name: string, original: Method): Method {
   return function (sought, ...others) {
-    const found = Reflect.apply(own, this, [sought, ...others]);
+    const found = Reflect.apply(original, this, [sought, ...others]);
     if (!refusesVainSearches || (found !== false && found !== -1)) return found;
     if (isNew(sought) && hasEqual(this, sought))
       throw new ModelError(
@@ -239,13 +244,16 @@ function checked(name: string, own: Method): Method {
   };
 }
 
-const isNew = (sought: unknown): sought is object =>
+const isNew = (sought: unknoriginal): sought is object =>
   typeof sought === 'object' &&
   sought !== null &&
   !(sought instanceof ProcessId) &&
   !isMarkedFrozen(sought);
 
-/** Whether a part of a state is equal. A function may tell its own new objects apart by identity, but a new one is never a part of the state. */
+/**
+ * Whether one of the items is an equal part of the state. A function may distinguish its own new objects by identity, but a new object is
+ * never part of the state.
+ */
 function hasEqual(items: Iterable<unknown>, sought: object): boolean {
   const key = keyOf(sought);
   const all = isKeyed(items) ? items.valueSeq() : items;
@@ -257,8 +265,8 @@ function hasEqual(items: Iterable<unknown>, sought: object): boolean {
   );
 }
 
-/** The key of plain data. */
-function keyOf(value: unknown): string | undefined {
+/** The canonical key; undefined if the value is not data. */
+function keyOf(value: unknoriginal): string | undefined {
   try {
     return canonicalKey(value);
   } catch {

@@ -1,3 +1,5 @@
+/** Formats the values of a model for reports and diagrams. */
+
 import { canonicalForm, type Json } from './canonical.ts';
 import { isHiddenField, type JsonObject, shapeOf } from './shape.ts';
 
@@ -7,7 +9,7 @@ const MAX_ATOM = 1000;
 const abbreviated = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
-/** A value in one line for reports: `{term 1, leader server-2, log [a, b]}`. */
+/** Formats a canonical form in one line: `{term 1, leader server-2, log [a, b]}`. */
 export function formatForm(form: Json): string {
   const shape = shapeOf(form);
   switch (shape.is) {
@@ -24,7 +26,7 @@ export function formatForm(form: Json): string {
   }
 }
 
-/** The same for a value that is not in its canonical form. */
+/** Formats a value of a model by its canonical form. */
 export const formatModelValue = (value: unknown): string => formatForm(canonicalForm(value));
 
 /** The fields of a record, without the braces: `term 1, leader server-2`. */
@@ -34,7 +36,7 @@ export const formatRecordFields = (fields: JsonObject): string =>
     .map(([name, value]) => `${name} ${formatForm(value)}`)
     .join(', ');
 
-/** `a, b and c`, or `a, b or c`; of many, only the first are named. */
+/** Joins names as `a, b and c` or `a, b or c`. A long list ends with the number of omitted names. */
 export function joinNames(
   names: readonly string[],
   type: 'conjunction' | 'disjunction' = 'conjunction',

@@ -1,13 +1,14 @@
+/**
+ * Detects malformed values of supported types: those with parts that the canonical key would miss, or that can still be mutated. Either
+ * would let the search merge different states. Each function returns the problem with its remedy, or undefined. They run for every new
+ * value, so they only count fields.
+ */
+
 import { ownFieldCount } from './value.ts';
 
 /**
- * Flaws of values of a valid kind: they have parts that are not in their key, or can still be changed. Each function returns the flaw and
- * the remedy, or undefined. They run for every new value, so they only count fields.
- */
-
-/**
- * Whether an object is a literal, or has no prototype. A test in Jest or with Vitest's `vmThreads` has globals of its own, so what
- * Node.js makes for it, such as the answer of `response.json()`, has another `Object.prototype`.
+ * Whether an object is a literal, or has no prototype. A test in Jest or with Vitest's `vmThreads` has its own globals, so an object that
+ * Node.js creates for it, such as the result of `response.json()`, has a different `Object.prototype`.
  */
 export function isLiteral(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -51,6 +52,6 @@ export function collectionProblem(value: object): string | undefined {
   return flawOfOwner(value);
 }
 
-/** Immutable.js marks what may be changed in place by an owner. */
+/** Immutable.js gives an owner to a value that may be mutated. */
 const flawOfOwner = (value: object): string | undefined =>
   Reflect.get(value, '__ownerID') ? 'still mutable. Call asImmutable() first' : undefined;

@@ -1,24 +1,26 @@
+/** A `map` over every kind of value that a state may contain. Cloning, normalisation and symmetry reduction are built on it. */
+
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { mapValueFields } from './value.ts';
 
 /**
- * Puts items whose order has no meaning into another order.
+ * Permutes items whose order has no meaning.
  * @param areFields whether they are the fields of an object, not the members of a set or map
  */
 export type Reorder = <Item>(items: readonly Item[], areFields?: boolean) => readonly Item[];
 
 /**
- * A value of the same kind made of other parts: `change` returns the replacement for each part, and for each key of a map. The value is
- * built anew in the same order, because Immutable.js keeps a `-0` that is set to `0`.
- * @param value an object or a collection, neither a process id nor a rising number
+ * Creates a value of the same kind, with `transform` applied to each part and to each key of a map. Collections are rebuilt from scratch in
+ * the same order, because Immutable.js keeps a `-0` that is set to `0`.
+ * @param value an object or a collection, but neither a process id nor a rising number
  */
 export function mapParts(
   value: object,
   change: (part: unknown) => unknown,
   reordered = asGiven,
 ): object {
-  // `map` alone would make an array of the same class and context.
+  // `map` alone would make an array of the same class and realm.
   if (Array.isArray(value)) return [...value].map(change);
   if (Object.getPrototypeOf(value) === Object.prototype)
     return objectWithParts(value, change, reordered);
@@ -57,7 +59,7 @@ const recordWithParts = (record: Record<object>, change: (part: unknown) => unkn
       const item = fieldOfRecord(record, name);
       const other = change(item);
       if (Object.is(other, item)) return changed;
-      // `set` keeps a -0 where it is told to put a 0.
+      // `set` does not replace a -0 with a 0.
       return (other === item ? changed.remove(name) : changed).set(name, other);
     },
     // The type can be erased: each of the record's own fields gets a replacement of its own value.

@@ -1,13 +1,14 @@
+/**
+ * Recognises calls of array and collection methods that the compiler would reject. Models also run without it, and then such a call returns
+ * the same result in every state, which can make a property hold vacuously.
+ */
+
 import { Map, Seq } from 'immutable';
 import { describeValue } from '../errors.ts';
 import { isObject, lacksReturn } from '../validators.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
 
-/*
- * Calls of methods of arrays and collections that the compiler refuses. Models also run without it, and there such a call has the same answer
- * in every state.
- */
 
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
 export const MUST_BE_CALLED = /^(isEmpty|first|last|count)$/;
@@ -17,10 +18,10 @@ const LOOKS_UP = /^(get|has|includes)$/;
 /** Methods that look for a member of a Set or a key of a Map. Arrays and Lists take only numbers there. */
 const LOOKS_UP_KEY = /^(get|has|delete|remove)$/;
 
-/** Methods that use the answers of a function. */
+/** Methods that use the results of a callback. */
 const USES_ANSWERS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
 
-/** The mistake in a call of a method, with the remedy; undefined if there is none. */
+/** Describes what is wrong with a method call, with the remedy; undefined if nothing is. @param first the first argument */
 export function describeMisuse(of: object, method: string, first: unknown): string | undefined {
   if (LOOKS_UP.test(method) && isNameOfProcess(of, first)) {
     const kind = Map.isMap(of) ? 'a Map whose keys are' : 'a collection of';
@@ -33,10 +34,10 @@ export function describeMisuse(of: object, method: string, first: unknown): stri
   return undefined;
 }
 
-/** Whether a text is the name of a process whose id is a key of a Map, or a member of another collection. */
+/** Whether a string is the name of a process whose id is a key of a Map, or a member of another collection. */
 function isNameOfProcess(all: object, name: unknown): boolean {
   if (typeof name !== 'string') return false;
   // Only arrays and collections have methods that look something up.
   const members = Map.isMap(all) ? all.keySeq() : Seq(all as Iterable<unknown>);
-  return members.some((one) => one instanceof ProcessId && String(one) === name);
+  return one instanceof ProcessId && String(one) === name) => members.some((member) => member instanceof ProcessId && String(member) === name) => one instanceof ProcessId && String(one) === name);
 }

@@ -1,4 +1,7 @@
-/** Pseudo-random integers from 0 to below a limit, the same for the same seed (Mulberry32, Ettinger). */
+/**
+ * Creates a seeded generator of integers from 0 to `limit - 1` (Ettinger's Mulberry32), so that sampling and random searches are
+ * reproducible.
+ */
 export function randomNumbers(seed: number): (limit: number) => number {
   let state = seed | 0;
   return (limit) => {

@@ -1,3 +1,5 @@
+/** Reflection on Immutable.js Records: their fields, and an identity of their class for canonical keys. */
+
 import { Record } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { speedUpRecords } from './fast-records.ts';
@@ -15,10 +17,13 @@ export interface RecordType {
 
 const types = new WeakMap<object, RecordType>();
 
-/** The number of classes by name and fields. Each instance of a model may create its classes anew, but never uses those of another. */
+/**
+ * The number of classes with each name and set of fields. Each instance of a model may create its own classes, but never uses those of
+ * another.
+ */
 const classes = new Map<string, number>();
 
-/** Whether objects with a prototype inherit a method of this name. A getter, as Records have for their fields, is none. */
+/** Whether objects with this prototype inherit a method of this name. Getters, which Records have for their fields, do not count. */
 export function isMethod(prototype: object | null, name: string): boolean {
   if (prototype === null) return false;
   const found = Object.getOwnPropertyDescriptor(prototype, name);

@@ -1,8 +1,12 @@
+/**
+ * Measures and shifts the rising numbers (terms, ballots, epochs) in a state, so that states that differ only by an offset can be merged.
+ */
+
 import { ProcessId } from './process-id.ts';
 import { replaceOpaqueValues } from './replace-opaque.ts';
 import { Rising } from './rising.ts';
 
-/** The least and the greatest rising number of a family in some values. */
+/** The minimum and the maximum of a family of rising numbers. */
 export interface RisingSpan {
   readonly least: number;
   readonly greatest: number;

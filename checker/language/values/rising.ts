@@ -1,3 +1,5 @@
+/** Rising numbers: opaque counters such as terms and ballots, which the search compares only by their order and distances. */
+
 import { aNumber, aString, fields, optional, validateArguments } from '../validators.ts';
 
 /** A key that models cannot access. Not a private name, so that tests that compare objects by their keys see it. */
@@ -24,9 +26,9 @@ export class Rising<Family extends string = string> {
     Object.freeze(this);
   }
 
-  /** By family: the first numbers, which searches use again and again, */
+  /** The small numbers of each family, which searches use repeatedly. */
   static readonly #known = new Map<string, Map<number, Rising>>();
-  /** and all others, each as long as something has it: the numbers of a service rise for years. */
+  /** The larger numbers are held weakly, because those of a service keep rising for years. */
   static readonly #others = new Map<string, WeakRef<Rising>>();
   static readonly #unused = new FinalizationRegistry<string>((text) => {
     if (Rising.#others.get(text)?.deref() === undefined) Rising.#others.delete(text);
@@ -59,7 +61,7 @@ export class Rising<Family extends string = string> {
   static #other<Family extends string>(family: Family, number: number): Rising<Family> {
     const text = `${number} ${family}`;
     const known = Rising.#others.get(text)?.deref();
-    // The text has the family.
+    // The key includes the family.
     if (known !== undefined) return known as Rising<Family>;
     const created = new Rising(family, checked(family, number));
     Rising.#others.set(text, new WeakRef(created));
@@ -68,8 +70,8 @@ export class Rising<Family extends string = string> {
   }
 
   /** Its position in the family; minus infinity for `none`. For the checker only: models must not depend on it. */
-  static numberOf(one: Rising): number {
-    return one[NUMBER];
+  static numberOf(value: Rising): number {
+    return value[NUMBER];
   }
 
   /**
@@ -84,7 +86,7 @@ export class Rising<Family extends string = string> {
     return Rising.at(this.family, this[NUMBER] + 1);
   }
 
-  /** The number as text; for the family's `none`, `none`, or 0 if the family begins with 1. */
+  /** The number as a string. The family's `none` is `none`, or 0 if the family begins with 1. */
   toString(): string {
     return String(this.toJSON() ?? 'none');
   }
@@ -94,7 +96,7 @@ export class Rising<Family extends string = string> {
     return Rising.#beginnings.get(this.family) === 1 ? 0 : null;
   }
 
-  /** For Immutable.js. Equal in every run, so that the order inside collections is, too. */
+  /** For Immutable.js. It is deterministic, so that the iteration order of collections is too. */
   hashCode(): number {
     return this[NUMBER] === BELOW_ALL ? -1 : this[NUMBER];
   }
@@ -115,7 +117,7 @@ export class Rising<Family extends string = string> {
 
 const BELOW_ALL = Number.NEGATIVE_INFINITY;
 
-/** Numbers from this one on are kept only while they are used. */
+/** Numbers from this one on are interned only while they are in use. */
 const MOST_KNOWN = 10_000;
 
 function checked(family: string, number: number): number {
@@ -130,12 +132,12 @@ export interface RisingFamily<Family extends string> {
   /** Less than every number, for "none so far". It has no `next`. */
   readonly none: Rising<Family>;
   /**
-   * The number at a certain position, for specs that need one.
-   * @throws RangeError if it is not a whole number from 0 up
+   * The number at a position, for specs that need a particular one.
+   * @throws RangeError if it is not a non-negative integer
    */
   at(number: number): Rising<Family>;
   /** The greater of two numbers. */
-  max(one: Rising<Family>, other: Rising<Family>): Rising<Family>;
+  max(a: Rising<Family>, b: Rising<Family>): Rising<Family>;
 }
 
 /**
@@ -148,7 +150,7 @@ export interface RisingFamily<Family extends string> {
  * ```
  *
  * A spec limits how far the numbers in one state may be apart: `rising: { term: 2 }`.
- * @param from the number of the first number in reports, 0 or 1
+ * @param from how reports print the first number: 0 or 1
  * @throws RangeError if the family was declared with another `from`
  */
 export function rising<const Family extends string>(
@@ -165,13 +167,13 @@ export function rising<const Family extends string>(
       if (!certain.includes(number) && certain.push(number) > MOST_CERTAIN) certain.shift();
       return Rising.at(family, number);
     },
-    max: (one: Rising<Family>, other: Rising<Family>) => (one < other ? other : one),
+    max: (one < other ? other : one) => (a: Rising<Family>, b: Rising<Family>) => (a < b ? b : a) => (one < other ? other : one),
   });
 }
 
 const EXPECTED = { family: aString, options: fields({ from: optional(aNumber) }) };
 
-/** The last numbers that models and specs asked for by `at`. */
+/** The most recent numbers that models and specs have requested with `at`. */
 const certain: number[] = [];
 const MOST_CERTAIN = 8;
 

@@ -1,3 +1,8 @@
+/**
+ * Decodes the tags of a canonical form (see `canonical.ts`) into lists, sets, maps and records, for code that displays or compares saved
+ * values.
+ */
+
 /** JSON data, the form of values in keys, traces and files. */
 export type Json =
   | null
@@ -48,7 +53,7 @@ export function shapeOf(form: Json): Shape {
   }
 }
 
-/** Texts that are shown without quotes; not `1` or `true`, which would look like a number or a boolean. */
+/** Strings that are printed without quotes. This excludes `1` and `true`, which would look like a number or a boolean. */
 const BARE = /^(?!(true|false|-?\d+(\.\d+)?)$)[\w.:-]+$/;
 
 function atomText(form: null | boolean | number | string): string {
@@ -57,7 +62,7 @@ function atomText(form: null | boolean | number | string): string {
   return BARE.test(form) ? form : quoteString(form);
 }
 
-/** A text in quotes, as one would write it in code: in single ones if it contains double ones, such as the text of JSON. */
+/** Quotes a string as one would in code: with single quotes if it contains double ones, as JSON does. */
 export const quoteString = (text: string): string =>
   text.includes('"') && !/['\\\p{Cc}]/u.test(text) ? `'${text}'` : JSON.stringify(text);
 
@@ -71,10 +76,10 @@ function mapShape(content: Json): Shape | undefined {
   return entries.length === content.length ? { is: 'map', entries } : undefined;
 }
 
-/** The name of a field that readers are not shown: a memory that only the search needs. */
+/** The name of a field that only the search needs, and that reports omit. */
 export const HIDDEN_FIELD = '~';
 
-/** Whether readers are not shown a field: its name is `HIDDEN_FIELD`, alone or as the first word. */
+/** Whether reports omit a field: its name is `HIDDEN_FIELD`, alone or followed by a space. */
 export const isHiddenField = (name: string): boolean =>
   name === HIDDEN_FIELD || name.startsWith(`${HIDDEN_FIELD} `);
 

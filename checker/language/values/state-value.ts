@@ -1,3 +1,5 @@
+/** Normalises and freezes the values that enter a state, so that values with the same canonical key behave identically. */
+
 import { isCollection, Record } from 'immutable';
 import { canonicalKey, isPlain, markFrozen, unmarkFrozen } from './canonical-key.ts';
 import { isLiteral } from './malformed-values.ts';
@@ -6,13 +8,13 @@ import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
 
-/** The property by which a tracked object (see `engine/fast/memo/`) returns the value that it stands for. */
+/** The property by which a tracking proxy (see `engine/fast/memo/`) returns its target. */
 export const PROXY_TARGET: unique symbol = Symbol('real');
 
 /**
- * Converts a value to the form in which states contain it, so that functions cannot distinguish values with the same canonical key: `-0`
- * becomes 0, a getter its value, an object without prototype, or of another context, a plain one, and a tracked object the value that it stands for. The result
- * is deeply frozen, also inside Immutable.js collections. A value that needs no change is returned itself.
+ * Converts a value to the form in which states hold it. `-0` becomes 0, a getter becomes its value, an object without a prototype or from
+ * another realm becomes a plain one, and a tracking proxy becomes its target. The result is deeply frozen, also inside Immutable.js
+ * collections. A value that needs no change is returned as it is.
  * @throws ModelError if a value that needs a change has no canonical key
  */
 export function toStateValue<Value>(value: Value): Value {
@@ -22,7 +24,7 @@ export function toStateValue<Value>(value: Value): Value {
   return copied(value) as Value;
 }
 
-/** Whether a value can be held as it is. Freezes it if so. */
+/** Freezes a value if it needs no change, and returns whether it did. */
 function isAsInStates(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;

@@ -1,20 +1,22 @@
+/** Implements `value({ … })`, an object with structural equality that can be a member of an Immutable.js Set or a key of a Map. */
+
 import { is, Record } from 'immutable';
 import { ModelError } from '../errors.ts';
 
 type Fields = Readonly<globalThis.Record<string, unknown>>;
 
-/** Makes a record that has the fields of an object as properties of its own. */
+/** Creates a record that has the fields of an object as its own properties. */
 type Maker = (fields: object) => object;
 
-/** For objects by the names of their fields, in the order that they have. */
+/** The factory for each list of field names, in any order. */
 const makers = new Map<string, Maker>();
 
-/** For the prototype of the records of each maker, the names of their fields. */
+/** The field names of each factory's records, by their prototype. */
 const ownFields = new WeakMap<object, readonly string[]>();
 
 /**
- * Makes an object that sets and maps compare by its fields; they compare plain objects by identity. The result has the type of the given
- * object, so a union of messages needs no Record for each kind:
+ * Creates an object that sets and maps compare by its fields, whereas they compare plain objects by identity. The result has the type of
+ * the argument, so a union of messages needs no Record for each kind:
  *
  * ```ts
  * messages.add(value({ kind: 'prepared', from: manager }));
@@ -40,7 +42,7 @@ export function value<Given extends object>(fields: Given): Given {
 export const ownFieldCount = (record: object): number =>
   ownFields.get(Object.getPrototypeOf(record))?.length ?? 0;
 
-/** A new record with a replacement for each field; undefined unless `value` made this one. */
+/** Copies a record with each field transformed; undefined unless `value` created the record. */
 export function mapValueFields(
   record: object,
   change: (part: unknown) => unknown,
@@ -69,7 +71,7 @@ const METHODS =
 
 /**
  * The results are Records for Immutable.js, but have their fields as own properties. Ordinary Records have getters in the prototype:
- * `{ ...one }` would copy no field, and creating them takes five times as long.
+ * `{ ...record }` would copy no field, and creating them takes five times as long.
  * @throws ModelError if a field has a name that records need
  */
 function makerOf(names: readonly string[]): Maker {
@@ -86,7 +88,7 @@ function makerOf(names: readonly string[]): Maker {
     return copy;
   };
   const make = (fields: object) => Object.freeze(copyOf(Object(fields)));
-  // What Immutable.js does by its list of the fields.
+  // These override the methods for which Immutable.js would use its own table of fields.
   Object.assign(prototype, {
     _keys: names,
     has: (name: string) => names.includes(name),
@@ -101,7 +103,7 @@ function makerOf(names: readonly string[]): Maker {
     },
     equals(this: Fields, other: unknown) {
       const fields: Fields = Object(other);
-      // The records of another maker have other fields.
+      // The records of another factory have other fields.
       if (Object.getPrototypeOf(fields) !== prototype)
         return ownFieldCount(fields) === 0 && equalsOther.call(this, other);
       return this === other || names.every((name) => is(this[name], fields[name]));

@@ -1,3 +1,8 @@
+/**
+ * Proxies that report when a model function reads a field that does not exist or misuses a method, which would silently give undefined or a
+ * constant. The warnings about unknown fields are based on them.
+ */
+
 import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
 import { describeValue } from '../errors.ts';
 import { isCalledByUser } from '../findings/stack.ts';
@@ -7,7 +12,7 @@ import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { PROXY_TARGET } from './state-value.ts';
 
-/** A name that a function reads of an object that has no such field, which gives undefined. */
+/** An access to a field that an object lacks, or a misuse of one that it has. */
 export interface UnknownField {
   readonly name: string;
   readonly of: object;
@@ -17,11 +22,11 @@ export interface UnknownField {
   readonly isWritten?: boolean;
   /** Whether the user's own code does it. Immutable.js and other libraries read any field to find out what a value is. */
   readonly isByUser: () => boolean;
-  /** If the field exists: how it was misused. To be asked when the function has returned; undefined if it was not. */
+  /** If the field exists, describes how it was misused, or returns undefined. Call this after the function has returned. */
   readonly misuse?: () => string | undefined;
 }
 
-/** Names that Immutable.js, the language and test libraries ask for to find out what a value is. */
+/** Names that Immutable.js, the language and test libraries probe to find out what a value is. */
 const ASKED =
   /^([_@$].*|then|next|get|includes|isSu[bp]\w+|toJ\w+|equals|hashCode|valueOf|constructor|inspect|nodeType|asymmetricMatch)$/;
 
@@ -29,8 +34,9 @@ const ASKED =
 const ASKED_OF_FIELDS = /^(size|length)$/;
 
 /**
- * Makes equal values that call `note` for each unknown field that is read of them or of their parts. What `note` returns is the field's value.
- * @param read is called for all others
+ * Returns a function that wraps a value and all its parts in proxies.
+ * @param note is called for each unknown field that is read, and returns its value
+ * @param read is called for all other fields
  */
 export function createFieldWatcher(
   note: (field: UnknownField) => unknown,
@@ -47,7 +53,7 @@ export function createFieldWatcher(
   return watched;
 }
 
-/** The same for the fields of the value alone. */
+/** Like `createFieldWatcher`, but only for the top-level fields of one value. */
 export const watchOwnFields = <Value extends object>(
   value: Value,
   note: (field: UnknownField) => void,
@@ -69,7 +75,7 @@ function watchedObject<Value extends object>(
     if (name === PROXY_TARGET) return value;
     if (name in target)
       return memberOf(target, name, watched, (field) => note({ ...field, of: value }));
-    // Lists may be compared by their text, as `sort` does.
+    // Lists may be compared as strings, as `sort` does.
     if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
       return function convert(hint: string) {
         const misuse = () => `${describeValue(value)} as a number. Use its size instead.`;
@@ -77,20 +83,20 @@ function watchedObject<Value extends object>(
           note({ name: hint, of: value, misuse, isByUser: isCalledByUser(convert) });
         return String(value);
       };
-    if (typeof name !== 'string' || isAsked(target, name)) return undefined;
+    if (typeof name !== 'string' || isHarmless(target, name)) return undefined;
     return note({ name, of: value, isByUser: isCalledByUser(get) });
   };
   const has = (target: Value, name: string | symbol): boolean => {
     if (name in target) return true;
-    if (typeof name === 'string' && !isAsked(target, name))
+    if (typeof name === 'string' && !isHarmless(target, name))
       note({ name, of: value, isAsked: true, isByUser: isCalledByUser(has) });
     return false;
   };
-  // With parts that equal its own a value keeps its type.
+  // The parts are replaced with equal ones, so the value keeps its type.
   return new Proxy(mapParts(value, watched) as Value, { get, has });
 }
 
-/** A field or a method. Methods run on the object itself, since those of Immutable.js read hidden fields. */
+/** Reads a field or a method. Methods run on the target, because those of Immutable.js read internal fields. */
 function memberOf(
   target: object,
   key: string | symbol,
@@ -125,21 +131,21 @@ function memberOf(
   };
 }
 
-/** The fields that a method of a Record is told to set. */
+/** The fields that a call of a Record method would set. */
 function fieldsSetBy(method: string, first: unknown): readonly string[] {
   if (method === 'set' || method === 'update') return typeof first === 'string' ? [first] : [];
   return method === 'merge' && !isImmutable(first) ? Object.keys(Object(first)) : [];
 }
 
 function* watchedItems(items: Iterable<unknown>, watched: (part: unknown) => unknown) {
-  for (const one of items) yield watched(one);
+  for (const item of items) yield watched(item);
 }
 
 /** Methods of arrays and collections that return an iterator. */
 const ITERATES = /^(entries|values|keys|Symbol\(Symbol\.iterator\))$/;
 
-/** Whether a name need not be a mistake. */
-function isAsked(target: object, name: string): boolean {
+/** Whether correct code may read this missing name. */
+function isHarmless(target: object, name: string): boolean {
   if (ASKED.test(name)) return true;
   // An array may be read outside its range, as in `log[log.length - 1]`, or at an index that is missing.
   if (Array.isArray(target)) return /^(-?[\d.]+|NaN|-?Infinity|undefined|null)$/.test(name);
