@@ -37,21 +37,21 @@ export class FunctionFailed extends ModelError {
  * Wraps an exception from a model function, which has either failed or tried to mutate its frozen input. The original is the `cause`.
  * @param input a description of the function's input, which is appended to the message
  */
-export function wrapFailure(place: string, error: unknown, input = ''): ModelError {
+export function wrapFailure(functionName: string, error: unknown, input = ''): ModelError {
   const message = thrownMessage(error);
   if (error instanceof DOMException && error.name === 'DataCloneError')
     return new ModelError(
-      `${place} uses structuredClone, which cannot copy process ids or functions. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
+      `${functionName} uses structuredClone, which cannot copy process ids or functions. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
     );
   // Reports of a TypeError advise running the compiler.
-  const said = error instanceof TypeError ? `TypeError: ${withParameter(message)}` : message;
-  const isChange =
+  const description = error instanceof TypeError ? `TypeError: ${addContextHint(message)}` : message;
+  const mutationPattern =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
-  return isChange.test(said)
-    ? new Mutation(`${place} mutates its input (${said}). Return a new value instead.`, {
+  return mutationPattern.test(description)
+    ? new Mutation(`${functionName} mutates its input (${description}). Return a new value instead.`, {
         cause: error,
       })
-    : new FunctionFailed(`${place} failed: ${said}`, input, { cause: error });
+    : new FunctionFailed(`${functionName} failed: ${description}`, input, { cause: error });
 }
 
 /** The maximum number of stack frames in a report. */
@@ -66,12 +66,12 @@ export const messageWithStack = (error: Error): string =>
   [error.message, ...stackOf(error).map(formatFrame)].join('\n  ');
 
 /** Matches a call of a missing context function. A bundler may have appended a number to its name. */
-const OF_CONTEXT = /^(all|remaining|isRunning)\d* is not a function$/;
+const MISSING_CONTEXT_FUNCTION = /^(all|remaining|isRunning)\d* is not a function$/;
 
 /** Adds a hint if a handler has looked for a context function in its message parameter. */
-const withParameter = (message: string): string =>
+const addContextHint = (message: string): string =>
   message.replace(
-    OF_CONTEXT,
+    MISSING_CONTEXT_FUNCTION,
     (_, name) =>
       `${name} is not a function. A handler receives it in its third parameter: (state, message, { ${name} }) => …`,
   );

@@ -3,28 +3,28 @@
 import { closest, distance } from 'fastest-levenshtein';
 
 /** The candidate most similar to a mistyped name, ignoring case; undefined if more than half of the letters differ. */
-export function nearestName(word: string, candidates: readonly string[]): string | undefined {
+export function nearestName(name: string, candidates: readonly string[]): string | undefined {
   if (candidates.length === 0) return undefined;
-  const typed = word.toLowerCase();
-  const known = candidates.map((one) => one.toLowerCase());
+  const typed = name.toLowerCase();
+  const known = candidates.map((candidate) => candidate.toLowerCase());
   const best = closest(typed, known);
   const isSimilar = distance(typed, best) <= Math.max(typed.length, best.length) / 2;
   return isSimilar ? candidates[known.indexOf(best)] : undefined;
 }
 
 /** ` Did you mean raft?` for the end of an error message; empty if no candidate is similar. */
-export function suggestion(word: string, candidates: readonly string[]): string {
-  const guess = nearestName(word, candidates);
+export function suggestion(name: string, candidates: readonly string[]): string {
+  const guess = nearestName(name, candidates);
   return guess === undefined ? '' : ` Did you mean ${guess}?`;
 }
 
 /** The maximum number of names that an error message lists. */
-const MOST_NAMED = 20;
+const MAX_LISTED = 20;
 
 /** The error message for an unknown name, with the most similar known name, or else all of them. @param what the kind of name: `spec` */
 export function unknownName(what: string, name: string, known: readonly string[]): string {
-  const some = known.length > MOST_NAMED ? [...known.slice(0, MOST_NAMED), '…'] : known;
-  const list = known.length === 0 ? ' None are available.' : ` Choose from: ${some.join(', ')}.`;
+  const listed = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
+  const list = known.length === 0 ? ' None are available.' : ` Choose from: ${listed.join(', ')}.`;
   return `There is no ${what} named "${name}".${suggestion(name, known) || list}`;
 }
 
@@ -35,9 +35,11 @@ export function unknownName(what: string, name: string, known: readonly string[]
 export const intendedName = (name: string, known: readonly string[]): string | undefined => {
   const typed = name.toLowerCase();
   const mayDiffer = name.length > 2 && !/\d$/.test(name);
-  return known.find((one) => {
-    const meant = one.toLowerCase();
-    if (typed === meant || !mayDiffer) return typed === meant;
-    return distance(typed, meant) <= 1 || [...typed].sort().join() === [...meant].sort().join();
+  return known.find((candidate) => {
+    const lowerCase = candidate.toLowerCase();
+    if (typed === lowerCase || !mayDiffer) return typed === lowerCase;
+    return (
+      distance(typed, lowerCase) <= 1 || [...typed].sort().join() === [...lowerCase].sort().join()
+    );
   });
 };

@@ -9,7 +9,7 @@ import { isLiteral } from './values/malformed-values.ts';
  * wrong argument may make a property hold.
  * @param path the location of the value among the arguments, for the message
  */
-export type Validator = (value: unknown, place: string) => string | undefined;
+export type Validator = (value: unknown, path: string) => string | undefined;
 
 /**
  * Validates the arguments of an API function.
@@ -31,13 +31,13 @@ export function validateArguments<Name extends string>(
 /** Creates a validator from a test. @param description completes "it must be …": `a function` */
 export const a =
   (description: string, accepts: (value: unknown) => boolean): Validator =>
-  (value, place) =>
-    accepts(value) ? undefined : `${place} is ${describeValue(value)}; it must be ${description}.`;
+  (value, path) =>
+    accepts(value) ? undefined : `${path} is ${describeValue(value)}; it must be ${description}.`;
 
 /** Validates a rest parameter that must be empty. A second predicate, for example, would be silently ignored. */
-export const noExtraArguments: Validator = (others) =>
-  Array.isArray(others) && others.length > 0
-    ? `there is an extra argument: ${describeValue(others[0])}. It would be ignored, so remove it.`
+export const noExtraArguments: Validator = (extra) =>
+  Array.isArray(extra) && extra.length > 0
+    ? `there is an extra argument: ${describeValue(extra[0])}. It would be ignored, so remove it.`
     : undefined;
 
 export const aString = a('a string', (value) => typeof value === 'string');
@@ -52,10 +52,10 @@ export const aFunction = a('a function', (value) => typeof value === 'function')
  */
 export const aFunctionThatReturns =
   (remedy: string): Validator =>
-  (value, place) =>
-    aFunction(value, place) ??
+  (value, path) =>
+    aFunction(value, path) ??
     (lacksReturn(String(value))
-      ? `${place} returns nothing, because its body has no return statement. ${remedy}.`
+      ? `${path} returns nothing, because its body has no return statement. ${remedy}.`
       : undefined);
 
 /** Whether a function has a body in braces that returns nothing, and has no other evident purpose such as throwing or logging. */
@@ -74,53 +74,53 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === 'object' && value !== null;
 
 /** Accepts an object that has the `fields` of the results of some API functions. @param creators the names of these functions */
-export const createdWith = (makers: string, ...fields: readonly string[]): Validator =>
+export const createdWith = (creators: string, ...fields: readonly string[]): Validator =>
   a(
-    `created with ${makers}`,
+    `created with ${creators}`,
     (value) => isObject(value) && fields.every((field) => field in value),
   );
 
 export const optional =
   (expected: Validator): Validator =>
-  (value, place) =>
-    value === undefined ? undefined : expected(value, place);
+  (value, path) =>
+    value === undefined ? undefined : expected(value, path);
 
 /** Accepts a value that any of the validators accepts. @param description completes "it must be …" */
-export const either = (description: string, ...all: readonly Validator[]): Validator =>
-  a(description, (value) => all.some((expected) => expected(value, '') === undefined));
+export const either = (description: string, ...validators: readonly Validator[]): Validator =>
+  a(description, (value) => validators.some((expected) => expected(value, '') === undefined));
 
 export const listOf =
   (item: Validator): Validator =>
-  (value, place) =>
+  (value, path) =>
     Array.isArray(value)
-      ? firstProblem(value, item(one, `${place}[${at}]`) => (element, index) => item(element, `${place}[${index}]`) => item(one, `${place}[${at}]`))
+      ? firstProblem(value, item(one, `${path}[${at}]`) => (element, index) => item(element, `${place}[${index}]`) => item(one, `${place}[${at}]`))
       : a('an array', () => false)(value, place);
 
 /** Accepts an object with any keys, if `member` accepts all its values. */
 export const recordOf =
   (member: Validator): Validator =>
-  (value, place) =>
-    aPlainObject(value, place) ??
-    firstProblem(Object.entries(Object(value)), ([name, one]) => member(one, `${place}.${name}`));
+  (value, path) =>
+    aPlainObject(value, path) ??
+    firstProblem(Object.entries(Object(value)), ([name, one]) => member(one, `${path}.${name}`));
 
 /** An object with these fields, and any others. */
 export const havingFields =
   (known: Readonly<Record<string, Validator>>): Validator =>
-  (value, place) =>
-    aPlainObject(value, place) ??
+  (value, path) =>
+    aPlainObject(value, path) ??
     firstProblem(Object.entries(known), ([name, field]) =>
-      field(Reflect.get(Object(value), name), `${place}.${name}`),
+      field(Reflect.get(Object(value), name), `${path}.${name}`),
     );
 
 /** An object with these fields and no others. */
 export const fields =
   (known: Readonly<Record<string, Validator>>): Validator =>
-  (value, place) => {
-    const stray = Object.keys(Object(value)).find((name) => !Object.hasOwn(known, name));
+  (value, path) => {
+    const unknown = Object.keys(Object(value)).find((name) => !Object.hasOwn(known, name));
     return (
-      aPlainObject(value, place) ??
-      (stray && unknownName(`field of ${place}`, stray, Object.keys(known))) ??
-      havingFields(known)(value, place)
+      aPlainObject(value, path) ??
+      (unknown && unknownName(`field of ${path}`, unknown, Object.keys(known))) ??
+      havingFields(known)(value, path)
     );
   };
 

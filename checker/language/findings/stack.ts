@@ -55,7 +55,7 @@ export function callerLocation(): () => SourceLocation | undefined {
  * Captures the call of a running function, and returns a function that tells whether the user's own code made it, and not Holds, a package or
  * Node.js. Only that function is expensive.
  */
-export function isCalledByUser(called: (...given: never[]) => unknown): () => boolean {
+export function isCalledByUser(called: (...args: never[]) => unknown): () => boolean {
   const { stackTraceLimit } = Error;
   const call = {};
   Error.stackTraceLimit = 1;
@@ -83,7 +83,7 @@ function framesOf(error: unknown): readonly Frame[] {
   const calls = typeof message === 'string' ? stack.replace(message, '') : stack;
   return calls.split('\n').flatMap((text) => {
     const [, name = '', ...groups] = FRAME.exec(text) ?? [];
-    const [script, line, column] = groups.filter((one) => one !== undefined);
+    const [script, line, column] = groups.filter((group) => group !== undefined);
     return script === undefined
       ? []
       : [{ name, script, line: Number(line), column: Number(column) }];
@@ -91,22 +91,22 @@ function framesOf(error: unknown): readonly Frame[] {
 }
 
 /** V8 prefixes a method with the class of its receiver, and esbuild names the top level of a module after its file. */
-function functionName(shown: string): string | undefined {
-  const name = shown.replace(/^(Object|Module|Proxy)\./, '').replace(/ \[as .*\]$/, '');
+function functionName(rawName: string): string | undefined {
+  const name = rawName.replace(/^(Object|Module|Proxy)\./, '').replace(/ \[as .*\]$/, '');
   return name === '' || /<anonymous>|^eval$|\.[cm]?[jt]sx?$/.test(name) ? undefined : name;
 }
 
-let own: Frame | undefined;
+let ownFrame: Frame | undefined;
 
 /** The script that contains this module. Unlike `import.meta.url`, a stack shows it in every kind of bundle and test runner. */
 function ownScript(): string {
-  if (own === undefined) {
+  if (ownFrame === undefined) {
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 1;
-    [own] = framesOf(new Error());
+    [ownFrame] = framesOf(new Error());
     Error.stackTraceLimit = stackTraceLimit;
   }
-  return own?.script ?? '';
+  return ownFrame?.script ?? '';
 }
 
 function locationOf(frame: Frame): SourceLocation | undefined {
@@ -140,7 +140,7 @@ function relativePath(path: string): string {
   const folder = globalThis.process?.cwd?.() ?? '/';
   const from = pathOf(folder).replace(/\/$/, '').split('/');
   const to = path.split('/');
-  const differing = from.findIndex((name, at) => name !== to[at]);
+  const differing = from.findIndex((name, index) => name !== to[index]);
   const shared = differing < 0 ? from.length : differing;
   return shared === 0 ? path : [...from.slice(shared).fill('..'), ...to.slice(shared)].join('/');
 }

@@ -45,8 +45,8 @@ function fill(
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
   const width = Number(Reflect.get(view, 'BYTES_PER_ELEMENT') ?? 1);
   const end = Math.min(bytes.length, (Number(offset) + Number(size)) * width);
-  for (let at = Number(offset) * width; at < end; at++)
-    bytes[at] = Math.floor(sources.random() * 256);
+  for (let index = Number(offset) * width; index < end; index++)
+    bytes[index] = Math.floor(sources.random() * 256);
   return array;
 }
 

@@ -40,8 +40,8 @@ export class VirtualSources {
   constructor(options: SourceOptions) {
     this.#options = options;
     const { seed } = options;
-    for (let at = 0; at < seed.length; at++)
-      this.#random = (Math.imul(this.#random, 31) + seed.charCodeAt(at)) | 0;
+    for (let index = 0; index < seed.length; index++)
+      this.#random = (Math.imul(this.#random, 31) + seed.charCodeAt(index)) | 0;
     this.pid = 2 + ((this.#random >>> 0) % 4_194_301);
   }
 

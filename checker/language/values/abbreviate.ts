@@ -5,64 +5,64 @@ import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The minimum width of a part, in characters. */
-const LEAST = 24;
+const MIN_WIDTH = 24;
 
 /** The width of the summary that stands for the other members of a collection. */
-const SIGN = 22;
+const SUMMARY_WIDTH = 22;
 
 /**
  * Formats a value in one line of about `width` characters, and indicates every omission: `{log [4 entries, the last {term 1, command set}],
  * commit 0}`.
  */
-export function formatAbbreviated(form: Json, room: number): string {
+export function formatAbbreviated(form: Json, width: number): string {
   const whole = formatForm(form);
-  const most = Math.max(room, LEAST);
-  if (whole.length <= most) return whole;
+  const maxWidth = Math.max(width, MIN_WIDTH);
+  if (whole.length <= maxWidth) return whole;
   const shape = shapeOf(form);
   switch (shape.is) {
     case 'atom':
-      return `${whole.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
+      return `${whole.slice(0, maxWidth - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
     case 'list':
-      return `[${lastOf(shape.items, 'entries, the last', (item) => formatAbbreviated(item, most - SIGN))}]`;
+      return `[${summarise(shape.items, 'entries, the last', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}]`;
     case 'set':
-      return `{${lastOf(shape.items, 'members, such as', (item) => formatAbbreviated(item, most - SIGN))}}`;
+      return `{${summarise(shape.items, 'members, such as', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}}`;
     case 'map':
-      return `{${lastOf(
+      return `{${summarise(
         shape.entries,
         'entries, such as',
         ([key, value]) =>
-          `${formatAbbreviated(key, most / 3)}: ${formatAbbreviated(value, most / 2)}`,
+          `${formatAbbreviated(key, maxWidth / 3)}: ${formatAbbreviated(value, maxWidth / 2)}`,
       )}}`;
     case 'record':
-      return `{${shortenedFields(shape.fields, most)}}`;
+      return `{${abbreviateFields(shape.fields, maxWidth)}}`;
   }
 }
 
 /** Formats the number of members and the last of them, or just the member if there is only one. */
-function lastOf<Member>(
+function summarise<Member>(
   members: readonly Member[],
-  words: string,
-  textOfMember: (member: Member) => string,
+  phrase: string,
+  formatMember: (member: Member) => string,
 ): string {
   const last = members.at(-1);
   if (last === undefined) return '';
   return members.length === 1
-    ? textOfMember(last)
-    : `${members.length} ${words} ${textOfMember(last)}`;
+    ? formatMember(last)
+    : `${members.length} ${phrase} ${formatMember(last)}`;
 }
 
 /** Formats the fields of a record. The long ones share the width that the short ones leave. */
-function shortenedFields(fields: JsonObject, room: number): string {
+function abbreviateFields(fields: JsonObject, width: number): string {
   const all = Object.entries(fields).map(([name, form]) => ({
     name,
     form,
     text: formatForm(form),
   }));
-  const isLong = ({ text }: { readonly text: string }) => text.length > LEAST;
-  const taken = all.reduce(
-    (sum, one) => sum + one.name.length + 3 + (isLong(one) ? 0 : one.text.length),
+  const isLong = ({ text }: { readonly text: string }) => text.length > MIN_WIDTH;
+  const used = all.reduce(
+    (sum, field) => sum + field.name.length + 3 + (isLong(field) ? 0 : field.text.length),
     0,
   );
-  const each = (room - taken) / all.filter(isLong).length;
-  return all.map(({ name, form }) => `${name} ${formatAbbreviated(form, each)}`).join(', ');
+  const share = (width - used) / all.filter(isLong).length;
+  return all.map(({ name, form }) => `${name} ${formatAbbreviated(form, share)}`).join(', ');
 }

@@ -23,7 +23,7 @@ const keys = new WeakMap<object, string>();
 const NO_KEY = '';
 
 /** Values nested more deeply are left to `exactForm`, which detects circular ones. */
-const DEEPEST = 200;
+const MAX_DEPTH = 200;
 
 /** Registers a value as deeply frozen. Returns false if it already was. */
 export function markFrozen(value: object): boolean {
@@ -80,120 +80,120 @@ function keyOf(value: unknown, depth: number): string | undefined {
 }
 
 function keyOfObject(value: object, depth: number): string | undefined {
-  const known = keys.get(value);
-  if (known !== undefined && known !== NO_KEY) return known;
-  const key = depth > DEEPEST ? undefined : composed(value, depth + 1);
-  if (key !== undefined && (known === NO_KEY || isUnique(value))) keys.set(value, key);
+  const cached = keys.get(value);
+  if (cached !== undefined && cached !== NO_KEY) return cached;
+  const key = depth > MAX_DEPTH ? undefined : composeKey(value, depth + 1);
+  if (key !== undefined && (cached === NO_KEY || isUnique(value))) keys.set(value, key);
   return key;
 }
 
 /** Whether equal values are always the same object, which is frozen. */
 const isUnique = (value: object): boolean => value instanceof ProcessId || isRising(value);
 
-function composed(value: object, depth: number): string | undefined {
-  if (isPlain(value)) return fields(value, depth);
+function composeKey(value: object, depth: number): string | undefined {
+  if (isPlain(value)) return keyOfFields(value, depth);
   if (value instanceof ProcessId) return `{"#id":${JSON.stringify(String(value))}}`;
   if (isRising(value)) return stringifyForm(exactForm(value));
   if (Array.isArray(value))
-    return arrayProblem(value) ? undefined : tagged('#array', listed(value, depth));
-  if (Record.isRecord(value)) return composedOfRecord(value, depth);
-  if (isImmutable(value)) return composedOfCollection(value, depth);
-  return isLiteral(value) ? fields(value, depth) : undefined;
+    return arrayProblem(value) ? undefined : addTag('#array', keyOfItems(value, depth));
+  if (Record.isRecord(value)) return keyOfRecord(value, depth);
+  if (isImmutable(value)) return keyOfCollection(value, depth);
+  return isLiteral(value) ? keyOfFields(value, depth) : undefined;
 }
 
-function composedOfCollection(value: object, depth: number): string | undefined {
+function keyOfCollection(value: object, depth: number): string | undefined {
   if (collectionProblem(value)) return undefined;
-  if (List.isList(value)) return listed(value, depth);
-  if (OrderedMap.isOrderedMap(value)) return tagged('#ordered-map', entries(value, depth));
-  if (Map.isMap(value)) return tagged('#map', entries(value, depth, true));
+  if (List.isList(value)) return keyOfItems(value, depth);
+  if (OrderedMap.isOrderedMap(value)) return addTag('#ordered-map', keyOfEntries(value, depth));
+  if (Map.isMap(value)) return addTag('#map', keyOfEntries(value, depth, true));
   if (OrderedSet.isOrderedSet(value))
-    return tagged('#ordered-set', listed(value, depth, false, true));
-  if (Set.isSet(value)) return tagged('#set', listed(value, depth, true));
-  if (Stack.isStack(value)) return tagged('#stack', listed(value, depth));
+    return addTag('#ordered-set', keyOfItems(value, depth, false, true));
+  if (Set.isSet(value)) return addTag('#set', keyOfItems(value, depth, true));
+  if (Stack.isStack(value)) return addTag('#stack', keyOfItems(value, depth));
   return undefined;
 }
 
-const tagged = (tag: string, text: string | undefined): string | undefined =>
-  text === undefined ? undefined : `{"${tag}":${text}}`;
+const addTag = (tag: string, json: string | undefined): string | undefined =>
+  json === undefined ? undefined : `{"${tag}":${json}}`;
 
-function listed(
+function keyOfItems(
   items: Iterable<unknown>,
   depth: number,
   sorted = false,
   isSet = sorted,
 ): string | undefined {
-  const texts: string[] = [];
+  const parts: string[] = [];
   for (const item of items) {
     // `exactForm` rejects it.
     if (isSet && isComparedByIdentity(item)) return undefined;
-    const text = keyOf(item, depth);
-    if (text === undefined) return undefined;
-    texts.push(text);
+    const json = keyOf(item, depth);
+    if (json === undefined) return undefined;
+    parts.push(json);
   }
-  return `[${(sorted ? texts.sort() : texts).join()}]`;
+  return `[${(sorted ? parts.sort() : parts).join()}]`;
 }
 
-function entries(
+function keyOfEntries(
   map: Iterable<readonly [unknown, unknown]>,
   depth: number,
   sorted = false,
 ): string | undefined {
-  const texts: string[] = [];
+  const parts: string[] = [];
   for (const [key, item] of map) {
     if (isComparedByIdentity(key)) return undefined;
     const ofKey = keyOf(key, depth);
     const ofItem = keyOf(item, depth);
     if (ofKey === undefined || ofItem === undefined) return undefined;
-    texts.push(`[${ofKey},${ofItem}]`);
+    parts.push(`[${ofKey},${ofItem}]`);
   }
-  return `[${(sorted ? texts.sort() : texts).join()}]`;
+  return `[${(sorted ? parts.sort() : parts).join()}]`;
 }
 
 /** The key of a plain object. */
-function fields(value: object, depth: number): string | undefined {
+function keyOfFields(value: object, depth: number): string | undefined {
   const names = Object.keys(value);
   if (objectProblem(value, names.length)) return undefined;
   if (names.length > 1) names.sort();
-  let text = '';
+  let json = '';
   for (const name of names) {
     const label = labelOf(name);
     const key = keyOf(Reflect.get(value, name), depth);
     if (label === RESERVED || key === undefined) return undefined;
-    text += text === '' ? label + key : `,${label}${key}`;
+    json += json === '' ? label + key : `,${label}${key}`;
   }
-  return `{${text}}`;
+  return `{${json}}`;
 }
 
-function composedOfRecord(record: Record<object>, depth: number): string | undefined {
+function keyOfRecord(record: Record<object>, depth: number): string | undefined {
   if (recordProblem(record)) return undefined;
-  let text = '';
+  let json = '';
   for (const { field, label } of fieldsOfType(recordTypeOf(record))) {
     const key = field === undefined ? '' : keyOf(fieldOfRecord(record, field), depth);
     if (label === RESERVED || key === undefined) return undefined;
-    text += text === '' ? label + key : `,${label}${key}`;
+    json += json === '' ? label + key : `,${label}${key}`;
   }
-  return `{${text}}`;
+  return `{${json}}`;
 }
 
 /** A field with the prefix of its value in a key. If `field` is undefined, the label is the whole entry for the name of the record type. */
-interface Labelled {
+interface LabelledField {
   readonly field: string | undefined;
   readonly label: string;
 }
 
-const labelled = new WeakMap<RecordType, readonly Labelled[]>();
+const labelledFields = new WeakMap<RecordType, readonly LabelledField[]>();
 
 /** The fields of a record type and the type's name, sorted by name. */
-function fieldsOfType(type: RecordType): readonly Labelled[] {
-  const known = labelled.get(type);
-  if (known !== undefined) return known;
+function fieldsOfType(type: RecordType): readonly LabelledField[] {
+  const cached = labelledFields.get(type);
+  if (cached !== undefined) return cached;
   const name = { field: undefined, label: `"#record":${JSON.stringify(type.key)}` };
   const ordered = type.fields
-    .map((field): [string, Labelled] => [field, { field, label: labelOf(field) }])
+    .map((field): [string, LabelledField] => [field, { field, label: labelOf(field) }])
     .concat([['#record', name]])
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, one]) => one);
-  labelled.set(type, ordered);
+    .map(([, entry]) => entry);
+  labelledFields.set(type, ordered);
   return ordered;
 }
 
@@ -204,8 +204,8 @@ const labels = new globalThis.Map<string, string>();
 
 /** The prefix of a field's value in a key. Models have few field names, so all labels are cached. */
 function labelOf(name: string): string {
-  const known = labels.get(name);
-  if (known !== undefined) return known;
+  const cached = labels.get(name);
+  if (cached !== undefined) return cached;
   const label = name.startsWith('#') ? RESERVED : `${JSON.stringify(name)}:`;
   labels.set(name, label);
   return label;

@@ -32,10 +32,10 @@ import { sortedBy } from './sort-by-key.ts';
 export type { Json };
 
 /** A value that is nested more deeply is assumed to be circular. */
-const DEEPEST = 500;
+const MAX_DEPTH = 500;
 
 /** The maximum length of a value in an error message. */
-const LONGEST = 100;
+const MAX_QUOTED_LENGTH = 100;
 
 /**
  * The canonical form of a value: JSON that is equal for equal values and different for different ones. Maps and sets are sorted by the JSON
@@ -60,19 +60,19 @@ export function formOfAnything(value: unknown, formOf = canonicalForm): Json {
 }
 
 /** The position of a part in a value, and whether its form is exact. */
-interface Place {
+interface Position {
   readonly path: string;
   readonly isExact: boolean;
   readonly depth: number;
 }
 
-const inside = ({ path, isExact, depth }: Place, step: string): Place => ({
+const descend = ({ path, isExact, depth }: Position, step: string): Position => ({
   path: path + step,
   isExact,
   depth: depth + 1,
 });
 
-function formOf(value: unknown, place: Place): Json {
+function formOf(value: unknown, position: Position): Json {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -85,9 +85,9 @@ function formOf(value: unknown, place: Place): Json {
     case 'bigint':
       return { '#bigint': String(value) };
     case 'object':
-      return value === null ? null : formOfObject(value, place);
+      return value === null ? null : formOfObject(value, position);
     default:
-      throw notData(place.path, `a ${typeof value}`);
+      throw notData(position.path, `a ${typeof value}`);
   }
 }
 
@@ -100,14 +100,14 @@ export function stringifyForm(form: Json): string {
 }
 
 /** Whether two canonical forms are equal. This is much faster than comparing their serialisations. */
-export function areEqualForms(one: Json | undefined, other: Json | undefined): boolean {
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null)
-    return one === other;
-  const names = Object.keys(one);
+export function areEqualForms(first: Json | undefined, second: Json | undefined): boolean {
+  if (typeof first !== 'object' || typeof second !== 'object' || first === null || second === null)
+    return first === second;
+  const names = Object.keys(first);
   return (
-    Array.isArray(one) === Array.isArray(other) &&
-    names.length === Object.keys(other).length &&
-    names.every((name) => areEqualForms(Reflect.get(one, name), Reflect.get(other, name)))
+    Array.isArray(first) === Array.isArray(second) &&
+    names.length === Object.keys(second).length &&
+    names.every((name) => areEqualForms(Reflect.get(first, name), Reflect.get(second, name)))
   );
 }
 
@@ -126,11 +126,11 @@ export function areEqualForms(one: Json | undefined, other: Json | undefined): b
 
 function formOfObject(value: object, place: Place): Json {
   const { path, isExact, depth } = place;
-  if (depth >= DEEPEST) throw notData(path.slice(0, 40), 'circular or nested too deeply');
+  if (depth >= MAX_DEPTH) throw notData(path.slice(0, 40), 'circular or nested too deeply');
   if (value instanceof ProcessId) return { '#id': String(value) };
   if (isRising(value)) return isExact ? exactFormOf(value) : value.toJSON();
-  const flaw = flawOf(value);
-  if (flaw !== undefined) throw refused(path, flaw);
+  const problem = problemOf(value);
+  if (problem !== undefined) throw invalidValue(path, problem);
   if (Array.isArray(value)) return { '#array': formsOf(value, place) };
   if (Record.isRecord(value))
     return {
@@ -143,46 +143,46 @@ function formOfObject(value: object, place: Place): Json {
 }
 
 /** The problem with a value of a supported type, and the remedy; undefined if there is none. */
-function flawOf(value: object): string | undefined {
+function problemOf(value: object): string | undefined {
   if (Array.isArray(value)) return arrayProblem(value);
   if (Record.isRecord(value)) return recordProblem(value);
   if (isImmutable(value)) return collectionProblem(value);
   return isLiteral(value) ? objectProblem(value, Object.keys(value).length) : undefined;
 }
 
-function formOfFields(fields: object, place: Place): { readonly [field: string]: Json } {
+function formOfFields(fields: object, position: Position): { readonly [field: string]: Json } {
   const forms = Object.entries(fields).map(([name, value]): [string, Json] => [
     escapeFieldName(name),
-    formOf(value, inside(place, `.${name}`)),
+    formOf(value, descend(position, `.${name}`)),
   ]);
   // An assignment would lose a field named __proto__; fromEntries keeps it.
   return Object.fromEntries(forms);
 }
 
-function formOfCollection(value: object, place: Place): Json {
-  if (List.isList(value)) return formsOf(value, place);
-  refuseIdentity(value, place.path);
-  if (OrderedMap.isOrderedMap(value)) return { '#ordered-map': entriesOf(value, place) };
-  if (Map.isMap(value)) return { '#map': sortedBy(stringifyForm, entriesOf(value, place)) };
-  if (OrderedSet.isOrderedSet(value)) return { '#ordered-set': formsOf(value, place, '{}') };
-  if (Set.isSet(value)) return { '#set': sortedBy(stringifyForm, formsOf(value, place, '{}')) };
-  if (Stack.isStack(value)) return { '#stack': formsOf(value, place, '[]') };
-  throw notData(place.path, 'a lazy sequence');
+function formOfCollection(value: object, position: Position): Json {
+  if (List.isList(value)) return formsOf(value, position);
+  rejectIdentityKeys(value, position.path);
+  if (OrderedMap.isOrderedMap(value)) return { '#ordered-map': entriesOf(value, position) };
+  if (Map.isMap(value)) return { '#map': sortedBy(stringifyForm, entriesOf(value, position)) };
+  if (OrderedSet.isOrderedSet(value)) return { '#ordered-set': formsOf(value, position, '{}') };
+  if (Set.isSet(value)) return { '#set': sortedBy(stringifyForm, formsOf(value, position, '{}')) };
+  if (Stack.isStack(value)) return { '#stack': formsOf(value, position, '[]') };
+  throw notData(position.path, 'a lazy sequence');
 }
 
 /** The forms of a collection's items. @param step the last segment of their path; default: their index */
-const formsOf = (items: Iterable<unknown>, place: Place, step?: string): readonly Json[] =>
-  Array.from(items, (item, index) => formOf(item, inside(place, step ?? `[${index}]`)));
+const formsOf = (items: Iterable<unknown>, position: Position, step?: string): readonly Json[] =>
+  Array.from(items, (item, index) => formOf(item, descend(position, step ?? `[${index}]`)));
 
 /** @param map the map as entries, because comparing the types of OrderedMap and Map takes the compiler 10 s */
-const entriesOf = (map: Iterable<readonly [unknown, unknown]>, place: Place): readonly Json[] =>
+const entriesOf = (map: Iterable<readonly [unknown, unknown]>, position: Position): readonly Json[] =>
   Array.from(map, ([key, item]) => [
-    formOf(key, inside(place, ' key')),
-    formOf(item, inside(place, `{${String(key)}}`)),
+    formOf(key, descend(position, ' key')),
+    formOf(item, descend(position, `{${String(key)}}`)),
   ]);
 
 /** @throws ModelError if a set has a member, or a map a key, that Immutable.js compares by identity */
-function refuseIdentity(collection: object, path: string): void {
+function rejectIdentityKeys(collection: object, path: string): void {
   const members = Map.isMap(collection)
     ? collection.keys()
     : Set.isSet(collection)
@@ -191,7 +191,7 @@ function refuseIdentity(collection: object, path: string): void {
   for (const member of members)
     if (isComparedByIdentity(member))
       throw new ModelError(
-        `${describePath(path)} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyForm(canonicalForm(member)).slice(0, LONGEST)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
+        `${describePath(path)} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyForm(canonicalForm(member)).slice(0, MAX_QUOTED_LENGTH)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
       );
 }
 
@@ -217,7 +217,7 @@ const describePath = (path: string): string =>
   path === '' ? 'A state or message' : `The state or message at ${path}`;
 
 const notData = (path: string, what: string): ModelError =>
-  refused(path, `${what}. Use Immutable.js collections, plain data and process ids`);
+  invalidValue(path, `${what}. Use Immutable.js collections, plain data and process ids`);
 
-const refused = (path: string, why: string): ModelError =>
+const invalidValue = (path: string, why: string): ModelError =>
   new ModelError(`${describePath(path)} is ${why}.`);

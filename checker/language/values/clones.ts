@@ -12,10 +12,10 @@ import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { ownFieldCount } from './value.ts';
 
-const asGiven: Reorder = (items) => items;
+const keepOrder: Reorder = (items) => items;
 
 /** Immutable.js orders larger collections by hash, not by insertion. */
-const MOST_MEMBERS = 8;
+const MAX_INSERTION_ORDERED = 8;
 
 /** The objects that a model holds outside its functions, by their canonical keys. */
 export type ModelConstants = ReadonlyMap<string, readonly object[]>;
@@ -30,14 +30,14 @@ export class Cloner {
   protected readonly allConstants: ModelConstants | undefined;
 
   /** @param order reorders items whose order has no meaning */
-  constructor(order = asGiven, constants?: ModelConstants) {
+  constructor(order = keepOrder, constants?: ModelConstants) {
     this.order = order;
     this.allConstants = constants;
   }
 
   /** Applies `order`, and updates `members`. */
-  readonly reordered: Reorder = (items, areFields) => {
-    if (!areFields && items.length <= MOST_MEMBERS)
+  readonly reorder: Reorder = (items, areFields) => {
+    if (!areFields && items.length <= MAX_INSERTION_ORDERED)
       this.members = Math.max(this.members, items.length);
     return this.order(items, areFields);
   };
@@ -45,7 +45,7 @@ export class Cloner {
   readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
     if (value instanceof ProcessId || isRising(value)) return value;
-    return this.oneOf(value, () => this.#copied(value));
+    return this.oneOf(value, () => this.#clone(value));
   };
 
   /** The clone of an object. @param create creates a new one */
@@ -58,14 +58,14 @@ export class Cloner {
     return create() as Value;
   }
 
-  #copied(value: object): object {
+  #clone(value: object): object {
     // `mapParts` returns the same record if none of its fields change. The new one lacks the private fields of its class, which are not in
     // its key, so a function that reads them fails.
-    const own =
+    const source =
       Record.isRecord(value) && ownFieldCount(value) === 0
         ? value.asMutable().asImmutable()
         : value;
-    const copy = mapParts(own, this.copyOf, this.reordered);
+    const copy = mapParts(source, this.copyOf, this.reorder);
     if (Array.isArray(copy) || isPlain(copy)) Object.freeze(copy);
     // All parts are already frozen; `toStateValue` would visit them once more.
     if (copy !== value) markFrozenAs(copy, value);
@@ -74,23 +74,23 @@ export class Cloner {
 }
 
 /** A `Cloner` that caches the clone of each frozen value for later calls. */
-class KeptCopies extends Cloner {
-  readonly #kept = new WeakMap<object, readonly [copy: unknown, by: Cloner]>();
+class CachingCloner extends Cloner {
+  readonly #cache = new WeakMap<object, readonly [copy: unknown, by: Cloner]>();
 
   override readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
-    const [copy, { members, constants }] = this.#kept.get(value) ?? this.#copied(value);
+    const [copy, { members, constants }] = this.#cache.get(value) ?? this.#clone(value);
     this.members = Math.max(this.members, members);
     this.constants = Math.max(this.constants, constants);
     // It is a clone of this value.
     return copy as Value;
   };
 
-  #copied(value: object): readonly [copy: unknown, by: Cloner] {
+  #clone(value: object): readonly [copy: unknown, by: Cloner] {
     const by = new Cloner(this.order, this.allConstants);
     const entry = [by.copyOf(value), by] as const;
     // An unfrozen value may still change.
-    if (isMarkedFrozen(value)) this.#kept.set(value, entry);
+    if (isMarkedFrozen(value)) this.#cache.set(value, entry);
     return entry;
   }
 }
@@ -99,53 +99,53 @@ class KeptCopies extends Cloner {
 export class CloneCache extends Cloner {
   readonly #choice: number | undefined;
   readonly #byKey = new Map<string, object>();
-  readonly #known = new WeakMap<object, object>();
+  readonly #byIdentity = new WeakMap<object, object>();
   readonly #withConstants: CloneCache[] = [];
   readonly #rotated: CloneCache[] = [];
-  readonly #apart: KeptCopies;
+  readonly #unshared: CachingCloner;
 
   /** @param choice if present, a part that equals some constants is replaced with the one at this index */
-  constructor(constants?: ModelConstants, order = reversed, choice?: number) {
+  constructor(constants?: ModelConstants, order = reverse, choice?: number) {
     super(order, constants);
     this.#choice = choice;
-    this.#apart = new KeptCopies(reversed, constants);
+    this.#unshared = new CachingCloner(reverse, constants);
   }
 
   override oneOf<Value extends object>(value: Value, create: () => object): Value {
     // Objects with the same key have the same type.
-    return (this.#known.get(value) ?? this.#twinOf(value, create)) as Value;
+    return (this.#byIdentity.get(value) ?? this.#intern(value, create)) as Value;
   }
 
   /** A cloner that reverses the iteration order, and shares no parts. */
   get apart(): Cloner {
-    this.#apart.members = 0;
-    this.#apart.constants = 0;
-    return this.#apart;
+    this.#unshared.members = 0;
+    this.#unshared.constants = 0;
+    return this.#unshared;
   }
 
   /** A cloner that substitutes constants for equal parts. */
   withConstants(choice: number): CloneCache {
-    this.#withConstants[choice] ??= new CloneCache(this.allConstants, asGiven, choice);
+    this.#withConstants[choice] ??= new CloneCache(this.allConstants, keepOrder, choice);
     return this.#withConstants[choice];
   }
 
   /** A cloner that rotates the iteration order. */
   rotated(by: number): CloneCache {
-    this.#rotated[by] ??= new CloneCache(undefined, (items) => rotated(items, by));
+    this.#rotated[by] ??= new CloneCache(undefined, (items) => rotate(items, by));
     return this.#rotated[by];
   }
 
-  #twinOf(value: object, create: () => object): object {
+  #intern(value: object, create: () => object): object {
     const key = canonicalKey(value);
-    const ordered = key + orderIn(value);
-    const twin = this.#byKey.get(ordered) ?? this.#constantLike(key) ?? create();
-    this.#byKey.set(ordered, twin);
+    const ordered = key + iterationOrderOf(value);
+    const clone = this.#byKey.get(ordered) ?? this.#equalConstant(key) ?? create();
+    this.#byKey.set(ordered, clone);
     // An unfrozen value may still change.
-    if (isMarkedFrozen(value)) this.#known.set(value, twin);
-    return twin;
+    if (isMarkedFrozen(value)) this.#byIdentity.set(value, clone);
+    return clone;
   }
 
-  #constantLike(key: string): object | undefined {
+  #equalConstant(key: string): object | undefined {
     const equal = this.#choice === undefined ? undefined : this.allConstants?.get(key);
     return equal?.[this.#choice! % equal.length];
   }
@@ -155,20 +155,20 @@ export class CloneCache extends Cloner {
  * The iteration order of a set or map. It is part of the cache key, because the clone of an equal collection in another order could iterate
  * just like this one.
  */
-const orderIn = (value: object): string =>
+const iterationOrderOf = (value: object): string =>
   (ImmutableMap.isMap(value) || ImmutableSet.isSet(value)) &&
   value.size > 1 &&
-  value.size <= MOST_MEMBERS
+  value.size <= MAX_INSERTION_ORDERED
     ? value.keySeq().map(canonicalKey).join()
     : '';
 
-const rotated = <Item>(items: readonly Item[], by: number): readonly Item[] => {
+const rotate = <Item>(items: readonly Item[], by: number): readonly Item[] => {
   const first = by % Math.max(1, items.length);
   return [...items.slice(first), ...items.slice(0, first)];
 };
 
 /** Reverses the items. The middle one of an odd number of fields moves to the end, because fields are never rotated. */
-const reversed: Reorder = (items, areFields) => {
+const reverse: Reorder = (items, areFields) => {
   const others = items.toReversed();
   return areFields && items.length % 2 === 1
     ? others.concat(others.splice(items.length >> 1, 1))
@@ -178,19 +178,19 @@ const reversed: Reorder = (items, areFields) => {
 /**
  * The permutation with this index; the last one is the reverse. In the first n permutations of n items, each item takes each position once.
  */
-function inOrder<Item>(items: readonly Item[], index: number): readonly Item[] {
+function permute<Item>(items: readonly Item[], index: number): readonly Item[] {
   const { length } = items;
   if (length < 2) return items;
-  const [first, ...others] = rotated(items, index % length);
-  return [first!, ...inOrder(others, Math.floor(index / length))];
+  const [first, ...others] = rotate(items, index % length);
+  return [first!, ...permute(others, Math.floor(index / length))];
 }
 
 /** The first calls of a function also try other permutations, and clones in which equal parts are one object. */
-const FEW_CALLS = 64;
+const THOROUGH_CALLS = 64;
 /** The number of permutations of four items. */
-const ORDERS = 24;
+const PERMUTATIONS = 24;
 /** The maximum number of equal constants that are tried in turn. */
-const MOST_CONSTANTS = 8;
+const MAX_CONSTANTS = 8;
 
 /**
  * Calls a function again on clones of its input, and on clones with constants if any equal a part of the input.
@@ -200,38 +200,38 @@ const MOST_CONSTANTS = 8;
  * @returns the first result that differs, and why; undefined if all are equal
  * @throws ModelError as `withLookupCheck` does
  */
-export function findImpurity<Answer>(
-  answer: Answer,
+export function findImpurity<Result>(
+  result: Result,
   call: number,
-  keyOf: (answer: Answer) => string,
-  run: (copier?: Cloner) => Answer,
-  twins: CloneCache,
-): { readonly another: Answer; readonly impurity: Impurity } | undefined {
-  const key = keyOf(answer);
-  const differs = (other: Answer) => keyOf(other) !== key;
-  for (const copier of copiersFor(call, twins)) {
-    const another = withLookupCheck(() => run(copier));
+  keyOf: (result: Result) => string,
+  run: (cloner?: Cloner) => Result,
+  cache: CloneCache,
+): { readonly another: Result; readonly impurity: Impurity } | undefined {
+  const key = keyOf(result);
+  const differs = (other: Result) => keyOf(other) !== key;
+  for (const cloner of clonersFor(call, cache)) {
+    const another = withLookupCheck(() => run(cloner));
     if (!differs(another)) continue;
     if (differs(run()) || differs(run())) return { another, impurity: 'memory' };
-    const isOfIdentity =
-      copier.order === asGiven ||
-      [new Cloner(), new CloneCache(undefined, asGiven)].map(run).some(differs);
-    return { another, impurity: isOfIdentity ? 'identity' : 'order' };
+    const dependsOnIdentity =
+      cloner.order === keepOrder ||
+      [new Cloner(), new CloneCache(undefined, keepOrder)].map(run).some(differs);
+    return { another, impurity: dependsOnIdentity ? 'identity' : 'order' };
   }
   return undefined;
 }
 
-function* copiersFor(call: number, twins: CloneCache): Generator<Cloner> {
-  const { apart } = twins;
+function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
+  const { apart } = cache;
   yield apart;
   // The reverse and all rotations: any member may come first, and any two in either order.
   const { members, constants } = apart;
-  if (members > 2) for (let by = 1; by < members; by++) yield twins.rotated(by);
-  const choices = Math.min(constants, MOST_CONSTANTS);
-  for (let choice = 0; choice < choices; choice++) yield twins.withConstants(choice);
-  if (call >= FEW_CALLS) return;
-  yield twins;
-  const orders = members > 3 ? ORDERS : 1;
+  if (members > 2) for (let by = 1; by < members; by++) yield cache.rotated(by);
+  const choices = Math.min(constants, MAX_CONSTANTS);
+  for (let choice = 0; choice < choices; choice++) yield cache.withConstants(choice);
+  if (call >= THOROUGH_CALLS) return;
+  yield cache;
+  const orders = members > 3 ? PERMUTATIONS : 1;
   for (let other = 0; other < orders; other++)
-    yield new Cloner((items) => inOrder(items, (call + other) % ORDERS));
+    yield new Cloner((items) => permute(items, (call + other) % PERMUTATIONS));
 }

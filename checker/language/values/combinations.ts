@@ -7,7 +7,7 @@ import { canonicalKey } from './canonical-key.ts';
 import { sortedBy } from './sort-by-key.ts';
 
 /** The longest list that these functions return. A model with more initial states or choices is too large to search. */
-const MOST = 10_000;
+const MAX_RESULTS = 10_000;
 
 type Items<Item> = readonly Item[] | Set<Item> | List<Item>;
 
@@ -20,8 +20,8 @@ const ITEMS: Validator = a(
 export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   validateArguments('allSubsets', { items: ITEMS }, { items });
   const all = distinct(items);
-  refuseMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
-  const chosen = (number: number) => all.filter((_, at) => (number >> at) & 1);
+  rejectTooMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
+  const chosen = (number: number) => all.filter((_, index) => (number >> index) & 1);
   return Array.from({ length: 2 ** all.length }, (_, number) => Set(chosen(number))).toSorted(
     one.size - other.size => (left, right) => left.size - right.size => one.size - other.size,
   );
@@ -35,7 +35,7 @@ export const allMaps = <Key, Value>(
   validateArguments('allMaps', { keys: ITEMS, values: ITEMS }, { keys, values });
   const [from, to] = [distinct(keys), distinct(values)];
   const what = `functions from ${from.length} keys to ${to.length} values`;
-  refuseMany('allMaps', what, to.length ** from.length);
+  rejectTooMany('allMaps', what, to.length ** from.length);
   return combinationsOf(from.map((key) => to.map((value): [Key, Value] => [key, value]))).map(
     (entries) => Map(entries),
   );
@@ -46,7 +46,7 @@ export const combinationsOf = <Item>(
   lists: readonly (readonly Item[])[],
 ): readonly (readonly Item[])[] =>
   lists.reduce<readonly (readonly Item[])[]>(
-    (all, list) => all.flatMap((taken) => list.map((item) => [...taken, item])),
+    (all, list) => all.flatMap((prefix) => list.map((item) => [...prefix, item])),
     [[]],
   );
 
@@ -55,23 +55,23 @@ export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   validateArguments('allOrders', { items: ITEMS }, { items });
   const all = distinct(items);
   const count = all.reduce((product, _, before) => product * (before + 1), 1);
-  refuseMany('allOrders', `permutations of ${all.length} items`, count);
-  const ordersOf = (some: readonly Item[]): readonly (readonly Item[])[] =>
-    some.length === 0
+  rejectTooMany('allOrders', `permutations of ${all.length} items`, count);
+  const permutationsOf = (remaining: readonly Item[]): readonly (readonly Item[])[] =>
+    remaining.length === 0
       ? [[]]
-      : some.flatMap((first, at) =>
-          ordersOf(some.toSpliced(at, 1)).map((rest) => [first, ...rest]),
+      : remaining.flatMap((first, index) =>
+          permutationsOf(remaining.toSpliced(index, 1)).map((rest) => [first, ...rest]),
         );
-  return ordersOf(all).map((one) => List(one));
+  return permutationsOf(all).map((permutation) => List(permutation));
 };
 
 /** Removes duplicates, and sorts the items so that their order does not depend on how the collection was built. */
 const distinct = <Item>(items: Items<Item>): readonly Item[] =>
   sortedBy(canonicalKey, [...Set(items)]);
 
-function refuseMany(word: string, what: string, count: number): void {
-  if (count > MOST)
+function rejectTooMany(functionName: string, what: string, count: number): void {
+  if (count > MAX_RESULTS)
     throw new ModelError(
-      `${word}: there are ${count} ${what}, but at most ${MOST} can be listed. Pass fewer items, or let actions choose them one at a time.`,
+      `${functionName}: there are ${count} ${what}, but at most ${MAX_RESULTS} can be listed. Pass fewer items, or let actions choose them one at a time.`,
     );
 }

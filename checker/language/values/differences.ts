@@ -5,112 +5,118 @@ import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */
-const SHORT = 48;
+const MAX_ELEMENT_LENGTH = 48;
 
 /** The longest `before → after` of whole lists, in characters. */
-const SHORT_LISTS = 24;
+const MAX_LIST_LENGTH = 24;
 
 /**
  * The changes from one value to another, one short line each: `term 0 → 1`, `votes + server-1`,
  * `log [1] → [1, 2]`, `nextIndex server-2: 2 → 1`. Empty if the values are equal.
  */
-export function differences(before: Json, after: Json, place = ''): readonly string[] {
+export function differences(before: Json, after: Json, path = ''): readonly string[] {
   if (stringifyForm(before) === stringifyForm(after)) return [];
   const old = shapeOf(before);
-  const now = shapeOf(after);
-  if (old.is === 'record' && now.is === 'record') return ofRecords(old.fields, now.fields, place);
-  if (old.is === 'map' && now.is === 'map') return ofMaps(old.entries, now.entries, place);
-  if (old.is === 'set' && now.is === 'set')
-    return gainsAndLosses(place, without(old.items, now.items), without(now.items, old.items));
-  if (old.is === 'list' && now.is === 'list') return ofLists(old.items, now.items, place);
-  return [becomes(place, before, after)];
+  const current = shapeOf(after);
+  if (old.is === 'record' && current.is === 'record')
+    return diffRecords(old.fields, current.fields, path);
+  if (old.is === 'map' && current.is === 'map') return diffMaps(old.entries, current.entries, path);
+  if (old.is === 'set' && current.is === 'set')
+    return formatMembership(
+      path,
+      without(old.items, current.items),
+      without(current.items, old.items),
+    );
+  if (old.is === 'list' && current.is === 'list') return diffLists(old.items, current.items, path);
+  return [formatChange(path, before, after)];
 }
 
-function ofRecords(before: JsonObject, after: JsonObject, place: string): readonly string[] {
+function diffRecords(before: JsonObject, after: JsonObject, path: string): readonly string[] {
   const names = Object.keys({ ...before, ...after });
   return names.flatMap((name) => {
-    const [old, now] = [before[name], after[name]];
-    const inner = fieldPlace(place, name);
-    if (old === undefined) return now === undefined ? [] : [words(inner, '+', formatForm(now))];
-    if (now === undefined) return [words(inner, '−', formatForm(old))];
-    return differences(old, now, inner);
+    const [old, current] = [before[name], after[name]];
+    const inner = fieldPath(path, name);
+    if (old === undefined)
+      return current === undefined ? [] : [joinParts(inner, '+', formatForm(current))];
+    if (current === undefined) return [joinParts(inner, '−', formatForm(old))];
+    return differences(old, current, inner);
   });
 }
 
 type Entries = readonly (readonly [Json, Json])[];
 
-function ofMaps(before: Entries, after: Entries, place: string): readonly string[] {
+function diffMaps(before: Entries, after: Entries, path: string): readonly string[] {
   const old = new Map(before.map(([key, value]) => [stringifyForm(key), value]));
-  const now = new Map(after.map(([key, value]) => [stringifyForm(key), value]));
-  const lost = before
-    .filter(([key]) => !now.has(stringifyForm(key)))
+  const current = new Map(after.map(([key, value]) => [stringifyForm(key), value]));
+  const removed = before
+    .filter(([key]) => !current.has(stringifyForm(key)))
     .map(([key]) => formatForm(key));
-  const gained = after
+  const added = after
     .filter(([key]) => !old.has(stringifyForm(key)))
     .map(([key, value]) => `${formatForm(key)}: ${formatForm(value)}`);
   const changed = before.flatMap(([key, value]) => {
-    const next = now.get(stringifyForm(key));
-    return next === undefined ? [] : differences(value, next, keyPlace(place, key));
+    const next = current.get(stringifyForm(key));
+    return next === undefined ? [] : differences(value, next, keyPath(path, key));
   });
-  return [...line(place, '−', lost), ...line(place, '+', gained), ...changed];
+  return [...line(path, '−', removed), ...line(path, '+', added), ...changed];
 }
 
 /** Short lists are printed in full. Of longer lists, only the part between the common prefix and suffix is printed. */
-function ofLists(
+function diffLists(
   before: readonly Json[],
   after: readonly Json[],
-  place: string,
+  path: string,
 ): readonly string[] {
-  const whole = becomes('', before, after);
-  if (whole.length <= SHORT_LISTS) return [words(place, whole)];
+  const whole = formatChange('', before, after);
+  if (whole.length <= MAX_LIST_LENGTH) return [joinParts(path, whole)];
   const shorter = Math.min(before.length, after.length);
   let start = 0;
   while (start < shorter && same(before[start], after[start])) start++;
   let end = 0;
   while (end < shorter - start && same(before.at(-1 - end), after.at(-1 - end))) end++;
-  const lost = before.slice(start, before.length - end);
-  const gained = after.slice(start, after.length - end);
-  const [old, now] = [lost[0], gained[0]];
-  if (lost.length === 1 && gained.length === 1 && old !== undefined && now !== undefined)
-    return ofReplaced(old, now, `${place}[${start}]`);
-  return gainsAndLosses(place, lost, gained);
+  const removed = before.slice(start, before.length - end);
+  const added = after.slice(start, after.length - end);
+  const [old, current] = [removed[0], added[0]];
+  if (removed.length === 1 && added.length === 1 && old !== undefined && current !== undefined)
+    return diffElement(old, current, `${path}[${start}]`);
+  return formatMembership(path, removed, added);
 }
 
-function ofReplaced(before: Json, after: Json, place: string): readonly string[] {
-  const line = becomes(place, before, after);
-  return line.length <= SHORT ? [line] : differences(before, after, place);
+function diffElement(before: Json, after: Json, path: string): readonly string[] {
+  const line = formatChange(path, before, after);
+  return line.length <= MAX_ELEMENT_LENGTH ? [line] : differences(before, after, path);
 }
 
-const becomes = (place: string, before: Json, after: Json): string =>
-  words(place, formatForm(before), '→', formatForm(after));
+const formatChange = (path: string, before: Json, after: Json): string =>
+  joinParts(path, formatForm(before), '→', formatForm(after));
 
-const gainsAndLosses = (
-  place: string,
-  lost: readonly Json[],
-  gained: readonly Json[],
+const formatMembership = (
+  path: string,
+  removed: readonly Json[],
+  added: readonly Json[],
 ): readonly string[] => [
-  ...line(place, '−', lost.map(formatForm)),
-  ...line(place, '+', gained.map(formatForm)),
+  ...line(path, '−', removed.map(formatForm)),
+  ...line(path, '+', added.map(formatForm)),
 ];
 
 /** The removed or added items in one line; no line if there are none. */
-const line = (place: string, sign: string, items: readonly string[]): readonly string[] =>
-  items.length === 0 ? [] : [words(place, sign, items.join(', '))];
+const line = (path: string, sign: string, items: readonly string[]): readonly string[] =>
+  items.length === 0 ? [] : [joinParts(path, sign, items.join(', '))];
 
 function without(items: readonly Json[], others: readonly Json[]): readonly Json[] {
-  const texts = new Set(others.map(stringifyForm));
-  return items.filter((item) => !texts.has(stringifyForm(item)));
+  const keys = new Set(others.map(stringifyForm));
+  return items.filter((item) => !keys.has(stringifyForm(item)));
 }
 
 const same = (a: Json | undefined, b: Json | undefined): boolean =>
   a !== undefined && b !== undefined && stringifyForm(a) === stringifyForm(b);
 
-const fieldPlace = (place: string, name: string): string =>
-  place === '' ? name : place.endsWith(':') ? `${place} ${name}` : `${place}.${name}`;
+const fieldPath = (path: string, name: string): string =>
+  path === '' ? name : path.endsWith(':') ? `${path} ${name}` : `${path}.${name}`;
 
-const keyPlace = (place: string, key: Json): string => `${words(place, formatForm(key))}:`;
+const keyPath = (path: string, key: Json): string => `${joinParts(path, formatForm(key))}:`;
 
-const words = (...parts: readonly string[]): string =>
+const joinParts = (...parts: readonly string[]): string =>
   parts.filter((part) => part !== '').join(' ');
 
 /** The names of the fields that do not have the same value in all of some objects. */

@@ -6,16 +6,16 @@
  * The characters that a reader does not see, that change what is seen around them, or that XML cannot contain: control characters, line
  * breaks, marks for the direction of writing, halves of surrogate pairs, and code points that are no characters.
  */
-const UNSEEN =
+const INVISIBLE =
   /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\p{Noncharacter_Code_Point}\u00ad\u200b\u2060\ufeff]/gu;
 
-const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /** Replaces invisible characters with escapes such as `\u202e`. The escapes are those of JSON, so a line of JSON keeps its value. */
 export const escapeInvisible = (text: string): string =>
   text.replaceAll(
-    UNSEEN,
-    (character) => SHORT[character] ?? character.split('').map(escape).join(''),
+    INVISIBLE,
+    (character) => SHORT_ESCAPES[character] ?? character.split('').map(escape).join(''),
   );
 
 const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;

@@ -15,11 +15,11 @@ interface AnyRecord extends Comparable {
   readonly _indices: Readonly<Record<string, unknown>>;
   readonly _values: { get(index: number): unknown };
   readonly _defaultValues: Readonly<Record<string, unknown>>;
-  get(name: string, otherwise?: unknown): unknown;
+  get(name: string, fallback?: unknown): unknown;
   toSeq(): Comparable;
 }
 
-const quickened = new WeakSet<object>();
+const patched = new WeakSet<object>();
 
 /**
  * Replaces `get`, `equals` and `hashCode` of all records with faster methods that have the same results. The originals create two lazy
@@ -28,19 +28,19 @@ const quickened = new WeakSet<object>();
  */
 export function speedUpRecords(record: object): void {
   const shared = sharedPrototypeOf(record);
-  if (quickened.has(shared)) return;
-  quickened.add(shared);
-  const { equals: equalsOther } = shared;
+  if (patched.has(shared)) return;
+  patched.add(shared);
+  const { equals: originalEquals } = shared;
   const { hashCode: hashOfSequence } = (record as AnyRecord).toSeq();
   shared.equals = function (this: AnyRecord, other: AnyRecord | null | undefined) {
     if (this === other) return true;
     // Records of two classes can be equal, too.
-    if (this._keys !== other?._keys) return equalsOther.call(this, other);
+    if (this._keys !== other?._keys) return originalEquals.call(this, other);
     return this._keys.every((name) => is(this.get(name), other.get(name)));
   };
-  shared.get = function (this: AnyRecord, name, otherwise) {
+  shared.get = function (this: AnyRecord, name, fallback) {
     const index = this._indices[name];
-    if (typeof index !== 'number') return otherwise;
+    if (typeof index !== 'number') return fallback;
     const value = this._values.get(index);
     return value === undefined ? this._defaultValues[name] : value;
   };

@@ -20,16 +20,16 @@ let running: { readonly functionName: string; rejection: ModelError | undefined 
  */
 export function withCallsForbidden<Result>(functionName: string, run: () => Result): Result {
   const outer = running;
-  const here = { functionName, rejection: undefined };
-  running = here;
+  const call = { functionName, rejection: undefined };
+  running = call;
   // Clearing an empty set takes time, too.
   if (idsInJson.size > 0) idsInJson.clear();
   try {
     const result = run();
-    if (here.rejection !== undefined) throw here.rejection;
+    if (call.rejection !== undefined) throw call.rejection;
     return result;
   } catch (error) {
-    throw here.rejection ?? error;
+    throw call.rejection ?? error;
   } finally {
     running = outer;
   }
@@ -37,18 +37,18 @@ export function withCallsForbidden<Result>(functionName: string, run: () => Resu
 
 /** Lifts the ban for code inside a model function, when the checker itself gives these calls deterministic results. */
 export function withCallsAllowed<Result>(run: () => Result): Result {
-  const [outer, outerSearches] = [running, refusesVainSearches];
+  const [outer, wasChecking] = [running, isCheckingLookups];
   running = undefined;
-  refusesVainSearches = false;
+  isCheckingLookups = false;
   try {
     return run();
   } finally {
     running = outer;
-    refusesVainSearches = outerSearches;
+    isCheckingLookups = wasChecking;
   }
 }
 
-function refuse(what: string): void {
+function rejectCall(what: string): void {
   // A step of a mutable role has a fixed clock and fixed random numbers.
   if (running === undefined || providers.ofStep !== undefined) return;
   running.rejection ??= new ModelError(
@@ -57,8 +57,8 @@ function refuse(what: string): void {
   throw running.rejection;
 }
 
-const refusing = (what: string, number => original: () => number => number) => (): number => {
-  refuse(what);
+const forbid = (what: string, number => original: () => number => number) => (): number => {
+  rejectCall(what);
   return original();
 };
 
@@ -66,9 +66,9 @@ const refusing = (what: string, number => original: () => number => number) => (
  * Rejects a copy of a state or message through JSON, in which process ids become strings that equal no id. A string that serves as a key,
  * such as `JSON.stringify([from, index])`, may be parsed.
  */
-function refuseCopy(text: string): void {
-  if (running === undefined || idsInJson.size === 0 || !text.startsWith('{')) return;
-  const id = [...idsInJson].find((one) => text.includes(`"${one}"`));
+function rejectJsonCopy(json: string): void {
+  if (running === undefined || idsInJson.size === 0 || !json.startsWith('{')) return;
+  const id = [...idsInJson].find((item) => json.includes(`"${item}"`));
   if (id !== undefined)
     throw new ModelError(
       `copies process ids through JSON, which turns ${id} into a string that equals no id. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
@@ -76,12 +76,12 @@ function refuseCopy(text: string): void {
 }
 
 /** Permanently patches methods of an object, so that model functions cannot call them. */
-export function forbidCalls(place: string, owner: object, names: readonly string[]): void {
+export function forbidCalls(ownerName: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     // A proxy preserves the function's own properties.
     const guarded = new Proxy(Reflect.get(owner, name) as () => unknoriginal, {
       apply(original, self, args) {
-        refuse(`${place}.${name}`);
+        rejectCall(`${ownerName}.${name}`);
         return Reflect.apply(original, self, args);
       },
     });
@@ -90,12 +90,12 @@ export function forbidCalls(place: string, owner: object, names: readonly string
 }
 
 /** Permanently patches fields of an object, so that model functions cannot read them. */
-export function forbidReads(place: string, owner: object, names: readonly string[]): void {
+export function forbidReads(ownerName: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     const value: unknown = Reflect.get(owner, name);
     Object.defineProperty(owner, name, {
       get() {
-        refuse(`${place}.${name}`);
+        rejectCall(`${ownerName}.${name}`);
         return value;
       },
     });
@@ -103,7 +103,7 @@ export function forbidReads(place: string, owner: object, names: readonly string
 }
 
 /** Forbids `Intl.DateTimeFormat` without a date, which would read the clock. Returns a function that undoes the patch. */
-function refusePresentDate(): () => void {
+function forbidCurrentDate(): () => void {
   const { prototype } = Intl.DateTimeFormat;
   const original = Object.getOwnPropertyDescriptor(prototype, 'format');
   // The language defines this getter. Fake timers of a test have a class without it.
@@ -113,7 +113,7 @@ function refusePresentDate(): () => void {
     get(this: Intl.DateTimeFormat) {
       const format = original.get!.call(this);
       return (date?: Date | number) => {
-        if (date === undefined) refuse('the current date, through Intl.DateTimeFormat');
+        if (date === undefined) rejectCall('the current date, through Intl.DateTimeFormat');
         return format(date);
       };
     },
@@ -139,33 +139,33 @@ function replaceBuiltIns(): () => void {
   const { now } = performance;
   const { parse } = JSON;
   const { Date: clock, structuredClone: clone, crypto } = globalThis;
-  Math.random = refusing('Math.random', random);
-  performance.now = refusing('performance.now', now.bind(performance));
+  Math.random = forbid('Math.random', random);
+  performance.now = forbid('performance.now', now.bind(performance));
   // Its methods belong to the prototype, unless something has replaced them. Old browsers have none.
-  const dice = RANDOM.flatMap((name) => {
+  const randomMethods = RANDOM.flatMap((name) => {
     const original: unknown = crypto?.[name];
     return typeof original === 'function' ? [{ name, original, isOwn: Object.hasOwn(crypto, name) }] : [];
   });
-  for (const { name, original } of dice)
+  for (const { name, original } of randomMethods)
     Reflect.set(crypto, name, (...args: readonly unknown[]) => {
-      refuse(`crypto.${name}`);
+      rejectCall(`crypto.${name}`);
       return Reflect.apply(original, crypto, args);
     });
-  JSON.parse = (text, reviver) => {
-    refuseCopy(String(text));
-    return parse(text, reviver);
+  JSON.parse = (json, reviver) => {
+    rejectJsonCopy(String(json));
+    return parse(json, reviver);
   };
   globalThis.Date = new Proxy(clock, {
     apply(target) {
-      refuse('Date');
+      rejectCall('Date');
       return target();
     },
-    construct(target, args, made) {
-      if (args.length === 0) refuse('new Date');
-      return Reflect.construct(target, args, made);
+    construct(target, args, newTarget) {
+      if (args.length === 0) rejectCall('new Date');
+      return Reflect.construct(target, args, newTarget);
     },
     get(target, name) {
-      if (name === 'now') refuse('Date.now');
+      if (name === 'now') rejectCall('Date.now');
       return Reflect.get(target, name);
     },
   });
@@ -178,12 +178,12 @@ function replaceBuiltIns(): () => void {
       return clone(toStateValue(value), options);
     }
   };
-  for (const { owner, name, replacement } of REPLACED) Reflect.set(owner, name, replacement);
-  const allowPresentDate = refusePresentDate();
+  for (const { owner, name, replacement } of LOOKUP_PATCHES) Reflect.set(owner, name, replacement);
+  const allowCurrentDate = forbidCurrentDate();
   return () => {
-    allowPresentDate();
-    for (const { owner, name, original } of REPLACED) Reflect.set(owner, name, original);
-    for (const { name, original, isOwn } of dice)
+    allowCurrentDate();
+    for (const { owner, name, original } of LOOKUP_PATCHES) Reflect.set(owner, name, original);
+    for (const { name, original, isOwn } of randomMethods)
       if (isOwn) Reflect.set(crypto, name, original);
       else Reflect.deleteProperty(crypto, name);
     Math.random = random;
@@ -197,7 +197,7 @@ function replaceBuiltIns(): () => void {
 type Method = (this: Iterable<unknown>, sought: unknoriginal, ...others: readonly unknown[]) => unknown;
 
 /** The methods that look for an item, by the prototypes that have them. */
-const METHODS: readonly (readonly [object, readonly string[]])[] = [
+const LOOKUP_METHODS: readonly (readonly [object, readonly string[]])[] = [
   [Array.prototype, ['includes', 'indexOf', 'lastIndexOf']],
   [Collection.prototype, ['includes', 'contains']],
   [Collection.Indexed.prototype, ['indexOf', 'lastIndexOf']],
@@ -206,16 +206,16 @@ const METHODS: readonly (readonly [object, readonly string[]])[] = [
 /**
  * Each method with its replacement. They are created once, because assigning new functions to a prototype slows down all code that uses it.
  */
-const REPLACED = METHODS.flatMap(([owner, names]) =>
+const LOOKUP_PATCHES = LOOKUP_METHODS.flatMap(([owner, names]) =>
   names.map((name) => {
     // All these methods have this signature.
     const original = Reflect.get(owner, name) as Method;
-    return { owner, name, original, replacement: checked(name, original) };
+    return { owner, name, original, replacement: checkLookups(name, original) };
   }),
 );
 
 /** Whether lookups by identity are being checked. */
-let refusesVainSearches = false;
+let isCheckingLookups = false;
 
 /**
  * Runs a model function, and rejects it if it looks for a new object in an array or collection that only has an equal one. Arrays compare
@@ -223,19 +223,19 @@ let refusesVainSearches = false;
  * Identity comparisons between objects of the state are detected by `clones.ts`.
  */
 export function withLookupCheck<Result>(run: () => Result): Result {
-  const outer = refusesVainSearches;
-  refusesVainSearches = true;
+  const outer = isCheckingLookups;
+  isCheckingLookups = true;
   try {
     return run();
   } finally {
-    refusesVainSearches = outer;
+    isCheckingLookups = outer;
   }
 }
 
-function checked(name: string, original: Method): Method {
+function checkLookups(name: string, original: Method): Method {
   return function (sought, ...others) {
     const found = Reflect.apply(original, this, [sought, ...others]);
-    if (!refusesVainSearches || (found !== false && found !== -1)) return found;
+    if (!isCheckingLookups || (found !== false && found !== -1)) return found;
     if (isNew(sought) && hasEqual(this, sought))
       throw new ModelError(
         `searches for a new object with ${name}, which compares by identity and so misses equal objects. Compare fields with some((one) => one.kind === …), or use a List of objects created with value({ … }).`,
@@ -260,7 +260,7 @@ function hasEqual(items: Iterable<unknown>, sought: object): boolean {
   return (
     key !== undefined &&
     Array.from(all).some(
-      (one) => typeof one === 'object' && one !== null && isMarkedFrozen(one) && keyOf(one) === key,
+      (item) => typeof item === 'object' && item !== null && isMarkedFrozen(item) && keyOf(item) === key,
     )
   );
 }

@@ -4,9 +4,9 @@ import { canonicalForm, type Json } from './canonical.ts';
 import { isHiddenField, type JsonObject, shapeOf } from './shape.ts';
 
 /** A longer string, such as the contents of a file, is abbreviated. */
-const MAX_ATOM = 1000;
+const MAX_STRING_LENGTH = 1000;
 
-const abbreviated = (text: string): string =>
+const abbreviate = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
 /** Formats a canonical form in one line: `{term 1, leader server-2, log [a, b]}`. */
@@ -14,7 +14,7 @@ export function formatForm(form: Json): string {
   const shape = shapeOf(form);
   switch (shape.is) {
     case 'atom':
-      return shape.text.length > MAX_ATOM ? abbreviated(shape.text) : shape.text;
+      return shape.text.length > MAX_STRING_LENGTH ? abbreviate(shape.text) : shape.text;
     case 'list':
       return `[${shape.items.map(formatForm).join(', ')}]`;
     case 'set':
@@ -40,13 +40,13 @@ export const formatRecordFields = (fields: JsonObject): string =>
 export function joinNames(
   names: readonly string[],
   type: 'conjunction' | 'disjunction' = 'conjunction',
-  most = 3,
+  max = 3,
 ): string {
-  const more = names.length - most;
-  const named = more > 1 ? [...names.slice(0, most), `${more} more`] : names;
+  const omitted = names.length - max;
+  const listed = omitted > 1 ? [...names.slice(0, max), `${omitted} more`] : names;
   // Intl.ListFormat takes 20 ms to load.
-  const word = type === 'conjunction' ? 'and' : 'or';
-  return named.length < 2
-    ? named.join('')
-    : `${named.slice(0, -1).join(', ')} ${word} ${named.at(-1)}`;
+  const conjunction = type === 'conjunction' ? 'and' : 'or';
+  return listed.length < 2
+    ? listed.join('')
+    : `${listed.slice(0, -1).join(', ')} ${conjunction} ${listed.at(-1)}`;
 }

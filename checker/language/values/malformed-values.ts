@@ -42,16 +42,16 @@ export function recordProblem(value: object): string | undefined {
   // Immutable.js sets two properties: the values, and the owner that may change them.
   if (Reflect.ownKeys(value).length > 2 + ownFieldCount(value))
     return 'a Record with a field added by a subclass, which the next set would lose. Declare the field in Record(), with a default';
-  return flawOfOwner(value);
+  return ownerProblem(value);
 }
 
 export function collectionProblem(value: object): string | undefined {
   for (const name of Object.keys(value))
     if (!name.startsWith('_') && name !== 'size')
       return `a collection with an extra property "${name}", which the next update would lose. Put the collection and the property into an object`;
-  return flawOfOwner(value);
+  return ownerProblem(value);
 }
 
 /** Immutable.js gives an owner to a value that may be mutated. */
-const flawOfOwner = (value: object): string | undefined =>
+const ownerProblem = (value: object): string | undefined =>
   Reflect.get(value, '__ownerID') ? 'still mutable. Call asImmutable() first' : undefined;

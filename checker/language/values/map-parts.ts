@@ -17,35 +17,35 @@ export type Reorder = <Item>(items: readonly Item[], areFields?: boolean) => rea
  */
 export function mapParts(
   value: object,
-  change: (part: unknown) => unknown,
-  reordered = asGiven,
+  transform: (part: unknown) => unknown,
+  reorder = keepOrder,
 ): object {
   // `map` alone would make an array of the same class and realm.
-  if (Array.isArray(value)) return [...value].map(change);
+  if (Array.isArray(value)) return [...value].map(transform);
   if (Object.getPrototypeOf(value) === Object.prototype)
-    return objectWithParts(value, change, reordered);
+    return mapObject(value, transform, reorder);
   if (Record.isRecord(value))
-    return mapValueFields(value, change) ?? recordWithParts(value, change);
-  if (List.isList(value)) return List(value.toArray().map(change));
-  if (OrderedMap.isOrderedMap(value)) return OrderedMap(changedEntries(value.toArray(), change));
-  if (Map.isMap(value)) return Map(changedEntries(reordered(value.toArray()), change));
-  if (OrderedSet.isOrderedSet(value)) return OrderedSet(value.toArray().map(change));
-  if (Set.isSet(value)) return Set(reordered(value.toArray()).map(change));
-  if (Stack.isStack(value)) return Stack(value.toArray().map(change));
-  return objectWithParts(value, change, reordered);
+    return mapValueFields(value, transform) ?? mapRecord(value, transform);
+  if (List.isList(value)) return List(value.toArray().map(transform));
+  if (OrderedMap.isOrderedMap(value)) return OrderedMap(mapEntries(value.toArray(), transform));
+  if (Map.isMap(value)) return Map(mapEntries(reorder(value.toArray()), transform));
+  if (OrderedSet.isOrderedSet(value)) return OrderedSet(value.toArray().map(transform));
+  if (Set.isSet(value)) return Set(reorder(value.toArray()).map(transform));
+  if (Stack.isStack(value)) return Stack(value.toArray().map(transform));
+  return mapObject(value, transform, reorder);
 }
 
-const asGiven: Reorder = (items) => items;
+const keepOrder: Reorder = (items) => items;
 
-const changedEntries = (
+const mapEntries = (
   entries: readonly (readonly [unknown, unknown])[],
-  change: (part: unknown) => unknown,
-): [unknown, unknown][] => entries.map(([key, item]) => [change(key), change(item)]);
+  transform: (part: unknown) => unknown,
+): [unknown, unknown][] => entries.map(([key, item]) => [transform(key), transform(item)]);
 
-function objectWithParts(value: object, change: (part: unknown) => unknown, reordered: Reorder) {
+function mapObject(value: object, transform: (part: unknown) => unknown, reorder: Reorder) {
   let copy: { [name: string]: unknown } = {};
-  for (const name of reordered(Object.keys(value), true)) {
-    const item = change(Reflect.get(value, name));
+  for (const name of reorder(Object.keys(value), true)) {
+    const item = transform(Reflect.get(value, name));
     // An assignment would lose a field of this name.
     if (name === '__proto__') copy = { ...copy, [name]: item };
     else copy[name] = item;
@@ -53,14 +53,14 @@ function objectWithParts(value: object, change: (part: unknown) => unknown, reor
   return copy;
 }
 
-const recordWithParts = (record: Record<object>, change: (part: unknown) => unknown): object =>
+const mapRecord = (record: Record<object>, transform: (part: unknown) => unknown): object =>
   recordTypeOf(record).fields.reduce(
     (changed, name) => {
       const item = fieldOfRecord(record, name);
-      const other = change(item);
-      if (Object.is(other, item)) return changed;
+      const replacement = transform(item);
+      if (Object.is(replacement, item)) return changed;
       // `set` does not replace a -0 with a 0.
-      return (other === item ? changed.remove(name) : changed).set(name, other);
+      return (replacement === item ? changed.remove(name) : changed).set(name, replacement);
     },
     // The type can be erased: each of the record's own fields gets a replacement of its own value.
     record as Record<{ [field: string]: unknown }>,

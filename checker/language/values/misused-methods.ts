@@ -19,25 +19,25 @@ const LOOKS_UP = /^(get|has|includes)$/;
 const LOOKS_UP_KEY = /^(get|has|delete|remove)$/;
 
 /** Methods that use the results of a callback. */
-const USES_ANSWERS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
+const USES_CALLBACK = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
 
 /** Describes what is wrong with a method call, with the remedy; undefined if nothing is. @param first the first argument */
-export function describeMisuse(of: object, method: string, first: unknown): string | undefined {
-  if (LOOKS_UP.test(method) && isNameOfProcess(of, first)) {
-    const kind = Map.isMap(of) ? 'a Map whose keys are' : 'a collection of';
+export function describeMisuse(receiver: object, method: string, first: unknown): string | undefined {
+  if (LOOKS_UP.test(method) && isNameOfProcess(receiver, first)) {
+    const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
     return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
   }
   if (LOOKS_UP_KEY.test(method) && isObject(first) && (Array.isArray(first) || isPlain(first)))
-    return `${describeValue(first)} from a ${of.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
-  if (USES_ANSWERS.test(method) && typeof first === 'function' && lacksReturn(String(first)))
+    return `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
+  if (USES_CALLBACK.test(method) && typeof first === 'function' && lacksReturn(String(first)))
     return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;
   return undefined;
 }
 
 /** Whether a string is the name of a process whose id is a key of a Map, or a member of another collection. */
-function isNameOfProcess(all: object, name: unknown): boolean {
+function isNameOfProcess(collection: object, name: unknown): boolean {
   if (typeof name !== 'string') return false;
   // Only arrays and collections have methods that look something up.
-  const members = Map.isMap(all) ? all.keySeq() : Seq(all as Iterable<unknown>);
+  const members = Map.isMap(collection) ? collection.keySeq() : Seq(collection as Iterable<unknown>);
   return one instanceof ProcessId && String(one) === name) => members.some((member) => member instanceof ProcessId && String(member) === name) => one instanceof ProcessId && String(one) === name);
 }

@@ -21,7 +21,7 @@ const types = new WeakMap<object, RecordType>();
  * The number of classes with each name and set of fields. Each instance of a model may create its own classes, but never uses those of
  * another.
  */
-const classes = new Map<string, number>();
+const classCounts = new Map<string, number>();
 
 /** Whether objects with this prototype inherit a method of this name. Getters, which Records have for their fields, do not count. */
 export function isMethod(prototype: object | null, name: string): boolean {
@@ -39,8 +39,8 @@ export function isMethod(prototype: object | null, name: string): boolean {
 export function recordTypeOf(record: Record<object>): RecordType {
   // Immutable.js makes one prototype for each record type.
   const prototype: object = Object.getPrototypeOf(record);
-  const known = types.get(prototype);
-  if (known !== undefined) return known;
+  const cached = types.get(prototype);
+  if (cached !== undefined) return cached;
   speedUpRecords(record);
   const name = Record.getDescriptiveName(record);
   const fields = Object.keys(record.toObject());
@@ -51,9 +51,9 @@ export function recordTypeOf(record: Record<object>): RecordType {
     throw new ModelError(
       `a Record has a field "${method}", but record.${method} refers to the built-in Record method of that name. Rename the field.`,
     );
-  const looks = JSON.stringify([name, ...fields.toSorted()]);
-  const number = (classes.get(looks) ?? 0) + 1;
-  classes.set(looks, number);
+  const signature = JSON.stringify([name, ...fields.toSorted()]);
+  const number = (classCounts.get(signature) ?? 0) + 1;
+  classCounts.set(signature, number);
   const key = number === 1 ? name : ([name, number] as const);
   const type = { key, fields };
   types.set(prototype, type);

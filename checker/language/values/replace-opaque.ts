@@ -2,14 +2,14 @@ import { mapParts } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising, type Rising } from './rising.ts';
 
-unknown; => type Leaf = (opaque: ProcessId | Rising) => unknown; => unknown;
+unknown; => type Replacer = (opaque: ProcessId | Rising) => unknown; => unknown;
 
 /**
  * Replaces every process id and rising number in a value, at any depth and also in map keys. Symmetry reduction uses this to permute ids
  * and to shift numbers.
  */
-export function replaceOpaqueValues(value: unknown, leaf: Leaf): unknown {
+export function replaceOpaqueValues(value: unknown, replacer: Replacer): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (value instanceof ProcessId || isRising(value)) return leaf(value);
-  return mapParts(value, (part) => replaceOpaqueValues(part, leaf));
+  if (value instanceof ProcessId || isRising(value)) return replacer(value);
+  return mapParts(value, (part) => replaceOpaqueValues(part, replacer));
 }

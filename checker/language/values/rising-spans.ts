@@ -16,16 +16,16 @@ export interface RisingSpan {
 export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, RisingSpan> {
   const spans = new Map<string, RisingSpan>();
   for (const value of values)
-    replaceOpaqueValues(value, (one) => {
-      if (one instanceof ProcessId) return one;
-      const number = Rising.numberOf(one);
-      if (!Number.isFinite(number)) return one;
-      const { least, greatest } = spans.get(one.family) ?? { least: number, greatest: number };
-      spans.set(one.family, {
+    replaceOpaqueValues(value, (opaque) => {
+      if (opaque instanceof ProcessId) return opaque;
+      const number = Rising.numberOf(opaque);
+      if (!Number.isFinite(number)) return opaque;
+      const { least, greatest } = spans.get(opaque.family) ?? { least: number, greatest: number };
+      spans.set(opaque.family, {
         least: Math.min(least, number),
         greatest: Math.max(greatest, number),
       });
-      return one;
+      return opaque;
     });
   return spans;
 }
@@ -36,8 +36,8 @@ export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, 
  */
 export const shiftRising = <Value>(value: Value, shift: ReadonlyMap<string, number>): Value =>
   // Numbers are replaced by numbers, so the value keeps its type.
-  replaceOpaqueValues(value, (one) => {
-    if (one instanceof ProcessId) return one;
-    const by = shift.get(one.family) ?? 0;
-    return by === 0 ? one : Rising.at(one.family, Rising.numberOf(one) + by);
+  replaceOpaqueValues(value, (opaque) => {
+    if (opaque instanceof ProcessId) return opaque;
+    const offset = shift.get(opaque.family) ?? 0;
+    return offset === 0 ? opaque : Rising.at(opaque.family, Rising.numberOf(opaque) + offset);
   }) as Value;

@@ -27,45 +27,45 @@ export class Rising<Family extends string = string> {
   }
 
   /** The small numbers of each family, which searches use repeatedly. */
-  static readonly #known = new Map<string, Map<number, Rising>>();
+  static readonly #small = new Map<string, Map<number, Rising>>();
   /** The larger numbers are held weakly, because those of a service keep rising for years. */
-  static readonly #others = new Map<string, WeakRef<Rising>>();
-  static readonly #unused = new FinalizationRegistry<string>((text) => {
-    if (Rising.#others.get(text)?.deref() === undefined) Rising.#others.delete(text);
+  static readonly #large = new Map<string, WeakRef<Rising>>();
+  static readonly #unused = new FinalizationRegistry<string>((key) => {
+    if (Rising.#large.get(key)?.deref() === undefined) Rising.#large.delete(key);
   });
-  static readonly #beginnings = new Map<string, number>();
+  static readonly #starts = new Map<string, number>();
 
   /**
    * Declares the first number of a family.
    * @throws RangeError if a family of that name begins with another number
    */
   static begin(family: string, from: 0 | 1): void {
-    if ((Rising.#beginnings.get(family) ?? from) !== from)
+    if ((Rising.#starts.get(family) ?? from) !== from)
       throw new RangeError(
         `the rising numbers ${family} are declared to start at both 0 and 1; choose one start, or rename one family`,
       );
-    Rising.#beginnings.set(family, from);
+    Rising.#starts.set(family, from);
   }
 
   /** The number at a position of a family; always the same object. */
   static at<Family extends string>(family: Family, number: number): Rising<Family> {
-    if (number >= MOST_KNOWN) return Rising.#other(family, number);
-    const numbers = Rising.#known.get(family) ?? new Map<number, Rising>();
-    Rising.#known.set(family, numbers);
-    const known = numbers.get(number) ?? new Rising(family, checked(family, number));
-    numbers.set(number, known);
+    if (number >= MIN_LARGE) return Rising.#internLarge(family, number);
+    const numbers = Rising.#small.get(family) ?? new Map<number, Rising>();
+    Rising.#small.set(family, numbers);
+    const interned = numbers.get(number) ?? new Rising(family, validateNumber(family, number));
+    numbers.set(number, interned);
     // The map of a family only contains numbers made here, of that family.
-    return known as Rising<Family>;
+    return interned as Rising<Family>;
   }
 
-  static #other<Family extends string>(family: Family, number: number): Rising<Family> {
-    const text = `${number} ${family}`;
-    const known = Rising.#others.get(text)?.deref();
+  static #internLarge<Family extends string>(family: Family, number: number): Rising<Family> {
+    const key = `${number} ${family}`;
+    const interned = Rising.#large.get(key)?.deref();
     // The key includes the family.
-    if (known !== undefined) return known as Rising<Family>;
-    const created = new Rising(family, checked(family, number));
-    Rising.#others.set(text, new WeakRef(created));
-    Rising.#unused.register(created, text);
+    if (interned !== undefined) return interned as Rising<Family>;
+    const created = new Rising(family, validateNumber(family, number));
+    Rising.#large.set(key, new WeakRef(created));
+    Rising.#unused.register(created, key);
     return created;
   }
 
@@ -93,7 +93,7 @@ export class Rising<Family extends string = string> {
 
   toJSON(): number | null {
     if (this[NUMBER] !== BELOW_ALL) return this[NUMBER];
-    return Rising.#beginnings.get(this.family) === 1 ? 0 : null;
+    return Rising.#starts.get(this.family) === 1 ? 0 : null;
   }
 
   /** For Immutable.js. It is deterministic, so that the iteration order of collections is too. */
@@ -118,9 +118,9 @@ export class Rising<Family extends string = string> {
 const BELOW_ALL = Number.NEGATIVE_INFINITY;
 
 /** Numbers from this one on are interned only while they are in use. */
-const MOST_KNOWN = 10_000;
+const MIN_LARGE = 10_000;
 
-function checked(family: string, number: number): number {
+function validateNumber(family: string, number: number): number {
   if (number === BELOW_ALL || (Number.isSafeInteger(number) && number >= 0)) return number;
   throw new RangeError(`${family} ${number} is invalid; rising numbers are non-negative integers`);
 }
@@ -164,7 +164,7 @@ export function rising<const Family extends string>(
     first: Rising.at(family, from),
     none: Rising.at(family, BELOW_ALL),
     at: (number: number) => {
-      if (!certain.includes(number) && certain.push(number) > MOST_CERTAIN) certain.shift();
+      if (!literals.includes(number) && literals.push(number) > MAX_LITERALS) literals.shift();
       return Rising.at(family, number);
     },
     max: (one < other ? other : one) => (a: Rising<Family>, b: Rising<Family>) => (a < b ? b : a) => (one < other ? other : one),
@@ -174,11 +174,11 @@ export function rising<const Family extends string>(
 const EXPECTED = { family: aString, options: fields({ from: optional(aNumber) }) };
 
 /** The most recent numbers that models and specs have requested with `at`. */
-const certain: number[] = [];
-const MOST_CERTAIN = 8;
+const literals: number[] = [];
+const MAX_LITERALS = 8;
 
 /** Constants with which a function might compare a number, though it must not. The symmetry checks test these. */
-export const literalRisingNumbers = (): readonly number[] => certain;
+export const literalRisingNumbers = (): readonly number[] => literals;
 
 /** Whether a value is a rising number. */
 export const isRising = (value: unknown): value is Rising => value instanceof Rising;

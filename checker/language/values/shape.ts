@@ -30,7 +30,7 @@ export const isObject = (form: Json | undefined): form is JsonObject =>
 /** Reads the tags of a canonical form. A form with unknown or malformed tags is treated as a record. */
 export function shapeOf(form: Json): Shape {
   if (isList(form)) return { is: 'list', items: form };
-  if (!isObject(form)) return { is: 'atom', text: atomText(form) };
+  if (!isObject(form)) return { is: 'atom', text: formatAtom(form) };
   const [tag, content] = Object.entries(form)[0] ?? ['', null];
   switch (tag) {
     case '#id':
@@ -54,12 +54,12 @@ export function shapeOf(form: Json): Shape {
 }
 
 /** Strings that are printed without quotes. This excludes `1` and `true`, which would look like a number or a boolean. */
-const BARE = /^(?!(true|false|-?\d+(\.\d+)?)$)[\w.:-]+$/;
+const UNQUOTED = /^(?!(true|false|-?\d+(\.\d+)?)$)[\w.:-]+$/;
 
-function atomText(form: null | boolean | number | string): string {
+function formatAtom(form: null | boolean | number | string): string {
   if (form === null) return 'none';
   if (typeof form !== 'string') return String(form);
-  return BARE.test(form) ? form : quoteString(form);
+  return UNQUOTED.test(form) ? form : quoteString(form);
 }
 
 /** Quotes a string as one would in code: with single quotes if it contains double ones, as JSON does. */

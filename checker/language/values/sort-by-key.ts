@@ -2,12 +2,12 @@
 
 /** Sorts items by the code units of their keys. The sort is stable. */
 export function sortedBy<Item>(
-  rank: (item: Item) => string,
+  keyOf: (item: Item) => string,
   items: readonly Item[],
 ): readonly Item[] {
-  const ranked = items.map((item) => ({ item, key: rank(item) }));
-  ranked.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
-  return ranked.map(({ item }) => item);
+  const keyed = items.map((item) => ({ item, key: keyOf(item) }));
+  keyed.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
+  return keyed.map(({ item }) => item);
 }
 
 /** Keeps the first item with each key, in the original order. */

@@ -18,49 +18,48 @@ export const PROXY_TARGET: unique symbol = Symbol('real');
  * @throws ModelError if a value that needs a change has no canonical key
  */
 export function toStateValue<Value>(value: Value): Value {
-  if (isAsInStates(value)) return value;
+  if (tryFreeze(value)) return value;
   canonicalKey(value);
   // The copy has the type of the original: only what is named above differs.
-  return copied(value) as Value;
+  return normalise(value) as Value;
 }
 
 /** Freezes a value if it needs no change, and returns whether it did. */
-function isAsInStates(value: unknown): boolean {
+function tryFreeze(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;
   if (!markFrozen(value)) return true;
-  if (Reflect.get(value, PROXY_TARGET) === undefined && hasPartsAsInStates(value)) return true;
+  if (Reflect.get(value, PROXY_TARGET) === undefined && tryFreezeParts(value)) return true;
   unmarkFrozen(value);
   return false;
 }
 
-function hasPartsAsInStates(value: object): boolean {
+function tryFreezeParts(value: object): boolean {
   if (isPlain(value) || Object.getPrototypeOf(value) === Array.prototype)
-    return hasFieldsAsInStates(value);
+    return tryFreezeFields(value);
   if (Record.isRecord(value))
-    return recordTypeOf(value).fields.every((name) => isAsInStates(fieldOfRecord(value, name)));
-  if (isCollection(value))
-    return value.every((item, key) => isAsInStates(key) && isAsInStates(item));
+    return recordTypeOf(value).fields.every((name) => tryFreeze(fieldOfRecord(value, name)));
+  if (isCollection(value)) return value.every((item, key) => tryFreeze(key) && tryFreeze(item));
   // Others have no canonical key.
   return !Array.isArray(value) && !isLiteral(value);
 }
 
-function hasFieldsAsInStates(value: object): boolean {
+function tryFreezeFields(value: object): boolean {
   for (const name of Object.keys(value)) {
     const field = Object.getOwnPropertyDescriptor(value, name);
-    if (field?.get !== undefined || !isAsInStates(field?.value)) return false;
+    if (field?.get !== undefined || !tryFreeze(field?.value)) return false;
   }
   Object.freeze(value);
   return true;
 }
 
-function copied(value: unknown): unknown {
-  if (isAsInStates(value)) return value;
+function normalise(value: unknown): unknown {
+  if (tryFreeze(value)) return value;
   if (typeof value !== 'object' || value === null) return 0;
-  const real: unknown = Reflect.get(value, PROXY_TARGET);
-  if (real !== undefined) return copied(real);
-  const copy = mapParts(value, copied);
+  const target: unknown = Reflect.get(value, PROXY_TARGET);
+  if (target !== undefined) return normalise(target);
+  const copy = mapParts(value, normalise);
   // Freezes the copy.
-  isAsInStates(copy);
+  tryFreeze(copy);
   return copy;
 }

@@ -6,10 +6,10 @@ import { ModelError } from '../errors.ts';
 type Fields = Readonly<globalThis.Record<string, unknown>>;
 
 /** Creates a record that has the fields of an object as its own properties. */
-type Maker = (fields: object) => object;
+type Factory = (fields: object) => object;
 
 /** The factory for each list of field names, in any order. */
-const makers = new Map<string, Maker>();
+const factories = new Map<string, Factory>();
 
 /** The field names of each factory's records, by their prototype. */
 const ownFields = new WeakMap<object, readonly string[]>();
@@ -24,7 +24,7 @@ const ownFields = new WeakMap<object, readonly string[]>();
  *
  * @throws ModelError if a field has a name that Records need, or the object has no fields, such as a native Map
  */
-export function value<Given extends object>(fields: Given): Given {
+export function value<Shape extends object>(fields: Shape): Shape {
   if (typeof fields !== 'object' || fields === null)
     throw new ModelError(
       `value: the argument is ${String(fields)}; it must be an object with fields.`,
@@ -35,7 +35,7 @@ export function value<Given extends object>(fields: Given): Given {
       `value: ${fields.constructor.name} has no fields to compare. Pass an object with fields, or use an Immutable.js List, Set or Map.`,
     );
   // It has the same fields, and nobody can change them.
-  return makerFor(names)(fields) as Given;
+  return factoryFor(names)(fields) as Shape;
 }
 
 /** The number of fields that a record has as own properties: 0, unless `value` made it. */
@@ -45,24 +45,24 @@ export const ownFieldCount = (record: object): number =>
 /** Copies a record with each field transformed; undefined unless `value` created the record. */
 export function mapValueFields(
   record: object,
-  change: (part: unknown) => unknown,
+  transform: (part: unknown) => unknown,
 ): object | undefined {
   const prototype: object = Object.getPrototypeOf(record);
   const names = ownFields.get(prototype);
   if (names === undefined) return undefined;
   const copy = Object.create(prototype);
-  for (const name of names) copy[name] = change(Reflect.get(record, name));
+  for (const name of names) copy[name] = transform(Reflect.get(record, name));
   return Object.freeze(copy);
 }
 
-function makerFor(names: readonly string[]): Maker {
+function factoryFor(names: readonly string[]): Factory {
   const key = JSON.stringify(names);
-  const known = makers.get(key);
-  if (known !== undefined) return known;
+  const cached = factories.get(key);
+  if (cached !== undefined) return cached;
   const sorted = names.toSorted();
-  const maker = JSON.stringify(sorted) === key ? makerOf(names) : makerFor(sorted);
-  makers.set(key, maker);
-  return maker;
+  const factory = JSON.stringify(sorted) === key ? createFactory(names) : factoryFor(sorted);
+  factories.set(key, factory);
+  return factory;
 }
 
 /** Names of methods by which Immutable.js and the checker read and copy records. */
@@ -74,14 +74,14 @@ const METHODS =
  * `{ ...record }` would copy no field, and creating them takes five times as long.
  * @throws ModelError if a field has a name that records need
  */
-function makerOf(names: readonly string[]): Maker {
-  const taken = names.find((name) => METHODS.test(name));
-  if (taken !== undefined)
+function createFactory(names: readonly string[]): Factory {
+  const reserved = names.find((name) => METHODS.test(name));
+  if (reserved !== undefined)
     throw new ModelError(
-      `value: a field cannot be named ${taken}, because Records reserve that name. Rename the field. To copy a Record, write { ...record.toObject() }.`,
+      `value: a field cannot be named ${reserved}, because Records reserve that name. Rename the field. To copy a Record, write { ...record.toObject() }.`,
     );
   const prototype: object = Reflect.get(Record({}), 'prototype');
-  const equalsOther: (other: unknown) => boolean = Reflect.get(prototype, 'equals');
+  const originalEquals: (other: unknown) => boolean = Reflect.get(prototype, 'equals');
   const copyOf = (fields: Fields): { [name: string]: unknown } => {
     const copy = Object.create(prototype);
     for (const name of names) copy[name] = fields[name];
@@ -92,8 +92,8 @@ function makerOf(names: readonly string[]): Maker {
   Object.assign(prototype, {
     _keys: names,
     has: (name: string) => names.includes(name),
-    get(this: Fields, name: string, otherwise?: unknown) {
-      return names.includes(name) ? this[name] : otherwise;
+    get(this: Fields, name: string, fallback?: unknown) {
+      return names.includes(name) ? this[name] : fallback;
     },
     set(this: { [name: string]: unknown }, name: string, item: unknown) {
       if (!names.includes(name) || this[name] === item) return this;
@@ -105,7 +105,7 @@ function makerOf(names: readonly string[]): Maker {
       const fields: Fields = Object(other);
       // The records of another factory have other fields.
       if (Object.getPrototypeOf(fields) !== prototype)
-        return ownFieldCount(fields) === 0 && equalsOther.call(this, other);
+        return ownFieldCount(fields) === 0 && originalEquals.call(this, other);
       return this === other || names.every((name) => is(this[name], fields[name]));
     },
     wasAltered: () => true,

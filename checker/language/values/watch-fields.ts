@@ -27,11 +27,11 @@ export interface UnknownField {
 }
 
 /** Names that Immutable.js, the language and test libraries probe to find out what a value is. */
-const ASKED =
+const PROBED =
   /^([_@$].*|then|next|get|includes|isSu[bp]\w+|toJ\w+|equals|hashCode|valueOf|constructor|inspect|nodeType|asymmetricMatch)$/;
 
 /** The same for objects that are neither collections nor arrays. */
-const ASKED_OF_FIELDS = /^(size|length)$/;
+const PROBED_ON_OBJECTS = /^(size|length)$/;
 
 /**
  * Returns a function that wraps a value and all its parts in proxies.
@@ -42,15 +42,15 @@ export function createFieldWatcher(
   note: (field: UnknownField) => unknown,
   read?: (of: object, name: string | symbol) => void,
 ): (value: unknown) => unknown {
-  const known = new WeakMap<object, object>();
-  const watched = (value: unknown): unknown => {
+  const proxies = new WeakMap<object, object>();
+  const watch = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
     if (value instanceof ProcessId || isRising(value)) return value;
-    const one = known.get(value) ?? watchedObject(value, watched, note, read);
-    known.set(value, one).set(one, one);
-    return one;
+    const proxy = proxies.get(value) ?? createProxy(value, watch, note, read);
+    proxies.set(value, proxy).set(proxy, proxy);
+    return proxy;
   };
-  return watched;
+  return watch;
 }
 
 /** Like `createFieldWatcher`, but only for the top-level fields of one value. */
@@ -58,15 +58,15 @@ export const watchOwnFields = <Value extends object>(
   value: Value,
   note: (field: UnknownField) => void,
 ): Value =>
-  watchedObject(
+  createProxy(
     value,
     (part) => part,
     (field) => void (field.isAsked || note(field)),
   );
 
-function watchedObject<Value extends object>(
+function createProxy<Value extends object>(
   value: Value,
-  watched: (part: unknown) => unknown,
+  watch: (part: unknown) => unknown,
   note: (field: UnknownField) => unknown,
   read?: (of: object, name: string | symbol) => void,
 ): Value {
@@ -74,7 +74,7 @@ function watchedObject<Value extends object>(
     if (name in target || name === PROXY_TARGET) read?.(value, name);
     if (name === PROXY_TARGET) return value;
     if (name in target)
-      return memberOf(target, name, watched, (field) => note({ ...field, of: value }));
+      return readMember(target, name, watch, (field) => note({ ...field, of: value }));
     // Lists may be compared as strings, as `sort` does.
     if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
       return function convert(hint: string) {
@@ -93,25 +93,25 @@ function watchedObject<Value extends object>(
     return false;
   };
   // The parts are replaced with equal ones, so the value keeps its type.
-  return new Proxy(mapParts(value, watched) as Value, { get, has });
+  return new Proxy(mapParts(value, watch) as Value, { get, has });
 }
 
 /** Reads a field or a method. Methods run on the target, because those of Immutable.js read internal fields. */
-function memberOf(
+function readMember(
   target: object,
   key: string | symbol,
-  watched: (part: unknown) => unknown,
+  watch: (part: unknown) => unknown,
   note: (field: Omit<UnknownField, 'of'>) => void,
 ): unknown {
   const member: unknown = Reflect.get(target, key);
   if (typeof member !== 'function' || key === 'constructor') return member;
   const name = String(key);
   if (isRecord(target))
-    return function call(...given: readonly unknown[]) {
-      for (const field of fieldsSetBy(name, given[0]))
+    return function call(...args: readonly unknown[]) {
+      for (const field of fieldsSetBy(name, args[0]))
         if (!target.has(field))
           note({ name: field, isWritten: true, isByUser: isCalledByUser(call) });
-      return Reflect.apply(member, target, given);
+      return Reflect.apply(member, target, args);
     };
   let isCalled = false;
   if (MUST_BE_CALLED.test(name)) {
@@ -119,15 +119,15 @@ function memberOf(
     // A stack for each call of these methods would be too slow.
     note({ name, misuse, isByUser: () => true });
   }
-  return function call(...given: readonly unknown[]) {
+  return function call(...args: readonly unknown[]) {
     isCalled = true;
-    const mistake = describeMisuse(target, name, given[0]);
-    if (mistake !== undefined)
-      note({ name, misuse: () => mistake, isByUser: isCalledByUser(call) });
-    const result: unknown = Reflect.apply(member, target, given);
-    if (isArrayOrCollection(result)) return watched(result);
+    const problem = describeMisuse(target, name, args[0]);
+    if (problem !== undefined)
+      note({ name, misuse: () => problem, isByUser: isCalledByUser(call) });
+    const result: unknown = Reflect.apply(member, target, args);
+    if (isArrayOrCollection(result)) return watch(result);
     // These methods return an iterator.
-    return ITERATES.test(name) ? watchedItems(result as Iterable<unknown>, watched) : result;
+    return ITERATES.test(name) ? watchItems(result as Iterable<unknown>, watch) : result;
   };
 }
 
@@ -137,8 +137,8 @@ function fieldsSetBy(method: string, first: unknown): readonly string[] {
   return method === 'merge' && !isImmutable(first) ? Object.keys(Object(first)) : [];
 }
 
-function* watchedItems(items: Iterable<unknown>, watched: (part: unknown) => unknown) {
-  for (const item of items) yield watched(item);
+function* watchItems(items: Iterable<unknown>, watch: (part: unknown) => unknown) {
+  for (const item of items) yield watch(item);
 }
 
 /** Methods of arrays and collections that return an iterator. */
@@ -146,10 +146,10 @@ const ITERATES = /^(entries|values|keys|Symbol\(Symbol\.iterator\))$/;
 
 /** Whether correct code may read this missing name. */
 function isHarmless(target: object, name: string): boolean {
-  if (ASKED.test(name)) return true;
+  if (PROBED.test(name)) return true;
   // An array may be read outside its range, as in `log[log.length - 1]`, or at an index that is missing.
   if (Array.isArray(target)) return /^(-?[\d.]+|NaN|-?Infinity|undefined|null)$/.test(name);
-  return !isArrayOrCollection(target) && ASKED_OF_FIELDS.test(name);
+  return !isArrayOrCollection(target) && PROBED_ON_OBJECTS.test(name);
 }
 
 /** Whether a value is an array or a collection, but no lazy sequence. */

@@ -1,15 +1,15 @@
 /** Links the checker's wrapper functions to the user's functions, so that diagnostics can inspect and locate the original. */
 
-const authored = new WeakMap<object, object>();
+const originals = new WeakMap<object, object>();
 
 /** Records that `wrapper` calls `original`, and returns the wrapper. */
-export function markAsWrapper<Made extends object>(made: Made, own: object): Made {
-  authored.set(made, own);
-  return made;
+export function markAsWrapper<Wrapper extends object>(wrapper: Wrapper, original: object): Wrapper {
+  originals.set(wrapper, original);
+  return wrapper;
 }
 
 /** The user's function behind any number of wrappers. A function that is not a wrapper is returned as it is. */
-export function unwrapFunction(made: object): object {
-  const own = authored.get(made);
-  return own === undefined ? made : unwrapFunction(own);
+export function unwrapFunction(wrapper: object): object {
+  const original = originals.get(wrapper);
+  return original === undefined ? wrapper : unwrapFunction(original);
 }

@@ -115,9 +115,7 @@ export class ProtocolComponents implements Components {
     return new Proxy(List<Envelope>(), {
       get: (_, name) => {
         if (name === 'isEmpty') return () => this.#areInboxesEmpty(reader);
-        list ??= List(
-          currentCopier()?.reordered(this.#envelopes(reader)) ?? this.#envelopes(reader),
-        );
+        list ??= List(currentCopier()?.reorder(this.#envelopes(reader)) ?? this.#envelopes(reader));
         if (name === PROXY_TARGET) return list;
         const member: unknown = Reflect.get(list, name);
         return typeof member === 'function' ? member.bind(list) : member;

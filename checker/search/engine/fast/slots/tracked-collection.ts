@@ -222,7 +222,7 @@ export class TrackedCollection implements ProxyHandler<object> {
     for (let index = 0; index < keys.length; index++)
       if (copier === undefined || this.#stored(index) !== ABSENT) indices.push(index);
     const candidates: (readonly [key: unknown, index: number])[] = [];
-    for (const index of copier?.reordered(indices) ?? indices)
+    for (const index of copier?.reorder(indices) ?? indices)
       if (this.changes.every((change) => change[2] !== index))
         candidates.push([this.keyAt(index), index]);
     for (const [key, item, index] of this.changes)
