@@ -1,3 +1,5 @@
+/** The calls in a recorded history, and the validation of the sequential specification that they are checked against. */
+
 import { ModelError } from '../../language/errors.ts';
 import { createdWith } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -13,7 +15,7 @@ import type {
 export interface RecordedCall<C extends Call = Call, Answer = unknown>
   extends TimedCall<C, string> {
   readonly answer?: Answer;
-  /** Calls with different keys are calls of separate objects. */
+  /** Calls with different keys operate on separate objects. */
   readonly key?: unknown;
 }
 
@@ -22,15 +24,16 @@ export type SomeObject = SequentialObject<Call, unknown>;
 
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 
-/** The id of a client, by its name. */
+/** The process id that stands for a named client. */
 export const idOf = (client: string): ProcessId => ProcessId.family(`client "${client}"`, 1)[0]!;
 
-/** The number of calls with which keys are tested. */
+/** How many calls are used to test the `key` function. */
 const TESTED = 1000;
 
 /**
- * Makes the first calls in the order in which they began: all of them to one object, and those of each key to an object of its own.
- * @throws ModelError if the answers differ
+ * Tests that the object's `key` function really separates independent calls. It applies the first calls in the order of their invocation,
+ * both to one shared object and to one object per key.
+ * @throws ModelError if the responses differ
  */
 export function refuseWrongKeys(
   history: readonly RecordedCall[],

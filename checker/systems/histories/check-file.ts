@@ -4,7 +4,7 @@ import type { RecordedCall } from './called-object.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
 import { type FileHistory, type HistoryModule, historyIn } from './history-in.ts';
 
-/** Checks the calls in a file, and says what else the file has. */
+/** Checks a history file for linearizability, for `holds history`. The result includes notes on its keys, ignored lines and truncation. */
 export function checkFile(
   file: string,
   lines: readonly string[],
@@ -39,7 +39,7 @@ function serversIn({ others }: FileHistory): readonly string[] {
     : [];
 }
 
-/** A note if an answer in the last line may have been cut, and another one could change the verdict. */
+/** A note if the response in the last line may be truncated, and a different response could change the verdict. */
 function cutIn(
   { calls, cut }: FileHistory,
   check: (calls: readonly RecordedCall[]) => CheckedHistory,

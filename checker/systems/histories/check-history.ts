@@ -1,3 +1,8 @@
+/**
+ * `checkHistory`: checks a history that was recorded from a real system for linearizability, as Knossos and Porcupine do, and formats the
+ * result.
+ */
+
 import { callNamed } from '../../language/errors.ts';
 import {
   a,
@@ -23,23 +28,23 @@ import { answeredBy, withRealAnswers } from './real-answers.ts';
 
 /** Options of `checkHistory`. */
 export interface HistoryOptions {
-  /** The most states of the search for an order of the calls, for each key. Default: 1,000,000, which take some seconds. */
+  /** The state limit of the search for a linearization, per key. Default: 1,000,000, which take a few seconds. */
   readonly limits?: { readonly states?: number | undefined };
 }
 
-/** The result of a check of recorded calls. */
+/** The result of checking a recorded history. */
 export interface CheckedHistory {
-  /** `holds` if there is an order of the calls in which the object, called one call at a time, gives the recorded answers. */
+  /** `holds` if the calls have an order in which the sequential specification returns the recorded responses. */
   readonly outcome: 'holds' | 'violated' | 'inconclusive';
-  /** The result for people. */
+  /** The human-readable report. */
   readonly text: string;
-  /** A few calls whose answers contradict one another; empty unless the outcome is `violated`. */
+  /** A few calls whose responses contradict one another; empty unless the outcome is `violated`. */
   readonly contradiction: readonly RecordedCall[];
-  /** The contradiction and the calls at the same time, as SVG. */
+  /** An SVG diagram of the contradiction and the calls that are concurrent with it. */
   readonly picture?: string;
 }
 
-/** More states do not fit into a set. */
+/** The capacity of a `Set`. */
 const MOST_POSSIBLE = 2 ** 24 - 1;
 
 const aCall = a(
@@ -53,7 +58,7 @@ const EXPECTED = {
 };
 
 /**
- * Checks whether recorded calls are linearizable: each appears to take effect at one moment between its beginning and its end.
+ * Checks whether recorded calls are linearizable: each appears to take effect at one moment between its invocation and its response.
  *
  * ```ts
  * const { outcome, text } = checkHistory(calls.history, register(0));
@@ -113,7 +118,7 @@ function checked(calls: readonly RecordedCall[], object: SomeObject, most: numbe
   };
 }
 
-/** Says if an answer is a number, say, where a call has the same as a text: many stores keep only texts. */
+/** A hint if a response equals an argument except for its type, since many stores return only strings. */
 function otherTypes(
   contradiction: readonly RecordedCall[],
   calls: readonly RecordedCall[],

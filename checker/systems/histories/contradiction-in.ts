@@ -1,3 +1,8 @@
+/**
+ * The strategy of the linearizability check for recorded histories: partitions a history by key, and tries four searches on each partition,
+ * from the cheapest to the most complete.
+ */
+
 import { keyOf } from '../../search/linearizability/equality.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
@@ -9,9 +14,9 @@ import { firstUnexplained } from './first-unexplained.ts';
 import { endOf, linesOf, threadsOf } from './timeline.ts';
 
 /**
- * Searches for an order of recorded calls in which an object gives the same answers.
- * @param most the most configurations of a search. There is one for each key
- * @returns a few calls whose answers contradict one another; none if there is an order; undefined if neither was found
+ * Searches for a linearization of a recorded history.
+ * @param limit the maximum number of configurations in each search
+ * @returns a few calls whose responses contradict one another; none if the history is linearizable; undefined if it is undecided
  */
 export function contradictionIn(
   history: readonly RecordedCall[],
@@ -31,7 +36,7 @@ export function contradictionIn(
   };
   const fully: Search = (calls, memoised) => ordered(calls, memoised, most);
   let parts = partsOf([...recorded.keys()], object);
-  // The long searches come last: they are not needed if another key has a contradiction, or if a few successive calls have one.
+  // The long searches come last, because they are not needed if another key or a few consecutive calls already have a contradiction.
   for (const search of [briefly, locally, inTime, fully]) {
     const undecided: (readonly TimedCall[])[] = [];
     for (const part of parts) {
@@ -51,7 +56,7 @@ type Search = (
 
 type KeyedCall = TimedCall & Pick<RecordedCall, 'key'>;
 
-/** The calls of each object, and of each key. */
+/** Partitions the calls by object and by key. */
 function partsOf(
   calls: readonly KeyedCall[],
   { key }: SomeObject,
@@ -66,7 +71,7 @@ function partsOf(
   return [...parts.values()];
 }
 
-/** As `contradictionIn`, for calls that may affect one another. */
+/** Like `findContradiction`, for one partition, by backtracking. */
 function ordered(
   calls: readonly TimedCall[],
   object: MemoisedObject,
@@ -75,7 +80,7 @@ function ordered(
   const lines = linesOf(calls.filter(({ to }) => to !== undefined));
   const unanswered = calls.filter(({ to }) => to === undefined);
   const search = new LinearizationSearch(threadsOf(lines, unanswered, object, false), object);
-  /** The first call, by its end, that no order explains. */
+  /** The earliest call, by completion time, that cannot be linearized. */
   let last: TimedCall | undefined;
   const found = search.succeeds(most, () => {
     let next: TimedCall | undefined;

@@ -21,12 +21,11 @@ const LANE = 30;
 const TOP = 42;
 const HEADING: TextStyle = { ...FITS_NOWHERE, size: 13 };
 
-/** The most characters of a call. */
 const LONGEST = 60;
 
 /**
- * Draws calls as bars in SVG, one line for each client, with time to the right: a contradiction in colour, and the other calls at the same
- * time in grey. The axis has the order of beginnings and ends, with room for the text of each bar.
+ * Draws a non-linearizable history as an SVG diagram, with one lane per client and time to the right. The contradicting calls are coloured
+ * bars, and concurrent calls are grey. The axis shows only the order of invocations and completions, spaced to fit the labels.
  */
 export function picture(
   title: string,
@@ -45,7 +44,7 @@ export function picture(
   const bottom = TOP + clients.length * LANE;
   const bars = all.map((call, index) => {
     const isOne = contradiction.includes(call);
-    // A bar reaches over the edge if its call began earlier, or went on.
+    // A bar extends past the edge if its call began earlier or ended later.
     const left = x(call.from) - (call.from < start ? PADDING : 0);
     const width = x(endOf(call)) + (endOf(call) > end ? PADDING : 0) - left;
     const top = TOP + clients.indexOf(call.client) * LANE + 4;
@@ -78,7 +77,7 @@ const label = (text: string, left: number, top: number, style: TextStyle): Box =
     paragraph(text, style, Infinity),
   ]);
 
-/** The place of each beginning and end, far enough apart for the texts of the bars. */
+/** The x coordinate of each invocation and completion, far enough apart for the labels of the bars. */
 function columnsOf(
   calls: readonly RecordedCall[],
   start: number,

@@ -1,36 +1,38 @@
+/** Shrinks a non-linearizable history to a few calls whose responses contradict one another, so that the report is short. */
+
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { endOf, linesOf, threadsOf } from './timeline.ts';
 
-/** The most configurations of one search. Sets of calls for which it is not enough are taken to have an order. */
+/** The configuration limit of one search. Calls for which it is not enough are assumed to be linearizable. */
 const MOST = 10_000;
 
-/** The number of successive answers that `local` looks at together. */
+/** The number of consecutive responses that `findInWindows` examines together. */
 const WINDOW = 8;
 
-/** The number of windows for which the calls at the same time are looked up together. */
+/** The number of calls whose concurrent calls are looked up together. */
 const BLOCK = 100;
 
-/** The most states of an object, and of states times operations, for which `local` computes all of them. */
+/** The limits on states, and on states times operations, up to which `findInWindows` enumerates all states of the object. */
 const MOST_STATES = 1000;
 const MOST_EFFECTS = 100_000;
 
-/** The most states times calls that `endingWith` compares. */
+/** The limit on states times calls that `endingWith` compares. */
 const MOST_COMPARED = 2_000_000;
 
 /**
- * Finds a few calls whose answers contradict one another. All other calls may have taken effect while they ran or not, with any answer, and
- * before the first of the few the object may have been in any of its known states.
+ * Finds small contradictions. To keep them sound, every other call may or may not have taken effect while it ran, with any response, and
+ * the object may start in any of its known states.
  */
 export class Contradictions {
   readonly #calls: readonly TimedCall[];
-  /** The answered calls by their ends. */
+  /** The completed calls, by completion time. */
   readonly #ended: readonly TimedCall[];
   readonly #object: MemoisedObject;
   #states: readonly number[];
 
-  /** @param object knows all states that an order of the calls can lead to, unless `local` is called first */
+  /** @param object must know all states that a linearization can reach, unless `findInWindows` is called first */
   constructor(calls: readonly TimedCall[], object: MemoisedObject) {
     this.#calls = calls;
     this.#ended = calls.filter(({ to }) => to !== undefined).sort((a, b) => endOf(a) - endOf(b));
@@ -38,7 +40,9 @@ export class Contradictions {
     this.#states = statesOf(object);
   }
 
-  /** Calls whose answers follow one another closely. Undefined if there are none, or if the object has too many states. */
+  /**
+   * Looks for a contradiction in a sliding window of responses. Returns undefined if there is none, or if the object has too many states.
+   */
   local(): readonly TimedCall[] | undefined {
     if (!this.#findsAllStates()) return undefined;
     for (let start = 0; start < this.#ended.length; start += BLOCK) {
@@ -52,7 +56,7 @@ export class Contradictions {
     return undefined;
   }
 
-  /** @param last the first call, by its end, that no order explains */
+  /** @param last the earliest call, by completion time, that cannot be linearized */
   endingWith(last: TimedCall): readonly TimedCall[] {
     const before = this.#ended.slice(0, this.#ended.indexOf(last) + 1);
     const all = this.#states;
@@ -66,7 +70,10 @@ export class Contradictions {
     return before;
   }
 
-  /** One of all states in which some calls have the same effects. A register may have had thousands of values, of which few are read there. */
+  /**
+   * One representative of each class of states in which the calls have the same effects. A register may have had thousands of values, of
+   * which these calls read only a few.
+   */
   #toldApart(states: readonly number[], calls: readonly TimedCall[]): readonly number[] {
     const steps = calls.map((one) => ({
       operation: this.#object.operationOf(one),
@@ -84,7 +91,7 @@ export class Contradictions {
     return [...known.values()];
   }
 
-  /** Leaves out calls as long as the others contradict one another: at first half of them at a time, at last one. */
+  /** Delta debugging: removes calls as long as the rest still contradict one another, first half of them at a time and finally one. */
   #fewest(calls: readonly TimedCall[], repeats: boolean): readonly TimedCall[] {
     const near = during(calls, this.#calls);
     let few = calls;
@@ -99,7 +106,7 @@ export class Contradictions {
     return few;
   }
 
-  /** @param near all calls that ran at the same time, or more */
+  /** @param concurrent at least all calls that overlap with `subset` */
   #contradict(few: readonly TimedCall[], near: readonly TimedCall[], repeats: boolean): boolean {
     const isFirst = endOf(this.#ended[0]) >= startOf(few);
     // The search would need a configuration for each state.
@@ -114,7 +121,7 @@ export class Contradictions {
     return (hasOrder(repeats) ?? hasOrder(true)) === false;
   }
 
-  /** Computes all states to which any calls lead. Returns false if there are too many. */
+  /** Enumerates all states that any sequence of the calls reaches. Returns false if there are too many. */
   #findsAllStates(): boolean {
     const operations = [...new Set(this.#calls.map((one) => this.#object.operationOf(one)))];
     for (let state = 0; state < this.#object.states.size; state++) {
@@ -134,7 +141,7 @@ const startOf = (calls: readonly Times[]): number => Math.min(...calls.map(({ fr
 
 type Times = Pick<TimedCall, 'from' | 'to'>;
 
-/** The calls that ran at the same time as some others, and these. */
+/** The calls that overlap with the time span of `subset`, including its own. */
 export function during<One extends Times>(
   few: readonly One[],
   calls: readonly One[],

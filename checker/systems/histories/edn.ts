@@ -1,15 +1,20 @@
+/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. */
+
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@nextjournal/lezer-clojure';
 import { exactNumber } from '../log/exact-json.ts';
 
-/** A value in EDN, the format of Clojure, with its place in a text. `type.isError` where the text is no EDN. */
+/** The syntax node of an EDN value. `type.isError` is set where the source is not valid EDN. */
 export type Form = SyntaxNode;
 
-/** The forms in a text. Its escaped backslashes become line breaks of the same length: in the grammar, `"C:\\"` has no end. */
+/**
+ * Parses the top-level forms. Escaped backslashes are replaced by `\n`, which has the same length, because the grammar finds no end in
+ * `"C:\\"`.
+ */
 export const formsIn = (text: string): readonly Form[] =>
   partsOf(parser.parse(text.replaceAll('\\\\', '\\n')).topNode);
 
-/** What is no value of its own: brackets, marks, tags, comments, and what `#_` leaves out. */
+/** Matches nodes that are not values: brackets, markers, tags, comments, and forms discarded by `#_`. */
 const NO_FORM = /^[^\w⚠]+$|Comment|Discard|Tag$|Prefix|Metadata/;
 
 /** The forms in a vector, a list, a set or a map. */
@@ -27,8 +32,8 @@ const untagged = (form: Form): Form =>
   TAGGED.test(form.name) ? (partsOf(form).at(-1) ?? form) : form;
 
 /**
- * A form as data: keywords, symbols and characters are texts, maps are objects, and sets are sorted arrays.
- * @throws Error if it is no EDN
+ * Converts a form to data: keywords, symbols and characters become strings, maps become objects, and sets become sorted arrays.
+ * @throws Error if it is not valid EDN
  */
 export function valueOf(form: Form, text: string): unknown {
   const own = text.slice(form.from, form.to);
@@ -64,7 +69,7 @@ export function valueOf(form: Form, text: string): unknown {
   return own;
 }
 
-/** The values in a map by their keys, as texts. */
+/** The values of a map, by their keys as strings. */
 export function fieldsOf(map: Form, text: string): ReadonlyMap<string, Form> {
   const parts = partsOf(map);
   const flaw = parts.find(({ type }) => type.isError);
@@ -78,7 +83,7 @@ export function fieldsOf(map: Form, text: string): ReadonlyMap<string, Form> {
   return fields;
 }
 
-/** Whether a form has no end: the text ends first. */
+/** Whether the source ends before the form is closed. */
 export const isOpen = ({ lastChild }: Form): boolean =>
   lastChild?.type.isError === true && lastChild.from === lastChild.to;
 
@@ -89,7 +94,7 @@ const CHARACTERS: Readonly<Record<string, string>> = {
   '\\tab': '\t',
 };
 
-/** Integers may end in N, and decimals in M. A fraction stays a text. */
+/** Integers may end in N, and decimals in M. A fraction stays a string. */
 function numberIn(text: string): number | string {
   const number = exactNumber(text.replace(/^\+|[NM]$/g, ''));
   return Number.isNaN(number) ? text : number;

@@ -1,3 +1,5 @@
+/** Parses a Jepsen-style history file, in EDN, JSON or Jepsen's log format, into invocation and completion entries for `holds history`. */
+
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
@@ -6,11 +8,11 @@ import { type Form, fieldsOf, formsIn, isOpen, partsOf, valueOf } from './edn.ts
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
-/** A line of a log: the beginning or the end of a call. */
+/** A line of a history: the invocation or completion of a call. */
 export interface HistoryLine {
   /** The process that calls; it makes one call at a time. */
   readonly process: string | number;
-  /** A call begins (`invoke`), is answered (`ok`), had no effect (`fail`), or may have had one (`info`). */
+  /** A call is invoked (`invoke`), succeeds (`ok`), had no effect (`fail`), or may have had one (`info`). */
   readonly type: (typeof TYPES)[number];
   /** The name of the called function. */
   readonly f: string;
@@ -18,28 +20,27 @@ export interface HistoryLine {
   readonly value?: unknown;
 }
 
-/** The same with its place. */
+/** A history line with its position in the file. */
 export interface Entry extends HistoryLine {
   /** The number of the line in which it begins. */
   readonly line: number;
-  /** False for the nemesis of Jepsen, which stops servers and cuts networks. */
+  /** False for Jepsen's nemesis, which stops servers and partitions networks. */
   readonly isClient: boolean;
   readonly time?: unknown;
   readonly index?: unknown;
 }
 
-/** What a file has recorded. */
 export interface Recorded {
   readonly entries: readonly Entry[];
-  /** The number of the last line, if it may have been cut. The last entry is of this line, or what is left of it could not be read. */
+  /** The number of the last line, if it may be truncated. Either the last entry comes from this line, or its remainder was unreadable. */
   readonly cut?: number;
 }
 
 /**
- * Reads what a test has recorded of its calls: maps in EDN or JSON, in a list or one after the other, or the log of Jepsen. Keywords,
- * symbols and characters are texts, and so are whole numbers that JavaScript would round.
- * @param written the lines; the last one is empty, unless it was written only in part
- * @throws UsageError with the place and the text of an entry that cannot be read
+ * Parses EDN or JSON maps, in a list or one after another, or Jepsen's log. Keywords, symbols and characters become strings, and so do
+ * integers that JavaScript would round.
+ * @param rawLines the last one is empty, unless it was only partly written
+ * @throws UsageError with the position and text of an unreadable entry
  */
 export function entriesIn(file: string, written: readonly string[]): Recorded {
   const lines = fromSpreadsheet(written);
@@ -54,7 +55,10 @@ export function entriesIn(file: string, written: readonly string[]): Recorded {
   return cut === undefined ? { entries } : { entries, cut };
 }
 
-/** Runs a function that reads what is in a line. @throws UsageError with its place, its text, and the reason why it cannot be read */
+/**
+ * Runs a function that parses a line.
+ * @throws UsageError with the line's position and text, and the reason why it cannot be read
+ */
 export type Reading = <Value>(line: number, read: () => Value) => Value;
 
 export const readingOf =
@@ -70,7 +74,7 @@ export const readingOf =
     }
   };
 
-/** The lines without the quotes of a spreadsheet, which puts a cell into quotes, and doubles those in it. */
+/** Removes the quoting of a spreadsheet export, which puts each cell in quotes and doubles the quotes inside it. */
 function fromSpreadsheet(lines: readonly string[]): readonly string[] {
   const isQuoted = /^"[\s[(]*\{/.test(lines.find((line) => line.includes('{')) ?? '');
   if (!isQuoted) return lines;
@@ -83,7 +87,7 @@ interface Found {
   readonly line: number;
   /** Undefined if the file ends within the entry. */
   readonly read: () => Omit<Entry, 'line'> | undefined;
-  /** Whether the entry can be read, and may have gone on: `:read 1` of `:read 12`. */
+  /** Whether the entry is readable but may be truncated, like `:read 1` from `:read 12`. */
   readonly mayBeCut?: boolean;
 }
 
@@ -113,7 +117,9 @@ function* foundIn(lines: readonly string[]): Generator<Found> {
   }
 }
 
-/** The entries of a file whose lines are JSON, each with whole entries. This is the usual form, and much faster to read than EDN. */
+/**
+ * Finds the entries of a file in which every line is JSON with whole entries. This is the usual format, and much faster to parse than EDN.
+ */
 function jsonIn(lines: readonly string[]): readonly Found[] | undefined {
   const found: Found[] = [];
   for (const [at, line] of lines.entries()) {
@@ -140,21 +146,21 @@ function mapsInJson(line: string): readonly Fields[] | undefined {
 
 const jsonEntry = (fields: Fields) => checked(fields, fields.process !== 'nemesis');
 
-/** @param mayBeCut whether the text may end within an entry */
+/** @param mayBeTruncated whether the text may end within an entry */
 function* mapsIn(text: string, first: number, mayBeCut: boolean): Generator<Found> {
   let [line, next] = [first, text.indexOf('\n')];
   const lineAt = (place: number): number => {
     for (; next >= 0 && next < place; next = text.indexOf('\n', next + 1)) line++;
     return line;
   };
-  /** Where the text since the last map begins. */
+  /** The offset of the text after the last map. */
   let since: number | undefined;
   const all = formsIn(text).flatMap((one) => (isList(one) ? partsOf(one) : one));
   for (const [at, form] of all.entries()) {
     const isMap = form.name === 'Map';
     since ??= form.from;
     if (!isMap && at < all.length - 1) continue;
-    // An entry that is misread, such as after an odd quote, leaves its type in the text between maps.
+    // An entry that is misparsed, as after an unbalanced quote, leaves its type in the text between maps.
     const lost = text.slice(since, isMap ? form.from : form.to).search(STRAY);
     if (lost >= 0) yield { line: lineAt(since + lost + 1), read: refuseStray };
     if (!isMap) continue;
@@ -179,7 +185,7 @@ const isList = ({ name }: Form): boolean => name === 'Vector' || name === 'List'
 function entryIn(form: Form, text: string): Omit<Entry, 'line'> {
   if (isOpen(form)) throw new Error('it is incomplete');
   const own = text.slice(form.from, form.to);
-  // A map in JSON has text keys only.
+  // A JSON object has only string keys.
   if (/^\{\s*"/.test(own)) return jsonEntry(exactJson(own) as Fields);
   const all = fieldsOf(form, text);
   const fields = NAMES.flatMap((name) => {
@@ -194,7 +200,7 @@ const NAMES = ['process', 'type', 'f', 'key', 'value', 'time', 'index'] as const
 
 type Fields = { readonly [Name in (typeof NAMES)[number]]?: unknown };
 
-/** Reads a line of Jepsen's log: any text, the process, the type, the function, its value, and perhaps an error. */
+/** Parses a line of Jepsen's log: any prefix, the process, the type, the function, its value, and perhaps an error. */
 function loggedIn(line: string, isLast: boolean): Omit<Entry, 'line'> | undefined {
   const [match = '', type] = LOGGED.exec(line) ?? [];
   const at = line.search(LOGGED);

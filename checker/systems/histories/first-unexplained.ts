@@ -1,33 +1,36 @@
+/**
+ * Just-in-time linearization (Lowe, "Testing for Linearizability", 2017): one pass over a recorded history that keeps only the current
+ * configurations, so that a long history costs time but no memory.
+ */
+
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { endOf } from './timeline.ts';
 
-/** The most calls at the same time: a bit for each of them, and the state of the object, are one exact number. */
+/** The limit on concurrent calls. One bit for each, together with the state of the object, must fit in an exact number. */
 const MOST_RUNNING = 30;
 const STATE = 2 ** MOST_RUNNING;
 
-/** A running call with a bit of its own. */
+/** A running call and the bit that represents it. */
 interface Running {
   readonly call: TimedCall;
   readonly operation: number;
-  /** Undefined if the call was not answered. */
+  /** Undefined if the call has no response. */
   readonly answer: number | undefined;
   readonly bit: number;
 }
 
-/** The end of an order of some calls: which of the running ones have taken effect, as bits, and the state of the object. */
+/** A bit set of the running calls that have taken effect, and the state of the object, packed into one number. */
 type End = number;
 
-/** How many ends of orders a history may have for each call, as a mean. */
+/** The average number of configurations per call that a history may need. */
 const MOST_ENDS = 100;
 
 /**
- * Looks for the first call, by its end, whose answer no order of the calls explains. It goes through the history once, with the ends of all
- * orders so far. A call takes effect only when an answer needs it (Lowe, "Testing for Linearizability", 2017). So a long history needs time,
- * but no memory.
- * @param calls in the order in which they begin
- * @param most the most ends at a time
- * @returns no call if there is an order of all; undefined if that is not known
+ * Finds the earliest call, by completion time, that cannot be linearized. A call takes effect only when a response requires it.
+ * @param calls in the order of their invocation
+ * @param limit the maximum number of configurations at a time
+ * @returns no call if the history is linearizable; undefined if it is undecided
  */
 export function firstUnexplained(
   calls: readonly TimedCall[],
@@ -56,7 +59,10 @@ export function firstUnexplained(
 
 const hasPlaced = (end: End, bit: number): boolean => ((end % STATE) & bit) !== 0;
 
-/** All ends to which more running calls lead, until the call with a bit is among them. Undefined if there are too many. */
+/**
+ * Linearizes more running calls until the call with `bit` has taken effect, and returns all configurations reached; undefined if there are
+ * too many.
+ */
 function endsUntil(
   bit: number,
   ends: readonly End[],
@@ -66,7 +72,7 @@ function endsUntil(
 ): readonly End[] | undefined {
   const all = new Set(ends);
   const unanswered = running.filter(({ answer }) => answer === undefined);
-  /** Whether a call without an answer has taken effect for nothing: the state is the same without it. */
+  /** Whether a call without a response has taken effect needlessly, because the state is the same without it. */
   const isWasteful = (end: End) =>
     unanswered.some((one) => hasPlaced(end, one.bit) && all.has(end - one.bit));
   // The loop also visits what it adds.
@@ -85,7 +91,7 @@ function runningOf(call: TimedCall, running: readonly Running[], object: Memoise
   return { call, operation: object.operationOf(call), answer, bit };
 }
 
-/** The ends with one more call. A call without an answer that changes nothing is not needed. */
+/** The configurations after one more call. A call without a response that changes nothing is skipped. */
 function* endsAfter(end: End, running: readonly Running[], object: MemoisedObject): Iterable<End> {
   const placed = end % STATE;
   const state = (end - placed) / STATE;

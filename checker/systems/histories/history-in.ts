@@ -1,3 +1,5 @@
+/** Turns a history file into recorded calls for `holds history`, using the user's module to interpret its lines. */
+
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
@@ -9,14 +11,14 @@ import { type PairedEntries, pairedEntries, timed } from './paired-entries.ts';
 import { saysOk } from './real-answers.ts';
 import { answerIn, callIn, isCall, withKeys } from './usual-lines.ts';
 
-/** What a module exports for `holds history`. */
+/** The exports of the user's module. */
 export interface HistoryModule {
   readonly object: SomeObject;
-  /** What a line of the system's own form says; undefined if it is about something else. */
+  /** Parses a line in the system's own format; undefined if the line is irrelevant. */
   readonly line?: ReadLine;
-  /** The call that a line begins. Default: as Jepsen logs the calls of a register, and `{ kind: f, key, value }`. */
+  /** The call that a line invokes. Default: Jepsen's conventions for a register, and otherwise `{ kind: f, key, value }`. */
   readonly call?: (line: HistoryLine) => Call;
-  /** The answer in an `ok` or `fail` line; undefined in a `fail` line if the call had no effect. */
+  /** The response in an `ok` or `fail` line; undefined in a `fail` line if the call had no effect. */
   readonly answer?: (line: HistoryLine) => unknown;
 }
 
@@ -27,7 +29,7 @@ const EXPORTED = {
   answer: optional(aFunction),
 };
 
-/** @throws ModelError if a module does not export what it must */
+/** @throws ModelError if the module's exports are missing or invalid */
 export function historyModule(path: string, exported: object = {}): HistoryModule {
   const { object, line, call, answer }: Partial<Record<keyof HistoryModule, unknown>> = exported;
   if (object == null)
@@ -40,18 +42,18 @@ export function historyModule(path: string, exported: object = {}): HistoryModul
 
 /** The calls in a file. */
 export interface FileHistory {
-  /** Their times are the numbers of the lines; those of the entries if a line has several. */
+  /** Their times are line numbers, or entry numbers if a line has several entries. */
   readonly calls: readonly RecordedCall[];
-  /** The lines about the servers, which are no calls of a client. */
+  /** The entries that are not calls of a client, such as those of the nemesis. */
   readonly others: readonly Entry[];
-  /** The last line, if an answer in it may have been cut, with the time of this answer if it could be read. */
+  /** The last line, if a response in it may be truncated, and the time of that response if it was readable. */
   readonly cut: { readonly line: number; readonly time: number | undefined } | undefined;
 }
 
 /**
  * Reads the calls in a file.
- * @param lines the last one is empty, unless it was written only in part
- * @throws UsageError with the place and the text of a line that cannot be read
+ * @param lines the last one is empty, unless it was only partly written
+ * @throws UsageError with the position and text of an unreadable line
  */
 export function historyIn(
   file: string,
@@ -101,7 +103,7 @@ export function historyIn(
   };
 }
 
-/** Whether the keys of lines name separate objects: the object itself does the same whatever the key, unlike a map. */
+/** Whether the keys in the lines name separate objects. That is so if the object, unlike a map, behaves the same for every key. */
 function ignoresKeys({ object, call = callIn }: HistoryModule, entries: readonly Entry[]): boolean {
   if (object.key !== undefined) return false;
   const effectOf = (entry: Entry) => {

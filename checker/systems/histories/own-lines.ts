@@ -1,13 +1,15 @@
+/** Reads a history in a system's own log format, through the `line` function that the user's module exports for `holds history`. */
+
 import { entriesOf } from '../log/entries.ts';
 import { jsonLine } from '../log/exact-json.ts';
 import { checked, type Entry, type HistoryLine, type Recorded, readingOf } from './entries-in.ts';
 
-/** What a line of another form says of a call, as a module for `holds history` exports it; undefined if it is about something else. */
+/** Converts a line of a custom format to a history line; undefined if the line is irrelevant. */
 export type ReadLine = (line: unknown) => HistoryLine | undefined;
 
 /**
- * Reads lines of JSON in a form of their own. A line that is not JSON is given as a text.
- * @throws UsageError with the place and the text of a line that cannot be read
+ * Passes each line to the user's function, parsed if it is JSON and otherwise as a string.
+ * @throws UsageError with the position and text of an unreadable line
  */
 export function entriesBy(line: ReadLine, file: string, lines: readonly string[]): Recorded {
   const reading = readingOf(file, lines);

@@ -1,6 +1,8 @@
+/** Pairs each invocation in a history file with its completion, which is the next entry of the same process. */
+
 import type { Entry, Reading } from './entries-in.ts';
 
-/** An entry with its time: the number of its line, or its own if lines have several. */
+/** An entry with its logical time: its line number, or its entry number if lines have several entries. */
 export interface TimedEntry extends Entry {
   readonly at: number;
 }
@@ -10,14 +12,13 @@ export function timed(entries: readonly Entry[]): readonly TimedEntry[] {
   return entries.map((entry, index) => ({ ...entry, at: isAlone ? entry.line : index + 1 }));
 }
 
-/** The beginning and the end of a call. */
 export interface PairedEntries {
-  /** The same as `ended`, with time 0, if the file has no beginning. */
+  /** If the file has no invocation, this is the completion with time 0. */
   readonly begun: TimedEntry;
   readonly ended?: TimedEntry;
 }
 
-/** The calls of the clients in a file. */
+/** Pairs the entries of the clients, and skips all others. */
 export function pairedEntries(
   entries: readonly TimedEntry[],
   reading: Reading,

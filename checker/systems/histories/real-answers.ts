@@ -1,3 +1,8 @@
+/**
+ * Normalizes the responses of a real system and of its sequential specification to plain data, so that the linearizability check can
+ * compare them.
+ */
+
 import { types } from 'node:util';
 import { isImmutable } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
@@ -10,15 +15,15 @@ import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import { idOf, type RecordedCall, type SomeObject } from './called-object.ts';
 
-/** Whether an object answers a call with 'ok', which means that it returns no value. */
+/** Whether the object responds to a call with 'ok', which means that the call returns no value. */
 export function saysOk({ initial, apply }: SomeObject, call: Call): boolean {
   const effect = apply(initial, call, idOf(''));
   return effect === undefined || effect[1] === OK;
 }
 
 /**
- * What a real system answered, as data. Undefined if the call returns no value: then its answer does not count.
- * @throws ModelError if the answer cannot be compared, or is that of a lock which was not acquired
+ * The response of a real system as data; undefined if the call returns no value, so that its response is ignored.
+ * @throws ModelError if the response cannot be compared, or says that a lock was not acquired
  */
 export function meaningOf(object: SomeObject, call: Call, answer: unknown): unknown {
   if (answer === undefined) return undefined;
@@ -31,7 +36,7 @@ export function meaningOf(object: SomeObject, call: Call, answer: unknown): unkn
   return undefined;
 }
 
-/** A recorded call with the answer that its object would give: 'ok' if it returns no value, and null for undefined. */
+/** A recorded call with its response in the object's convention: 'ok' if it returns no value, and null for undefined. */
 export function answeredBy(object: SomeObject, one: RecordedCall): RecordedCall {
   const call = asData(one.call, 'An operation contains');
   if (one.to === undefined) return { ...one, call };
@@ -39,7 +44,7 @@ export function answeredBy(object: SomeObject, one: RecordedCall): RecordedCall 
   return { ...one, call, answer };
 }
 
-/** The object with answers as `answeredBy` gives them. */
+/** The object with its responses normalized as by `normalizeCall`. */
 export const withRealAnswers = (object: SomeObject): SomeObject => ({
   ...object,
   initial: asData(object.initial, 'The initial state is'),
@@ -52,8 +57,8 @@ export const withRealAnswers = (object: SomeObject): SomeObject => ({
 });
 
 /**
- * A copy in which dates and bytes are data, so that they are compared by what they contain.
- * @param subject begins the message for a value that cannot be compared
+ * Copies a value with its dates and bytes as plain data, so that they are compared by content.
+ * @param subject the start of the error message for a value that cannot be compared
  */
 export function asData<Value>(value: Value, subject: string): Value {
   const dataOf = (part: unknown): unknown => {
@@ -68,6 +73,6 @@ export function asData<Value>(value: Value, subject: string): Value {
     new ModelError(
       `${subject} ${describeValue(part)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
     );
-  // Objects only hand on the parts whose types change.
+  // Objects only pass on the parts whose types change here.
   return dataOf(value) as Value;
 }

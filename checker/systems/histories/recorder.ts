@@ -4,13 +4,13 @@ import type { Call, SequentialObject } from '../../search/linearizability/sequen
 import { anObject, type RecordedCall, type SomeObject } from './called-object.ts';
 import { asData, meaningOf } from './real-answers.ts';
 
-/** Records the calls that the clients of a test make to a real system. */
+/** Records the calls that the clients of a test make to a real system, as a history to check for linearizability. */
 export interface Recorder<C extends Call, Answer> {
   /**
-   * Makes a call, and records its beginning, its end and its answer. If `run` throws, the call may have taken effect or not.
+   * Makes a call, and records its invocation, completion and response. If `run` throws, the call may or may not have taken effect.
    * @param client the name of the client, which makes one call at a time
-   * @param run calls the real system. If it returns undefined, the answer is 'ok', or null where the object has other answers
-   * @returns what `run` returns
+   * @param run calls the real system. If it returns undefined, the response is 'ok', or null if the object returns values for this call
+   * @returns the result of `run`
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: clients of databases return Promise<void>.
   readonly call: <Result extends Answer | undefined | void>(
@@ -30,18 +30,18 @@ export interface Recorder<C extends Call, Answer> {
  * await calls.call('ann', { kind: 'write', value: 1 }, () => store.write(1));
  * ```
  *
- * @param options `isRefusal` tells the errors after which a call certainly has no effect, such as a refused connection
+ * @param options `isRefusal` recognizes the errors after which a call certainly has no effect, such as a refused connection
  */
 export function recorder<C extends Call, Answer, State>(
   object: SequentialObject<C, Answer, State>,
   { isRefusal = () => false }: { readonly isRefusal?: (error: unknown) => boolean } = {},
 ): Recorder<C, Answer> {
   validateArguments('recorder', { object: anObject }, { object });
-  // It is only called with calls of its own.
+  // The object is only called with calls of its own type.
   const some = object as unknown as SomeObject;
   const calls = new Map<number, RecordedCall<C>>();
   const busy = new Set<string>();
-  // The order of beginnings and ends, as this process sees them.
+  // A logical clock that orders invocations and completions as this process observes them.
   let now = 0;
   return {
     get history() {

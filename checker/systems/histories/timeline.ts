@@ -1,15 +1,17 @@
+/** Converts recorded calls to the threads of a `LinearizationSearch`, with their real-time order as constraints. */
+
 import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 
-/** The end of a call; infinite if it has none, or there is no call. */
+/** The completion time of a call; infinite if it never completed, or if there is no call. */
 export const endOf = (call: Pick<TimedCall, 'to'> | undefined): number =>
   call?.to ?? Number.POSITIVE_INFINITY;
 
 /**
- * Calls in as few lines as possible, so that those of a line follow one another. Clients do not matter: one whose call was not answered may
- * go on with the next.
- * @param calls in the order in which they begin
+ * Packs calls into as few lanes as possible, so that the calls of a lane do not overlap. Clients are ignored, because a client may continue
+ * after a call that got no response.
+ * @param calls in the order of their invocation
  */
 export function linesOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
   const lines: TimedCall[][] = [];
@@ -22,8 +24,8 @@ export function linesOf(calls: readonly TimedCall[]): readonly (readonly TimedCa
 }
 
 /**
- * Threads for a search: one for each line, and then those of the other calls, which may have any answer.
- * @param repeats whether the others may take effect several times
+ * Builds one thread for each lane, followed by threads for the other calls, which may have any response.
+ * @param repeats whether the other calls may take effect several times
  */
 export function threadsOf(
   lines: readonly (readonly TimedCall[])[],
@@ -45,7 +47,7 @@ export function threadsOf(
     const operation = object.operationOf(call);
     const step = { operation, answer: undefined, after: afterOf(call), repeats };
     if (to === undefined) {
-      // Of equal calls that may take effect at any later time, the one that began first may come first.
+      // Among equal calls that may take effect at any later time, it is enough to try the earliest first.
       const equal = rest.get(operation);
       if (equal === undefined) rest.set(operation, [step]);
       else equal.push(step);
@@ -57,7 +59,7 @@ export function threadsOf(
   return [...threads, ...rest.values()];
 }
 
-/** The number of calls at the beginning of a line for which something is true. It is false for all later ones. */
+/** Binary search for the length of the prefix of a lane that satisfies a predicate, which must be false for all later calls. */
 function countWhile(line: readonly TimedCall[], isTrue: (call: TimedCall) => boolean): number {
   let [least, most] = [0, line.length];
   while (least < most) {

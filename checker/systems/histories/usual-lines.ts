@@ -1,10 +1,15 @@
+/** The default interpretation of history lines, which follows the conventions of Jepsen's register and key-value workloads. */
+
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
 import type { Entry, HistoryLine } from './entries-in.ts';
 
 export const isCall = ({ isClient, type }: Entry): boolean => isClient && type === 'invoke';
 
-/** The entries of several objects as Jepsen writes them: the value of each is `[key value]`, so that a read begins with `[0 nil]`. */
+/**
+ * Splits off the keys if every invocation has the value `[key value]`, as in Jepsen's independent workloads, where a read is invoked with
+ * `[0 nil]`.
+ */
 export function withKeys(entries: readonly Entry[]): readonly Entry[] {
   const isKeyed = ({ f, key, value }: Entry) =>
     key == null && isPair(value) && (f !== 'cas' || isPair(value[1]));
@@ -27,7 +32,7 @@ interface JepsenCall extends Call {
   readonly amount?: unknown;
 }
 
-/** The call that a line begins: those of a register as Jepsen writes them, others by their own names. */
+/** The call that a line invokes. Jepsen's `cas` becomes `compareAndSet`; other functions keep their names. */
 export function callIn({ f, key, value }: HistoryLine): JepsenCall {
   if (key === undefined && /^(get|put|remove)$/.test(f)) throw new Error(`${f} needs a key`);
   if (f === 'cas' ? !Array.isArray(value) : value === undefined && WITH_VALUE.test(f))
@@ -42,7 +47,10 @@ export function callIn({ f, key, value }: HistoryLine): JepsenCall {
 const WITH_VALUE = /^(write|put|enqueue|add|fetchAndAdd)$/;
 const WITHOUT_VALUE = /^(read|get|remove|dequeue|acquire|tryAcquire|release)$/;
 
-/** @param isOk whether the object answers the call with 'ok'; Jepsen then repeats the value of the call */
+/**
+ * The response in a completion line.
+ * @param isOk whether the object responds with 'ok'; Jepsen then repeats the value of the invocation
+ */
 export function answerIn(
   { type, f, value }: HistoryLine,
   begun: HistoryLine,

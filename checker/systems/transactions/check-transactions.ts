@@ -1,3 +1,8 @@
+/**
+ * `checkTransactions`: checks a recorded list-append history against an isolation level, as Elle does, and formats the anomaly that it
+ * finds.
+ */
+
 import { a, isObject, listOf, validateArguments } from '../../language/validators.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
@@ -8,15 +13,15 @@ import { isRefused, type RecordedTransaction } from './transaction.ts';
 
 /** The result of a check of recorded transactions. */
 export interface CheckedTransactions {
-  /** `holds` if the transactions can have run as the level promises. */
+  /** `holds` if the history is valid under the isolation level. */
   readonly outcome: 'holds' | 'violated' | 'inconclusive';
-  /** The strongest level that explains the answers; undefined if there is none. */
+  /** The strongest level that the history satisfies; undefined if there is none. */
   readonly strongest: Level | undefined;
-  /** The result for people. */
+  /** The human-readable report. */
   readonly text: string;
-  /** The name of what the level forbids, such as 'write skew'; undefined unless the outcome is `violated`. */
+  /** The name of the anomaly, such as 'write skew'; undefined unless the outcome is `violated`. */
   readonly anomaly: Anomaly['name'] | undefined;
-  /** The transactions that prove it; empty unless the outcome is `violated`. */
+  /** The transactions that exhibit the anomaly; empty unless the outcome is `violated`. */
   readonly contradiction: readonly RecordedTransaction[];
 }
 
@@ -78,7 +83,6 @@ export function checkTransactions(
 
 const rankOf = (level: Level | undefined): number => (level ? LEVELS.indexOf(level) : -1);
 
-/** The lines of a report. */
 function explained(
   history: readonly RecordedTransaction[],
   { name, transactions, why }: Anomaly,
@@ -99,6 +103,6 @@ function rowOf(one: RecordedTransaction): string {
   return escapeInvisible(`${client}${end}: ${steps.join(', ')}`);
 }
 
-/** A list, or its end if it is long. */
+/** Formats a list, or only its end if it is long. */
 const listText = (list: readonly number[]): string =>
   `[${list.length > 5 ? '… ' : ''}${list.slice(-5).join(' ')}]`;

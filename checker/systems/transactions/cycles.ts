@@ -1,11 +1,16 @@
+/**
+ * Finds short cycles and paths in the dependency graph of a transaction history. A cycle proves an isolation anomaly, and a short one is
+ * easy to read.
+ */
+
 import { StrongComponents } from '../../search/liveness/strong-components.ts';
 import type { OrderGraph } from './order-graph.ts';
 import type { Before } from './orders.ts';
 
-/** The most steps of the search for a shorter example. Whether there is one is certain without it. */
+/** The step limit of the search for a shorter cycle. Whether a cycle exists does not depend on it. */
 const MOST_STEPS = 20_000_000;
 
-/** Finds a shortest cycle of transactions, each of which comes before the next. Undefined if there is none. */
+/** Finds a shortest cycle of dependencies; undefined if the graph is acyclic. */
 export function cycleIn(graph: OrderGraph): readonly Before[] | undefined {
   const states = Int32Array.from({ length: graph.size }, (_, state) => state);
   const part = new Int32Array(graph.size);
@@ -19,13 +24,13 @@ export function cycleIn(graph: OrderGraph): readonly Before[] | undefined {
   );
 }
 
-/** Whether a node is a transaction; where it has two, the first. Each cycle has such a node. */
+/** Whether a node is a transaction, or the first of a transaction's two nodes. Every cycle contains such a node. */
 const isStart = ({ transactions }: OrderGraph, node: number): boolean =>
   transactions[node]! >= 0 && transactions[node] !== transactions[node - 1];
 
 /**
- * A shortest path from one of some nodes to an end for it, or a short one if there are very many.
- * @param isInside whether the path from a start may go through a node
+ * Finds a shortest path from any of the start nodes to one of its ends, or just a short path if there are very many.
+ * @param isInside whether a path from a start may pass through a node
  * @param isEnd whether it may end there
  */
 export function shortest(
@@ -50,14 +55,14 @@ export function shortest(
   return best;
 }
 
-/** Breadth-first searches for paths with the fewest orders. */
+/** Breadth-first searches for paths with the fewest dependencies. One dependency may span several edges. */
 class Paths {
   readonly #graph: OrderGraph;
   /** For each node the search that last reached it, and by which edge from which node; -1 for a start. */
   readonly #reachedIn: Int32Array;
   readonly #edge: Int32Array;
   readonly #previous: Int32Array;
-  /** The nodes that were reached with the same number of orders. */
+  /** The nodes that were reached with the same number of dependencies. */
   #near: number[] = [];
   #searches = 0;
   steps = 0;
@@ -69,7 +74,7 @@ class Paths {
     this.#previous = new Int32Array(graph.size);
   }
 
-  /** @param most the most orders */
+  /** @param maxLength the maximum number of dependencies */
   from(start: number, most: number, isInside: Test, isEnd: Test): readonly Before[] | undefined {
     const { targets } = this.#graph;
     this.#searches++;
@@ -85,7 +90,7 @@ class Paths {
     return undefined;
   }
 
-  /** The edges that complete one more order, each with the node before it. Reaches all nodes on the way there. */
+  /** The edges that complete one more dependency, each with its source node. Visits all nodes that lead to them. */
   #completing(isInside: Test): readonly Step[] {
     const { starts, targets, about } = this.#graph;
     const found: Step[] = [];
@@ -108,7 +113,7 @@ class Paths {
     this.#near.push(node);
   }
 
-  /** The orders on the path to a node, and on by an edge. */
+  /** The dependencies on the path to a node, followed by one more edge. */
   #ordersTo(end: number, last: number): readonly Before[] {
     const { about, transactions, targets } = this.#graph;
     const edges = [end];

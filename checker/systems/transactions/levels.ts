@@ -1,3 +1,8 @@
+/**
+ * The isolation levels that transaction histories are checked against, and the anomalies that each forbids, with their names in Adya's and
+ * Elle's classification.
+ */
+
 /** Isolation levels, each stricter than the one before. `docs/transactions.md` says what they promise. */
 export const LEVELS = [
   'read committed',
@@ -9,13 +14,12 @@ export const LEVELS = [
 /** An isolation level. Databases name them differently: REPEATABLE READ in PostgreSQL is `snapshot isolation`. */
 export type Level = (typeof LEVELS)[number];
 
-/** What can go wrong with transactions. */
 interface Kind {
   /** Its name in the literature. */
   readonly alias?: string;
   /** The weakest level that forbids it. */
   readonly forbiddenBy: Level;
-  /** What allows it, or its usual cause. */
+  /** The level that allows it, or its usual cause. */
   readonly hint: string;
 }
 
@@ -81,7 +85,7 @@ export const ANOMALIES = {
   ),
 } satisfies Readonly<Record<string, Kind>>;
 
-/** What the answers of a few transactions prove. */
+/** An anomaly, and the few transactions that prove it. */
 export interface Anomaly {
   readonly name: keyof typeof ANOMALIES;
   /** The transactions, as indices of the history. `why` calls them T1, T2 … in this order. */

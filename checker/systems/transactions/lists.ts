@@ -1,7 +1,9 @@
+/** Indexes a list-append history by key: the appends and reads of each list, from which the order of transactions is inferred. */
+
 import { UsageError } from '../../language/errors.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
-/** An append to a list, and its place there as far as it is known. */
+/** An append to a list, and its position there as far as it is known. */
 export interface Append {
   readonly key: string;
   readonly value: number;
@@ -9,21 +11,21 @@ export interface Append {
   readonly by: number;
   /** Its index in the operations of the transaction. */
   readonly at: number;
-  /** What the same transaction did before with the list: its last append, or else what it had read last. */
+  /** The same transaction's previous append to the list, and its latest read of the list. */
   readonly earlier: Append | undefined;
   readonly read: Read | undefined;
   /** The next append of the same transaction to the list. */
   later?: Append;
-  /** What is before it in the list; `START` if it is the first there. */
+  /** Its predecessor in the list; `START` if it is the first element. */
   previous?: Place | undefined;
   /** A transaction that read it there. */
   reader?: number;
 }
 
-/** The place before the first append of a list. */
+/** The position before the first element of a list. */
 export const START = 'start';
 
-/** A place in a list: the append before it. */
+/** A position in a list, identified by the append before it. */
 export type Place = Append | typeof START;
 
 /** A list that a transaction read. */
@@ -32,7 +34,7 @@ export interface Read {
   /** The index of the operation. */
   readonly at: number;
   readonly values: readonly number[];
-  /** What the transaction itself had appended last. */
+  /** The transaction's own latest append to the list. */
   readonly own: Append | undefined;
   readonly isLast: boolean;
 }
@@ -44,17 +46,16 @@ export interface List {
   readonly reads: readonly Read[];
 }
 
-/** A list while it is collected. */
 interface Growing extends List {
   readonly appends: Map<number, Append>;
   readonly reads: Read[];
 }
 
-/** @throws UsageError if a value was appended to a list twice: nobody could tell who appended it */
+/** @throws UsageError if a value was appended to a list twice, because its writer would be ambiguous */
 export function listsIn(history: readonly RecordedTransaction[]): readonly List[] {
   const lists = new Map<string, Growing>();
   for (const [by, { operations, answers, isLast = false }] of history.entries()) {
-    // What the transaction did last with each list.
+    // The transaction's latest append to each list, and its latest read of it.
     const appended = new Map<string, Append>();
     const read = new Map<string, Read>();
     for (const [at, { key, value }] of operations.entries()) {
@@ -92,6 +93,6 @@ function addAppend(
   appends.set(append.value, append);
 }
 
-/** The place at the end of a list that was read. */
+/** The position at the end of a list that was read. */
 export const endOf = ({ appends }: List, { values }: Read): Place =>
   appends.get(values.at(-1) ?? Number.NaN) ?? START;

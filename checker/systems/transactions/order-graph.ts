@@ -1,24 +1,27 @@
+/** Builds the dependency graph of a list-append history (Adya's direct serialization graph), whose cycles are isolation anomalies. */
+
 import type { Graph } from '../../search/liveness/graph.ts';
 import type { Append } from './lists.ts';
 import type { Before, OrderedList } from './orders.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
-/** Which orders a graph has: those that every level demands, and those of the levels above. */
+/** Selects the dependencies of a graph: those that every isolation level respects, or also those of the stronger levels. */
 export type Demands = 'all levels' | 'snapshots' | 'serial';
 
 /**
- * Which transactions come before which, as a graph. A transaction that read a list comes after all whose appends it read, and before all
- * others that append to it. To have an edge for each of these would take too many, so there are nodes for the places in a list, too: a path
- * from one transaction through places to the next one is one order.
+ * A transaction that read a list comes after all whose appends it read, and before all others that append to it. An edge for each such pair
+ * would be too many, so the positions of a list are nodes too. A path from one transaction through positions to the next is one dependency.
  */
 export interface OrderGraph extends Graph {
-  /** For each node the transaction, or -1. With `snapshots` it has two nodes: it reads at one moment, and appends at another. */
+  /**
+   * The transaction of each node, or -1. With `snapshots` a transaction has two nodes, because it reads at one moment and appends at
+   * another.
+   */
   readonly transactions: Int32Array;
-  /** What an edge says of the order to which it belongs. */
+  /** The information that an edge contributes to its dependency. */
   about(edge: number): Partial<Before>;
 }
 
-/** The edges of a graph while it is made. */
 class Edges {
   readonly #ends: (readonly [from: number, to: number])[] = [];
   readonly #about: Partial<Before>[] = [];
@@ -46,7 +49,7 @@ class Edges {
   }
 }
 
-/** @param more other orders */
+/** @param assumed additional dependencies */
 export function orderGraph(
   history: readonly RecordedTransaction[],
   lists: readonly OrderedList[],
@@ -66,7 +69,7 @@ export function orderGraph(
     addUnseen(edges, { ...list, reads }, { readOf, appendOf, first: size });
     size += list.order.length + 1;
   }
-  // What was answered had ended before the last reads.
+  // Every committed transaction ended before the final reads.
   const end = size++;
   for (const [by, { answers, isLast }] of history.entries())
     if (isLast) edges.add(end, readOf(by), { reason: 'ended before' });
@@ -82,19 +85,22 @@ export function orderGraph(
 interface Nodes {
   readonly readOf: (by: number) => number;
   readonly appendOf: (by: number) => number;
-  /** That of its first place; the others follow. */
+  /** The node of its first position; the others follow. */
   readonly first: number;
 }
 
-/** Who appends comes before all that read it, or append later. Each place stands for what had been appended by then. */
+/**
+ * Adds write-read and write-write dependencies: an appender precedes all transactions that read its value or append later. Each position
+ * stands for the appends up to it.
+ */
 function addAppends(edges: Edges, list: OrderedList, { readOf, appendOf, first }: Nodes): void {
   const { order, unread, reads } = list;
-  /** From the last place before a length of the list that is not one's own. */
+  /** Adds an edge from the last position before `length` that another transaction appended. */
   const addFrom = (length: number, by: number, append?: Append) => {
     let place = length - 1;
     while (order[place]?.by === by) place--;
     if (place < 0) return;
-    // Nobody read in which order, but the first one had read the list without the other.
+    // No read shows the order, but the first transaction had read the list without the other's append.
     const reason = order[place]?.reader === undefined ? 'appended without' : 'appended before';
     edges.add(first + place, readOf(by), append ? { reason, append } : { reason: 'read by' });
   };
@@ -107,7 +113,10 @@ function addAppends(edges: Edges, list: OrderedList, { readOf, appendOf, first }
   for (const { values, by } of reads) addFrom(values.length, by);
 }
 
-/** Who reads comes before all whose appends are missing. Each place stands for what was appended from then on; the last one for what nobody read. */
+/**
+ * Adds read-write anti-dependencies: a reader precedes all transactions whose appends it missed. Each position stands for the appends from
+ * there on, and the last one for those that were never read.
+ */
 function addUnseen(edges: Edges, list: OrderedList, { readOf, appendOf, first }: Nodes): void {
   const { order, unread, reads } = list;
   const addTo = (append: Append, place: number) =>

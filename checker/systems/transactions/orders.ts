@@ -1,9 +1,16 @@
+/**
+ * Infers the version order of each list from the reads of a list-append history, and finds the two-transaction anomalies that need no graph
+ * search.
+ */
+
 import type { Append, List, Read } from './lists.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
- * Why one transaction comes before another, because of an append. `appended without`: it had read the list, and appended to it, too. `either way`:
- * both appended, nobody read in which order, and each order leads to a contradiction. `ended before`: the other one reads in the end.
+ * Why one transaction precedes another. Besides write-write, write-read and read-write dependencies, there are:
+ * - `appended without`: the first read the list without the second's append, and appended to it too
+ * - `either way`: both appended, no read shows the order, and each order leads to a contradiction
+ * - `ended before`: the second is a final read
  */
 type Reason =
   | 'appended before'
@@ -13,7 +20,7 @@ type Reason =
   | 'either way'
   | 'ended before';
 
-/** One transaction comes before another in every order that explains the answers. */
+/** One transaction precedes another in every serial order that is consistent with the responses. */
 export interface Before {
   readonly from: number;
   readonly to: number;
@@ -25,13 +32,13 @@ export interface Before {
 export interface OrderedList {
   readonly key: string;
   readonly order: readonly Append[];
-  /** Those that took effect later, in an unknown order: nobody read them. */
+  /** The appends that took effect later and were never read, so that their order is unknown. */
   readonly unread: readonly Append[];
-  /** Each has found a beginning of the order. */
+  /** Each of them returned a prefix of `order`. */
   readonly reads: readonly Read[];
 }
 
-/** The order of each list, if no answer is wrong in every order: then each read is the beginning of the longest one. */
+/** Infers the order of each list. It requires that `findInvalidRead` found nothing, so that each read is a prefix of the longest one. */
 export function orderedLists(
   history: readonly RecordedTransaction[],
   lists: readonly List[],
@@ -53,7 +60,7 @@ export function orderedLists(
   });
 }
 
-/** Finds a transaction that read its own append, and one of another transaction after it. */
+/** Finds a transaction that read its own append followed by another transaction's. */
 export function readBehindOwn(lists: readonly OrderedList[]): readonly Before[] | undefined {
   for (const { order, reads } of lists)
     for (const { by, own, values } of reads) {
@@ -75,7 +82,7 @@ export function appendAfterOther(lists: readonly OrderedList[]): readonly Before
         ? { append, seen: append.read.values.length }
         : [],
     );
-    // Who had read the whole known order comes next in it. There can be only one.
+    // A transaction that had read the whole known order comes next in it. There can be only one.
     const next = updates.find(({ seen }) => seen === order.length)?.append;
     for (const { append, seen } of updates) {
       const unseen = order[seen] ?? next;
@@ -90,7 +97,10 @@ export function appendAfterOther(lists: readonly OrderedList[]): readonly Before
   return undefined;
 }
 
-/** Puts the appends that nobody read into order where their transaction had read the last known one, if there is no `appendAfterOther`. */
+/**
+ * Extends each order with the unread appends of the transactions that made or read its last known append. It requires that `findLostUpdate`
+ * found nothing.
+ */
 export const extended = (lists: readonly OrderedList[]): readonly OrderedList[] =>
   lists.map((list) => {
     const next = list.unread.find(({ earlier, read }) => earlier === undefined && read)?.by;

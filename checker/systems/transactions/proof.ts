@@ -1,7 +1,11 @@
+/**
+ * Classifies a cycle of dependencies between transactions as an anomaly, such as write skew, and explains each dependency in a sentence.
+ */
+
 import type { Anomaly } from './levels.ts';
 import type { Before } from './orders.ts';
 
-/** Orders prove an anomaly if they contradict one another: in a cycle each transaction would have to come before itself. */
+/** The anomaly that a cycle proves: each of its transactions would have to precede itself. */
 export function proofOf(orders: readonly Before[]): Anomaly {
   const ended = orders.findIndex(({ reason }) => reason === 'ended before');
   if (ended >= 0) return lostAppend([...orders.slice(ended + 1), ...orders.slice(0, ended)]);
@@ -15,7 +19,7 @@ export function proofOf(orders: readonly Before[]): Anomaly {
   };
 }
 
-/** @param orders from the transaction that missed an append in the end to one that had ended before */
+/** @param dependencies a path from the final read that missed an append to a transaction that had ended before it */
 function lostAppend(orders: readonly Before[]): Anomaly {
   const transactions = transactionsOf(orders);
   const [{ append } = {}, ...others] = orders;
@@ -23,7 +27,7 @@ function lostAppend(orders: readonly Before[]): Anomaly {
   return { name: 'lost append', transactions, why: [...reasons(others, transactions), why] };
 }
 
-/** Orders prove one if the last transaction had ended when the first one began. */
+/** The anomaly that a path proves if its last transaction had ended before its first began. */
 export function lateProof(orders: readonly Before[]): Anomaly {
   const transactions = transactionsOf(orders);
   const last = `T${transactions.length}`;

@@ -6,14 +6,14 @@ import type { Before, OrderedList } from './orders.ts';
 import { proofOf } from './proof.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
-/** The most orders that are tried of appends that nobody read. */
+/** The limit on the orders of unread appends that are tried. */
 const MOST_TRIED = 1000;
 
 /**
- * Finds out why no snapshots explain the answers. Undefined if some do.
+ * Checks a list-append history for snapshot isolation, and returns the anomaly that rules it out, if any.
  *
- * Two transactions that append to the same list must not run at the same time, whichever was first. Where nobody read their appends, a likely
- * order is tried, and where that leads to a contradiction, both.
+ * Two transactions that append to the same list must not overlap, whichever was first. Where no read shows the order of their appends, a
+ * likely order is tried, and if that leads to a cycle, both are.
  */
 export function snapshotConflict(
   history: readonly RecordedTransaction[],
@@ -23,7 +23,7 @@ export function snapshotConflict(
   const cycle = (assumed: readonly Before[]) =>
     cycleIn(orderGraph(history, lists, 'snapshots', assumed));
   let tried = 0;
-  /** The orders that contradict the assumed ones; none if these explain the answers. */
+  /** The dependencies that contradict the assumed ones; none if these are consistent with the history. */
   const contradicting = (assumed: readonly Before[]): readonly Before[] => {
     const found = cycle(assumed);
     if (found !== undefined || ++tried > MOST_TRIED) return found ?? [];
@@ -57,7 +57,7 @@ const before = (from: number, append: Append | undefined): Before => ({
 const isAmong = (orders: readonly Before[], { from, reason, append }: Before): boolean =>
   orders.some((one) => one.from === from && one.append === append && one.reason === reason);
 
-/** The order in which the transactions ended, as far as no other one is assumed. */
+/** Orders the appends by the completion of their transactions, except where another order is assumed. */
 function likelyOrders(appends: readonly Append[], assumed: readonly Before[]): readonly Before[] {
   const rest = [...appends];
   const orders: Before[] = [];

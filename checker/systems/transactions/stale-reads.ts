@@ -5,8 +5,9 @@ import { lateProof } from './proof.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
- * Finds a transaction that must come before another one, although that had ended when it began. Undefined if all orders agree with the times.
- * @param graph has no cycle
+ * Checks a serializable history for strict serializability: finds a transaction that must precede another although it began after the other
+ * had ended. Returns undefined if all dependencies agree with real time.
+ * @param graph must be acyclic
  */
 export function againstTime(
   history: readonly RecordedTransaction[],
@@ -16,7 +17,7 @@ export function againstTime(
   const waiting = new Int32Array(size);
   for (const target of targets) waiting[target]!++;
   const ready = [...waiting.keys()].filter((at) => waiting[at] === 0);
-  // For each node the transaction that began last, of itself and all that come before it.
+  // For each node, the transaction that began last among itself and all its predecessors.
   const latest = Int32Array.from({ length: size }, (_, at) => at);
   const beginOf = (at: number) => history[at]?.from ?? Number.NEGATIVE_INFINITY;
   const hadEnded = (at: number, other: number) =>

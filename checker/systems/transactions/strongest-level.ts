@@ -1,3 +1,8 @@
+/**
+ * The core of the isolation check: looks for anomalies in a list-append history, from those that every level forbids to those that only the
+ * strictest does.
+ */
+
 import { cycleIn } from './cycles.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
 import { listsIn } from './lists.ts';
@@ -9,11 +14,10 @@ import { againstTime } from './stale-reads.ts';
 import type { RecordedTransaction } from './transaction.ts';
 import { wrongAnswer } from './wrong-answers.ts';
 
-/** What the answers of a history allow. */
 export interface Verdict {
-  /** The strongest level that certainly explains the answers; undefined if there is none. */
+  /** The strongest level that the history certainly satisfies; undefined if there is none. */
   readonly strongest: Level | undefined;
-  /** What a stronger level forbids, usually the next one; undefined if all explain the answers. */
+  /** An anomaly that a stronger level forbids, usually the next one; undefined if the history satisfies all levels. */
   readonly anomaly: Anomaly | undefined;
 }
 
@@ -22,7 +26,7 @@ const upTo = (anomaly: Anomaly): Verdict => ({
   anomaly,
 });
 
-/** Finds the strongest level that explains the answers of a history, and an anomaly that the next one forbids. */
+/** Finds the strongest level that a history satisfies, and an anomaly that the next one forbids. */
 export function strongestLevel(history: readonly RecordedTransaction[]): Verdict {
   const lists = listsIn(history);
   const wrong = wrongAnswer(history, lists);

@@ -1,3 +1,5 @@
+/** The types of a recorded list-append history, which `checkTransactions` checks for isolation anomalies. */
+
 import type { RecordedCall } from '../histories/called-object.ts';
 
 /** A step of a transaction: it appends a value to the list of a key, or reads the list. */
@@ -5,18 +7,18 @@ export type Operation =
   | { readonly kind: 'append'; readonly key: string; readonly value: number }
   | { readonly kind: 'read'; readonly key: string; readonly value?: undefined };
 
-/** The answer to an operation: the list that a `read` found, in its order; nothing for an `append`. */
+/** The response to an operation: the list that a `read` returned, or nothing for an `append`. */
 export type Answer = readonly number[] | undefined;
 
 /**
- * A transaction that a client asked for. It has the times of a recorded call: without an end nobody knows whether it took effect. With an end,
- * but without answers, it was refused, and must have had no effect.
+ * A transaction that a client requested, with times as in a recorded call. Without a completion time, it may or may not have taken effect.
+ * With a completion time but no responses, it was aborted, and must have had no effect.
  */
 export interface RecordedTransaction extends Pick<RecordedCall, 'client' | 'from' | 'to'> {
   readonly operations: readonly Operation[];
   /** One for each operation. */
   readonly answers?: readonly Answer[];
-  /** It reads lists after all other transactions have ended. What is missing there was lost. */
+  /** Whether it is a final read, after all other transactions have ended. An append that is missing there was lost. */
   readonly isLast?: boolean;
 }
 

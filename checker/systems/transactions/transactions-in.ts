@@ -1,3 +1,5 @@
+/** Reads a Jepsen list-append history from a file, for `holds history`. */
+
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
 import { type Entry, entriesIn, readingOf } from '../histories/entries-in.ts';
@@ -15,8 +17,8 @@ export function isolationIn(path: string, exported: object = {}): Level | undefi
 }
 
 /**
- * Reads the transactions in a file: reads and appends, as Jepsen logs them. Their times are the places of the entries.
- * @throws UsageError with the place and the text of an entry that cannot be read
+ * Reads the transactions in a file. Their times are the positions of their entries.
+ * @throws UsageError with the position and text of an unreadable entry
  */
 export function transactionsIn(
   file: string,

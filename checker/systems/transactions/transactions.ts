@@ -1,3 +1,5 @@
+/** `transactions()`: runs a concurrent list-append workload against the user's database, and records the history for an isolation check. */
+
 import { describeValue, ModelError } from '../../language/errors.ts';
 import {
   a,
@@ -13,15 +15,15 @@ import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 
 /** Options of `transactions`. */
 export interface TransactionOptions {
-  /** How many clients ask at the same time. Default: 10. */
+  /** The number of concurrent clients. Default: 10. */
   readonly clients?: number;
-  /** How many transactions they run together. Default: 1,000. */
+  /** The total number of transactions. Default: 1,000. */
   readonly transactions?: number;
-  /** How many lists are in use at a time. Fewer bring more conflicts. Default: 3. */
+  /** The number of lists in use at a time. Fewer lists cause more conflicts. Default: 3. */
   readonly lists?: number;
   /** Other seeds give other transactions. Default: 1. */
   readonly seed?: number;
-  /** Tells the errors after which a transaction certainly has no effect, such as a refused commit. */
+  /** Recognizes the errors after which a transaction certainly has no effect, such as a rejected commit. */
   readonly isRefusal?: (error: unknown) => boolean;
 }
 
@@ -37,26 +39,26 @@ const EXPECTED = {
   }),
 };
 
-/** After an error a client waits so many milliseconds, and after each further one twice as long, so that transactions are left when a server has started again. */
+/** Exponential backoff after errors, in milliseconds, so that some transactions remain for when a server has restarted. */
 const SHORTEST_PAUSE = 100;
 const LONGEST_PAUSE = 1000;
 
-/** So many milliseconds a server has to start again before the lists are read in the end. */
+/** How many milliseconds the final reads wait for a server to restart. */
 const LONGEST_RESTART = 30_000;
 
-/** Runs operations in one transaction, and returns an answer for each. */
+/** Runs operations in one transaction, and returns a response for each. */
 type Run = (operations: readonly Operation[], client: string) => Promise<readonly unknown[]>;
 
 /**
- * Runs random transactions of clients that ask at the same time, and records the answers for `checkTransactions` and `toBeSerializable`.
+ * Runs random transactions from concurrent clients, and records the responses for `checkTransactions` and `toBeSerializable`.
  *
  * ```ts
- * const history = await transactions((operations) => inTransaction((client) => answersOf(client, operations)));
+ * const history = await transactions((operations) => inTransaction((client) => execute(client, operations)));
  * ```
  *
  * @param run runs operations in one transaction, as the application runs its own. For a `read` it returns the list, or nothing if there is none
  * yet; for an `append` anything. If it throws, the transaction may have taken effect or not
- * @throws what `run` has thrown first, if no transaction with an append was answered; what it has thrown last, if the lists cannot be read in the end
+ * @throws the first error of `run` if no transaction with an append committed, or its last error if the final reads fail
  */
 export async function transactions(
   run: Run,
@@ -64,13 +66,13 @@ export async function transactions(
 ): Promise<readonly RecordedTransaction[]> {
   validateArguments('transactions', EXPECTED, { run, options });
   const { clients = 10, transactions: most = 1000, lists = 3, seed = 1, isRefusal } = options;
-  // The lists of an earlier run may still be there.
+  // A random prefix, because the lists of an earlier test may still exist.
   const next = randomTransactions(lists, Math.random().toString(36).slice(2, 7), seed);
   const history: RecordedTransaction[] = [];
   const errors: unknown[] = [];
-  // The order of beginnings and ends, as this process sees them.
+  // A logical clock that orders invocations and completions as this process observes them.
   let now = 0;
-  /** Whether a transaction was answered. */
+  /** Runs and records a transaction, and returns whether it committed. */
   const record = async (client: string, operations: readonly Operation[]): Promise<boolean> => {
     const at = history.length;
     const begun = { client, operations, from: now++ };
@@ -106,11 +108,11 @@ export async function transactions(
     }
   };
   const names = Array.from({ length: clients }, (_, at) => `client ${at + 1}`);
-  // The other clients end before the test does.
+  // Waits for all clients, so that none outlives the test.
   for (const one of await Promise.allSettled(names.map(recordAll)))
     if (one.status === 'rejected') throw one.reason;
   if (!isAnswered('append') && errors.length > 0) throw errors[0];
-  // Only this shows that an append was lost.
+  // Only final reads show that an append was lost.
   const used = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const until = isAnswered('read') ? Date.now() + LONGEST_RESTART : 0;
   for (const key of used) {
@@ -129,7 +131,7 @@ export async function transactions(
 const pause = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** Calls a function until it succeeds, or a time is over. */
+/** Calls a function until it succeeds or the deadline passes. */
 async function repeated<Result>(run: () => Promise<Result>, until: number): Promise<Result> {
   for (;;)
     try {
@@ -140,7 +142,7 @@ async function repeated<Result>(run: () => Promise<Result>, until: number): Prom
     }
 }
 
-/** @throws ModelError if `run` did not return an answer for each operation, and a list for each `read` */
+/** @throws ModelError unless `run` returned a response for each operation, and a list for each `read` */
 function answersIn(given: unknown, operations: readonly Operation[]): readonly Answer[] {
   if (!Array.isArray(given) || given.length !== operations.length) {
     const what = Array.isArray(given) ? counted(given.length, 'result') : describeValue(given);
@@ -150,7 +152,7 @@ function answersIn(given: unknown, operations: readonly Operation[]): readonly A
   }
   return operations.map(({ kind }, at) => {
     if (kind === 'append') return undefined;
-    // A missing row is an empty list, and some clients of databases return numbers as texts.
+    // A missing row is an empty list, and some database clients return numbers as strings.
     const list: unknown = given[at] ?? [];
     if (Array.isArray(list) && list.every((one) => /^-?\d+$/.test(String(one))))
       return list.map(Number);

@@ -1,8 +1,13 @@
+/**
+ * Finds the anomalies of a list-append history that a single list reveals, such as dirty reads, duplicate elements and incompatible orders.
+ * They need no dependency graph.
+ */
+
 import type { Anomaly } from './levels.ts';
 import { type Append, endOf, type List, type Place, type Read, START } from './lists.ts';
 import { isRefused, type RecordedTransaction } from './transaction.ts';
 
-/** Finds an answer that is wrong in every order of the transactions. Notes the place of each append that was read. */
+/** Finds a read that is invalid in every order of the transactions. As a side effect, records the position of each append that was read. */
 export function wrongAnswer(
   history: readonly RecordedTransaction[],
   lists: readonly List[],
@@ -17,7 +22,7 @@ export function wrongAnswer(
   return undefined;
 }
 
-/** @param next for each place the append after it, as far as it was read */
+/** @param next the append that follows each position, as far as reads show it */
 function wrongPlace(
   history: readonly RecordedTransaction[],
   { key, appends }: List,
@@ -50,7 +55,7 @@ function wrongAppend(
   return wrong('dirty read', [by, writer], why);
 }
 
-/** Notes the place of an append. It must be the same in all lists, and the appends of a transaction follow one another. */
+/** Records the position of an append. It must be the same in all reads, and the appends of one transaction must be adjacent. */
 function misplaced(
   append: Append,
   previous: Place,
