@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import '../../checker/commands/library/vitest.ts';
 import { check } from '../../checker/commands/library/check.ts';
 import type { Spec } from '../../checker/index.ts';
-import { traceToPicture } from '../../checker/output/render/trace-picture.ts';
+import { traceToDiagram } from '../../checker/output/render/trace-picture.ts';
 import { run } from '../commands/cli/fake-io.ts';
 import { bookingSpec } from './examples/booking.ts';
 import { paymentsSpec } from './examples/payments.ts';
@@ -28,7 +28,7 @@ test('two guests book the same slot', async () => {
 
 test('a diagram has an arrow to the store for each read and each write, and no bookkeeping', async () => {
   const { counterexample } = await check(bookingSpec);
-  const picture = traceToPicture(counterexample!.trace);
+  const picture = traceToDiagram(counterexample!.trace);
   const arrows = picture.lines.filter(({ arrow }) => arrow).map(({ style }) => style);
   expect(arrows).toEqual(['dashed', 'dashed', 'solid', 'solid']);
   const lines = picture.boxes.flatMap(({ text }) => text.flatMap(({ lines }) => lines));

@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
 import { reportPage } from '../../output/explorer/report-page.ts';
-import { suiteOfFault } from '../../output/render/formats/suite.ts';
+import { suiteOfError } from '../../output/render/formats/suite.ts';
 import {
   type CheckError,
   errorReport,
@@ -99,7 +99,7 @@ export async function runCheck(
       report,
       page: () => reportPage(all, faults, report('text', true), io.bundle, io.files.read),
       traces: all.flatMap((one) => one.traces),
-      suites: () => [...faults.map(suiteOfFault), ...done.flatMap((one) => suitesOf(one, io))],
+      suites: () => [...faults.map(suiteOfError), ...done.flatMap((one) => suitesOf(one, io))],
       results: done.map(({ answer }) => answer.result),
       configurations: done.flatMap((one) => one.configurations),
     },

@@ -1,14 +1,14 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { MOST_BYTES, toAnnotations, toSummary } from '../../output/render/formats/github.ts';
+import { MAX_SUMMARY_BYTES, toAnnotations, toSummary } from '../../output/render/formats/github.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { toJUnit } from '../../output/render/formats/junit.ts';
 import { toLcov } from '../../output/render/formats/lcov.ts';
 import { traceToMermaid } from '../../output/render/formats/mermaid.ts';
-import { type Places, placesIn } from '../../output/render/formats/places.ts';
+import { createLocator, type SourceLocator } from '../../output/render/formats/places.ts';
 import { toSarif } from '../../output/render/formats/sarif.ts';
 import { traceToShiViz } from '../../output/render/formats/shiviz.ts';
-import { placedBy, type Suite } from '../../output/render/formats/suite.ts';
+import { mapPaths, type Suite } from '../../output/render/formats/suite.ts';
 import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
 import { dotToSvg } from '../../output/render/svg.ts';
 import { createColours } from '../../output/report/colours.ts';
@@ -73,11 +73,11 @@ export async function writeOutputs(
   { out, err, files, graphviz, withOwnCommands }: Io,
 ): Promise<void> {
   // GitHub reads paths from the root of the repository.
-  const suites = () => placedBy(findings.suites(), files.inRepository);
+  const suites = () => mapPaths(findings.suites(), files.inRepository);
   const texts = outputs.map(({ format, path }) => ({
     path,
     text: async () => {
-      const most = MOST_BYTES - files.sizeOf(path);
+      const most = MAX_SUMMARY_BYTES - files.sizeOf(path);
       const text = withOwnCommands(await TEXTS[format]({ ...findings, suites }, most));
       return format === 'graph' && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
     },
@@ -97,5 +97,5 @@ export async function writeOutputs(
 }
 
 /** The places of a spec and its model in their files; undefined if its file is not known. */
-export const placesOf = ({ file }: Spec, { read }: Files): Places | undefined =>
-  file === undefined ? undefined : placesIn(file, read);
+export const placesOf = ({ file }: Spec, { read }: Files): SourceLocator | undefined =>
+  file === undefined ? undefined : createLocator(file, read);

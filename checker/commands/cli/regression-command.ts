@@ -6,7 +6,7 @@ import { changesModel } from '../../language/spec/variant.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import {
-  suiteOfFault,
+  suiteOfError,
   suiteOfFiles,
   suiteOfRegression,
 } from '../../output/render/formats/suite.ts';
@@ -90,8 +90,8 @@ export async function runRegression(
   const overall = resultsFiles(names, knowsAll, fresh, io.files);
   const shared = await compared(overall.files, request.update, io.files, overall.hasMeaning);
   const holding = results
-    .filter(({ answer }) => answer.violates === undefined && isAsDeclared(answer))
-    .map(({ answer }) => answer.result.spec);
+    .filter(({ report: answer }) => answer.violates === undefined && isAsDeclared(answer))
+    .map(({ report: answer }) => answer.result.spec);
   const knows = { all: knowsAll && request.spec === undefined, holding };
   const obsolete = await obsoleteFiles(meant, knows, io.files);
   const isRemoved = request.update && !isInterrupted;
@@ -108,12 +108,12 @@ export async function runRegression(
       report: (format) => (format === 'text' ? lines() : '') + report(format, createColours(false)),
       traces: [],
       configurations: [],
-      results: results.map(({ answer }) => answer.result),
+      results: results.map(({ report: answer }) => answer.result),
       suites: () => [
         ...done.map((one) =>
           isCheckError(one)
-            ? suiteOfFault(one)
-            : suiteOfRegression(one, placesOf(specNamed(chosen, one.answer.result.spec), io.files)),
+            ? suiteOfError(one)
+            : suiteOfRegression(one, placesOf(specNamed(chosen, one.report.result.spec), io.files)),
         ),
         suiteOfFiles(shared),
       ],
@@ -126,28 +126,30 @@ export async function runRegression(
 
 /** The result of a variant shows nothing if the spec itself, which was checked before, fails the same property. */
 function besideSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {
-  if (isCheckError(row) || row.answer.violates === undefined) return row;
-  const { result, violates } = row.answer;
+  if (isCheckError(row) || row.report.violates === undefined) return row;
+  const { result, violates } = row.report;
   const failsAnyway = done.some(
     (one) =>
       !isCheckError(one) &&
-      one.answer.result.spec === result.spec &&
-      one.answer.result.variant === undefined &&
-      one.answer.result.properties.some(
+      one.report.result.spec === result.spec &&
+      one.report.result.variant === undefined &&
+      one.report.result.properties.some(
         (property) => property.name === violates && isFailed(property),
       ),
   );
-  return failsAnyway ? { ...row, answer: { ...row.answer, failsAnyway } } : row;
+  return failsAnyway ? { ...row, report: { ...row.report, failsAnyway } } : row;
 }
 
 /** The results of a spec for `results.json`; none unless it and all its variants are as expected. */
 function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecResults[] {
-  const [whole, ...variants] = done.filter(({ answer }) => answer.result.spec === spec.name);
+  const [whole, ...variants] = done.filter(
+    ({ report: answer }) => answer.result.spec === spec.name,
+  );
   if (whole === undefined || variants.length < Object.keys(spec.variants).length) return [];
-  const answers = variants.map(({ answer }) => answer);
-  const isComplete = [whole.answer, ...answers].every(isAsDeclared);
+  const answers = variants.map(({ report: answer }) => answer);
+  const isComplete = [whole.report, ...answers].every(isAsDeclared);
   const picture = whole.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
-  return isComplete ? [collectSpecResults(spec, picture, whole.answer, answers)] : [];
+  return isComplete ? [collectSpecResults(spec, picture, whole.report, answers)] : [];
 }
 
 /** The spec itself, followed by each of its variants. */
@@ -201,10 +203,10 @@ async function checked(
   // `check NAME` skips the deep scopes.
   const scope = isDeep(answer.result.scope) ? answer.result.scope : undefined;
   const command = checkCommand(spec, { variant, scope });
-  if (trace === undefined) return { answer, command, files: [] };
+  if (trace === undefined) return { report: answer, command, files: [] };
   const all = filesOf(withRuleComments(trace, spec.file, files.read));
   const hasMeaning = meaningOfTrace(trace, spec, files);
-  return { answer, command, files: await compared(all, request.update, files, hasMeaning) };
+  return { report: answer, command, files: await compared(all, request.update, files, hasMeaning) };
 }
 
 /**

@@ -65,7 +65,7 @@ export async function runSweep(
       : sweepTable(checkName(subject), rows, createColours(io.out.isTerminal)),
   );
   if (isInterrupted) return EXIT.interrupted;
-  const answers = rows.map(({ answer }) => answer);
+  const answers = rows.map(({ report: answer }) => answer);
   const codes = answers.flatMap((one) => (isCheckError(one) ? [] : exitCodeOf(one)));
   const faults = answers.filter(isCheckError);
   return exitCodeWith(faults, codes.find((code) => code !== EXIT.ok) ?? EXIT.ok);

@@ -1,7 +1,7 @@
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
-import type { Read } from '../render/formats/places.ts';
+import type { ReadFile } from '../render/formats/places.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
@@ -27,7 +27,7 @@ export async function reportPage(
   faults: readonly CheckError[],
   text: string,
   bundle: (modules: readonly string[]) => Promise<Bundle>,
-  read: Read,
+  read: ReadFile,
 ): Promise<string> {
   const [first] = checks;
   if (first === undefined) return textPage(faults.map((fault) => fault.spec).join(', '), text);

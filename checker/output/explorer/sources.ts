@@ -4,12 +4,12 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { functionLocation } from '../../search/diagnostics/function-location.ts';
-import type { Read } from '../render/formats/places.ts';
+import type { ReadFile } from '../render/formats/places.ts';
 import type { Sources } from './page-data.ts';
 import { unlessThrown } from './position.ts';
 
 /** Locates the handlers of some specs. The page can change settings, so a handler that a menu exchanges gets no location. */
-export function sourcesOf(specs: readonly Spec[], read: Read): Sources {
+export function sourcesOf(specs: readonly Spec[], read: ReadFile): Sources {
   const handlers: Record<string, SourceLocation | null> = {};
   for (const spec of specs) {
     const menus = Object.entries(spec.model.parameters).flatMap(([name, declared]) =>

@@ -4,20 +4,20 @@ import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
   CHANGE,
-  callLook,
-  FITS_NOWHERE,
+  callStyle,
   GUIDE,
   LANE_HEADER,
   LANE_NAME,
-  PLACE,
-  PLACE_NAME,
+  RANK,
+  RANK_TEXT,
   TITLE,
+  UNLINEARIZABLE,
 } from './chart-style.ts';
-import { type Box, boxAt, INSET, type Line, PADDING, type Picture } from './picture.ts';
+import { type Box, boxAt, type Diagram, INSET, PADDING, type Polyline } from './picture.ts';
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 
 /** The coordinates of the sequence diagram, with which the calls are aligned. */
-export interface Times {
+export interface Timeline {
   /** The upper edge and the height of the lane headers. */
   readonly top: number;
   readonly header: number;
@@ -30,11 +30,11 @@ export interface Times {
 
 /** Space between the chart and the calls, and between the lanes of calls. */
 const GAP = 26;
-const WIDEST = 150;
+const MAX_TEXT_WIDTH = 150;
 
 /** The size of the box that shows a call's position in the linearization, on the left side of its bar. */
-const PLACE_WIDTH = 20;
-const PLACE_HEIGHT = 16;
+const RANK_WIDTH = 20;
+const RANK_HEIGHT = 16;
 
 interface Lane {
   readonly client: string;
@@ -46,122 +46,137 @@ interface Lane {
  * Draws a lane for each client, and a bar for each call from its invocation to its completion. Numbers show a linearization, each at a
  * point where its call may have taken effect; a call that cannot be linearized is marked. Empty for a trace without a history.
  */
-export function callsColumn(trace: Trace, times: Times): Picture & { readonly right: number } {
+export function drawCalls(trace: Trace, timeline: Timeline): Diagram & { readonly right: number } {
   const { calls = [] } = trace.calls ?? {};
-  const lanes = lanesOf(calls, times.right);
-  const moments = momentsOf(trace, times);
-  const bars = calls.map((call, index) => barOf(call, index, laneOf(call, lanes), times));
+  const lanes = layOutLanes(calls, timeline.right);
+  const points = linearizationPoints(trace, timeline);
+  const bars = calls.map((call, index) => drawBar(call, index, laneOf(call, lanes), timeline));
   return {
     boxes: [
-      ...lanes.map((lane, index) => headerOf(lane, index, times)),
+      ...lanes.map((lane, index) => drawHeader(lane, index, timeline)),
       ...bars,
-      ...calls.flatMap((call, index) => placeOf(call, index, laneOf(call, lanes), moments)),
+      ...calls.flatMap((call, index) => drawRank(call, index, laneOf(call, lanes), points)),
     ],
-    lines: calls.flatMap((call, index) => guidesOf(call, index, laneOf(call, lanes), times)),
-    right: lanes.reduce((_, { left, width }) => left + width, times.right),
+    lines: calls.flatMap((call, index) => drawGuides(call, index, laneOf(call, lanes), timeline)),
+    right: lanes.reduce((_, { left, width }) => left + width, timeline.right),
   };
 }
 
-function lanesOf(calls: readonly CallForm[], start: number): readonly Lane[] {
+function layOutLanes(calls: readonly CallForm[], start: number): readonly Lane[] {
   const lanes: Lane[] = [];
   let left = start + GAP;
   for (const client of new Set(calls.map((call) => call.client))) {
-    const texts = calls.filter((call) => call.client === client).map(textOf);
-    const inner = Math.max(...texts.map(widthOfAll)) + PLACE_WIDTH;
-    const width = Math.max(inner, widthOf(nameOf(client), LANE_NAME)) + 2 * PADDING;
+    const texts = calls.filter((call) => call.client === client).map(barLabel);
+    const inner = Math.max(...texts.map(widthOfAll)) + RANK_WIDTH;
+    const width = Math.max(inner, widthOf(laneName(client), LANE_NAME)) + 2 * PADDING;
     lanes.push({ client, left, width });
     left += width + GAP / 2;
   }
   return lanes;
 }
 
-const nameOf = (client: string): string => `calls of ${client}`;
+const laneName = (client: string): string => `calls of ${client}`;
 
 const laneOf = ({ client }: CallForm, lanes: readonly Lane[]): Lane =>
   // There is a lane for the client of each call.
   lanes.find((lane) => lane.client === client)!;
 
-function headerOf({ client, left, width }: Lane, index: number, { top, header }: Times): Box {
-  const text = [paragraph(nameOf(client), LANE_NAME, width)];
-  const place = { left, top, width, height: header };
-  return boxAt(`calls_${index + 1}`, place, text, LANE_HEADER, 'centre');
+function drawHeader({ client, left, width }: Lane, index: number, { top, header }: Timeline): Box {
+  const text = [paragraph(laneName(client), LANE_NAME, width)];
+  const rect = { left, top, width, height: header };
+  return boxAt(`calls_${index + 1}`, rect, text, LANE_HEADER, 'centre');
 }
 
 /** The label of a bar: the call, and how it ended unless its response agrees with the linearization. */
-function textOf(call: CallForm): readonly Paragraph[] {
+function barLabel(call: CallForm): readonly Paragraph[] {
   const { text, end, instead } = call;
-  const title = paragraph(text, TITLE, WIDEST);
-  if (fitsNowhere(call)) return [title, paragraph('cannot be linearized', FITS_NOWHERE, WIDEST)];
+  const title = paragraph(text, TITLE, MAX_TEXT_WIDTH);
+  if (isUnlinearizable(call))
+    return [title, paragraph('cannot be linearized', UNLINEARIZABLE, MAX_TEXT_WIDTH)];
   if (end === 'answered') return [title];
-  const ending = end === 'pending' ? 'no response' : cutOff(call);
+  const ending = end === 'pending' ? 'no response' : interruptedText(call);
   return [
     title,
-    paragraph(instead === undefined ? ending : `${ending}: ${instead}`, CHANGE, WIDEST),
+    paragraph(instead === undefined ? ending : `${ending}: ${instead}`, CHANGE, MAX_TEXT_WIDTH),
   ];
 }
 
 /** An interrupted call may take effect later, so its linearization point may be below its bar. */
-const cutOff = ({ place }: CallForm): string =>
+const interruptedText = ({ place }: CallForm): string =>
   place === undefined ? 'interrupted' : `interrupted, ordered at ${place}`;
 
 /** Whether a call returned, but is missing from the linearization or has a different result there. */
-export const fitsNowhere = ({ end, place, instead }: CallForm): boolean =>
+export const isUnlinearizable = ({ end, place, instead }: CallForm): boolean =>
   end === 'answered' && (place === undefined || instead !== undefined);
 
-function barOf(call: CallForm, index: number, { left, width }: Lane, times: Times): Box {
-  const top = startOf(call, times);
-  const height = endOf(call, times) - top;
-  const text = textOf(call);
+function drawBar(call: CallForm, index: number, { left, width }: Lane, timeline: Timeline): Box {
+  const top = startOf(call, timeline);
+  const height = endOf(call, timeline) - top;
+  const text = barLabel(call);
   const fitting = heightOf(text) + INSET / 2 <= height ? text : text.slice(0, 1);
-  const look = callLook(fitsNowhere(call) ? 'unlinearizable' : call.end);
-  return boxAt(`call_${index + 1}`, { left, top, width, height }, fitting, look, 'centre');
+  const style = callStyle(isUnlinearizable(call) ? 'unlinearizable' : call.end);
+  return boxAt(`call_${index + 1}`, { left, top, width, height }, fitting, style, 'centre');
 }
 
 /** Half the space between the bars of two successive calls. */
-const APART = 2;
+const BAR_MARGIN = 2;
 
-const startOf = ({ from }: CallForm, { steps, bottom }: Times): number =>
-  (steps[from] ?? bottom) + APART;
+const startOf = ({ from }: CallForm, { steps, bottom }: Timeline): number =>
+  (steps[from] ?? bottom) + BAR_MARGIN;
 
-const endOf = ({ to }: CallForm, { steps, bottom }: Times): number =>
-  ((to === undefined ? undefined : steps[to]) ?? bottom) - APART;
+const endOf = ({ to }: CallForm, { steps, bottom }: Timeline): number =>
+  ((to === undefined ? undefined : steps[to]) ?? bottom) - BAR_MARGIN;
 
 /** Lines from the chart to a bar, at the steps that invoke and end the call. */
-function guidesOf(call: CallForm, index: number, lane: Lane, times: Times): readonly Line[] {
+function drawGuides(
+  call: CallForm,
+  index: number,
+  lane: Lane,
+  timeline: Timeline,
+): readonly Polyline[] {
   const ends = call.to === undefined ? [call.from] : [call.from, call.to];
-  return ends.map((step, at) => ({
-    name: `guide_${index + 1}_${at + 1}`,
-    points: [times.right, lane.left].map((x) => ({ x, y: times.steps[step] ?? times.bottom })),
+  return ends.map((step, side) => ({
+    name: `guide_${index + 1}_${side + 1}`,
+    points: [timeline.right, lane.left].map((x) => ({
+      x,
+      y: timeline.steps[step] ?? timeline.bottom,
+    })),
     ...GUIDE,
     arrow: false,
   }));
 }
 
-function placeOf(
+function drawRank(
   { place }: CallForm,
   index: number,
   { left }: Lane,
-  moments: ReadonlyMap<number, number>,
+  points: ReadonlyMap<number, number>,
 ): readonly Box[] {
   if (place === undefined) return [];
-  const top = moments.get(place)! - PLACE_HEIGHT / 2;
-  const at = { left, top, width: PLACE_WIDTH, height: PLACE_HEIGHT };
-  const text = [paragraph(String(place), PLACE_NAME, PLACE_WIDTH)];
-  return [boxAt(`place_${index + 1}`, at, text, PLACE, 'centre')];
+  const top = points.get(place)! - RANK_HEIGHT / 2;
+  const rect = { left, top, width: RANK_WIDTH, height: RANK_HEIGHT };
+  const text = [paragraph(String(place), RANK_TEXT, RANK_WIDTH)];
+  return [boxAt(`place_${index + 1}`, rect, text, RANK, 'centre')];
 }
 
 /**
  * The y coordinate of each linearization point, by position: after all earlier calls, and within the call's bar unless it was interrupted.
  * A sequentially consistent order has no such points, so the middle of each bar is used.
  */
-function momentsOf({ calls: form }: Trace, times: Times): ReadonlyMap<number, number> {
-  const { keeps, calls = [] } = form ?? {};
+function linearizationPoints(
+  { calls: history }: Trace,
+  timeline: Timeline,
+): ReadonlyMap<number, number> {
+  const { keeps, calls = [] } = history ?? {};
   const order = calls
     .flatMap((call) => (call.place === undefined ? [] : [{ call, place: call.place }]))
     .toSorted((a, b) => a.place - b.place);
   if (keeps === 'program')
     return new Map(
-      order.map(({ call, place }) => [place, (startOf(call, times) + endOf(call, times)) / 2]),
+      order.map(({ call, place }) => [
+        place,
+        (startOf(call, timeline) + endOf(call, timeline)) / 2,
+      ]),
     );
   // Each takes effect as soon as it and all before it have been invoked, so none does after its end.
   let latest = 0;
@@ -172,10 +187,10 @@ function momentsOf({ calls: form }: Trace, times: Times): ReadonlyMap<number, nu
   return new Map(
     order.map(({ place }, index) => {
       const step = steps[index]!;
-      const together = steps.filter((one) => one === step).length;
+      const simultaneous = steps.filter((other) => other === step).length;
       const nth = index - steps.indexOf(step);
-      const [start, end] = [times.steps[step] ?? 0, times.steps[step + 1] ?? times.bottom];
-      return [place, start + ((nth + 1) * (end - start)) / (together + 1)];
+      const [start, end] = [timeline.steps[step] ?? 0, timeline.steps[step + 1] ?? timeline.bottom];
+      return [place, start + ((nth + 1) * (end - start)) / (simultaneous + 1)];
     }),
   );
 }

@@ -1,118 +1,120 @@
 /** Draws the message arrows of a sequence diagram, with their labels and the marks of lost and duplicated messages. */
 
-import { ARROW_HEAD, type Layout, MARK } from './chart-layout.ts';
-import type { Arrival, Row } from './chart-rows.ts';
+import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
+import type { ChartRow, IncomingArrow } from './chart-rows.ts';
 import { CROSS, TITLE } from './chart-style.ts';
-import { type Flight, isToSelf } from './flight.ts';
-import { type Box, boxAt, type Line, PADDING, type Point } from './picture.ts';
+import { type Arrow, isToSelf } from './flight.ts';
+import { type Box, boxAt, PADDING, type Point, type Polyline } from './picture.ts';
 import { heightOf, paragraph } from './text.ts';
 
 /** Half the height of the mark of a loss or a duplication. */
 const HALF_MARK = 9;
 
 /** How far the arrow of a self-addressed message extends from its lane. */
-const ROUND = 10;
+const SELF_LOOP_WIDTH = 10;
 
 /** The distance between a mark and its text. */
-const BEFORE = 15;
+const MARK_OFFSET = 15;
 
 /** The range of heights above the first row where initial messages start; each lane has its own height. */
-const ABOVE_FIRST = [14, 2] as const;
+const INITIAL_OFFSETS = [14, 2] as const;
 
-export function arrowsOf(
-  rows: readonly Row[],
-  layout: Layout,
+export function drawArrows(
+  rows: readonly ChartRow[],
+  layout: ChartLayout,
   colourOf: (kind: string) => string,
-): { readonly lines: readonly Line[]; readonly boxes: readonly Box[] } {
+): { readonly lines: readonly Polyline[]; readonly boxes: readonly Box[] } {
   const arrivals = rows.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival]));
   const onward = rows.flatMap(({ departures }) =>
-    departures.flatMap(({ flight }) => (flight.into === 'next round' ? [flight] : [])),
+    departures.flatMap(({ arrow }) => (arrow.into === 'next round' ? [arrow] : [])),
   );
-  const lineOf = (flight: Flight, points: readonly Point[], to: number | string): Line => ({
-    name: `message_${flight.fromStep}_${to}`,
+  const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
+    name: `message_${arrow.fromStep}_${to}`,
     points,
-    colour: colourOf(flight.journey.message.kind),
-    style: flight.journey.isCopy ? 'dashed' : 'solid',
+    colour: colourOf(arrow.journey.message.kind),
+    style: arrow.journey.isCopy ? 'dashed' : 'solid',
     thickness: 1.3,
-    arrow: flight.into === 'box' || flight.into === 'next round',
+    arrow: arrow.into === 'box' || arrow.into === 'next round',
   });
   return {
     lines: [
-      ...arrivals.map(({ flight }) =>
-        lineOf(flight, pointsOf(flight, rows, layout), flight.toStep),
-      ),
-      ...onward.map((flight, at) => {
-        const share = (at + 1) / (onward.length + 1);
-        return lineOf(flight, pointsOnward(flight, rows, layout, share), `on_${at + 1}`);
+      ...arrivals.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, rows, layout), arrow.toStep)),
+      ...onward.map((arrow, index) => {
+        const share = (index + 1) / (onward.length + 1);
+        return lineOf(arrow, routeToCycleEnd(arrow, rows, layout, share), `on_${index + 1}`);
       }),
     ],
-    boxes: arrivals.flatMap((arrival) => boxesOf(arrival, rows, layout)),
+    boxes: arrivals.flatMap((arrival) => drawLabels(arrival, rows, layout)),
   };
 }
 
 /** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
-function pointsOf(flight: Flight, rows: readonly Row[], layout: Layout): readonly Point[] {
-  const { fromStep, toStep, fromMark, into } = flight;
-  const target = targetOf(flight, rows, layout);
+function routeArrow(
+  arrow: Arrow,
+  rows: readonly ChartRow[],
+  layout: ChartLayout,
+): readonly Point[] {
+  const { fromStep, toStep, fromMark, into } = arrow;
+  const target = targetOf(arrow, rows, layout);
   const end =
     into === 'box'
-      ? [{ x: slantOf(flight, layout).to, y: target.y }, target]
-      : [markAt(flight, toStep, rows, layout)];
+      ? [{ x: slantOf(arrow, layout).to, y: target.y }, target]
+      : [markAt(arrow, toStep, rows, layout)];
   if (fromMark) {
-    const mark = markAt(flight, fromStep, rows, layout);
+    const mark = markAt(arrow, fromStep, rows, layout);
     return [{ x: mark.x, y: mark.y + HALF_MARK }, ...end];
   }
-  const start = startOf(flight, rows, layout);
-  return [start, { x: slantOf(flight, layout).from, y: start.y }, ...end];
+  const start = startOf(arrow, rows, layout);
+  return [start, { x: slantOf(arrow, layout).from, y: start.y }, ...end];
 }
 
 /**
  * The route of a message that arrives in the next iteration of a cycle: to the gutter before the receiver's lane, then down to the end.
  * @param share how far into the gutter it turns, so that such arrows do not overlap
  */
-function pointsOnward(
-  flight: Flight,
-  rows: readonly Row[],
-  layout: Layout,
+function routeToCycleEnd(
+  arrow: Arrow,
+  rows: readonly ChartRow[],
+  layout: ChartLayout,
   share: number,
 ): readonly Point[] {
-  const start = startOf(flight, rows, layout);
-  const { from, to } = slantOf(flight, layout);
+  const start = startOf(arrow, rows, layout);
+  const { from, to } = slantOf(arrow, layout);
   const x = from + share * (to - from);
   return [start, { x, y: start.y }, { x, y: layout.bottom }];
 }
 
-function startOf(flight: Flight, rows: readonly Row[], { lanes, tops }: Layout): Point {
-  const { fromStep, fromLane, toLane } = flight;
+function startOf(arrow: Arrow, rows: readonly ChartRow[], { lanes, tops }: ChartLayout): Point {
+  const { fromStep, fromLane, toLane } = arrow;
   const row = rows[fromStep - 1];
   const { left, right } = lanes[fromLane]!;
   if (row === undefined) {
-    const [above, below] = ABOVE_FIRST;
+    const [above, below] = INITIAL_OFFSETS;
     return {
       x: (left + right) / 2,
       y: tops[0]! - above + ((above - below) * (fromLane + 1)) / (lanes.length + 1),
     };
   }
-  const { offset } = row.departures.find((one) => one.flight === flight)!;
+  const { offset } = row.departures.find((departure) => departure.arrow === arrow)!;
   return { x: toLane < fromLane ? left : right, y: tops[fromStep - 1]! + offset };
 }
 
 /** The point where an arrow reaches the receiver's lane. */
-function targetOf(flight: Flight, rows: readonly Row[], { lanes, tops }: Layout): Point {
-  const { fromLane, toLane, toStep } = flight;
+function targetOf(arrow: Arrow, rows: readonly ChartRow[], { lanes, tops }: ChartLayout): Point {
+  const { fromLane, toLane, toStep } = arrow;
   const { left, right } = lanes[toLane]!;
   return { x: fromLane < toLane ? left : right, y: tops[toStep - 1]! + rows[toStep - 1]!.port };
 }
 
 /** The x coordinates between which an arrow slants, in the gutter before the receiver's lane. */
 function slantOf(
-  flight: Flight,
-  { gutters, lanes }: Layout,
+  arrow: Arrow,
+  { gutters, lanes }: ChartLayout,
 ): { readonly from: number; readonly to: number } {
-  const { fromLane, toLane } = flight;
-  if (isToSelf(flight)) {
-    const round = lanes[toLane]!.right + ROUND;
-    return { from: round, to: round };
+  const { fromLane, toLane } = arrow;
+  if (isToSelf(arrow)) {
+    const loopX = lanes[toLane]!.right + SELF_LOOP_WIDTH;
+    return { from: loopX, to: loopX };
   }
   const { slantLeft, slantRight } = gutters[fromLane < toLane ? toLane - 1 : toLane]!;
   return fromLane < toLane
@@ -121,33 +123,37 @@ function slantOf(
 }
 
 /** The centre of the mark of a loss or a duplication. */
-function markAt(flight: Flight, step: number, rows: readonly Row[], layout: Layout): Point {
-  const { from, to } = slantOf(flight, layout);
+function markAt(arrow: Arrow, step: number, rows: readonly ChartRow[], layout: ChartLayout): Point {
+  const { from, to } = slantOf(arrow, layout);
   const y = layout.tops[step - 1]! + rows[step - 1]!.port;
-  return { x: to + BEFORE * Math.sign(from - to), y };
+  return { x: to + MARK_OFFSET * Math.sign(from - to), y };
 }
 
 /** The labels above and below the end of an arrow, and its mark if it has one. */
-function boxesOf(arrival: Arrival, rows: readonly Row[], layout: Layout): readonly Box[] {
-  const { flight, text, width, side } = arrival;
-  const { x, y } = targetOf(flight, rows, layout);
-  const space = isToSelf(flight) && flight.into !== 'box' ? MARK : ARROW_HEAD;
+function drawLabels(
+  arrival: IncomingArrow,
+  rows: readonly ChartRow[],
+  layout: ChartLayout,
+): readonly Box[] {
+  const { arrow, text, width, side } = arrival;
+  const { x, y } = targetOf(arrow, rows, layout);
+  const space = isToSelf(arrow) && arrow.into !== 'box' ? SELF_ARROW_WIDTH : ARROW_HEAD;
   const left = (side === 'left' ? x - space - width : x + space) - PADDING;
   const boxes = (['above', 'below'] as const).map((name) => {
     const height = heightOf(text[name]);
     const top = name === 'above' ? y - 2 - height : y + 2;
-    const place = { left, top, width: width + 2 * PADDING, height };
-    return boxAt(`${name}_${flight.toStep}`, place, text[name]);
+    const rect = { left, top, width: width + 2 * PADDING, height };
+    return boxAt(`${name}_${arrow.toStep}`, rect, text[name]);
   });
-  return flight.into === 'box' ? boxes : [...boxes, markOf(flight, rows, layout)];
+  return arrow.into === 'box' ? boxes : [...boxes, drawMark(arrow, rows, layout)];
 }
 
 /** A cross for a loss, `×2` for a duplication. */
-function markOf(flight: Flight, rows: readonly Row[], layout: Layout): Box {
-  const isLoss = flight.into === 'loss';
+function drawMark(arrow: Arrow, rows: readonly ChartRow[], layout: ChartLayout): Box {
+  const isLoss = arrow.into === 'loss';
   return {
-    name: `mark_${flight.toStep}`,
-    centre: markAt(flight, flight.toStep, rows, layout),
+    name: `mark_${arrow.toStep}`,
+    centre: markAt(arrow, arrow.toStep, rows, layout),
     width: 2 * HALF_MARK + 2,
     height: 2 * HALF_MARK,
     align: 'centre',

@@ -16,7 +16,7 @@ import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
 
 /** The name of the first lane, which has global transitions and shared fields. Diagrams without these omit it. */
-function wholeOf(trace: Trace): string {
+function globalLaneName(trace: Trace): string {
   if (trace.processes.length > 0) return 'time and network';
   return lanesOf(trace).length === 0 ? 'state' : 'shared state';
 }
@@ -31,31 +31,34 @@ export function lanesToDraw(
   isLive: boolean,
 ): readonly string[] {
   const { starts = [] } = trace;
-  const [whole, all] = [wholeOf(trace), lanesOf(trace)];
-  if (all.length === 0) return [whole];
-  const drawn = story.filter(({ isIdle }) => !isIdle);
-  const taking = new Set(drawn.flatMap(({ lane = whole, received }) => [lane, received?.from]));
+  const [globalLane, all] = [globalLaneName(trace), lanesOf(trace)];
+  if (all.length === 0) return [globalLane];
+  const visibleSteps = story.filter(({ isIdle }) => !isIdle);
+  const active = new Set(
+    visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
+  );
   const named = new Set([...starts, ...reasonTokens(trace)]);
-  const lanes = all.filter((name) => isLive || taking.has(name) || named.has(name));
-  const hasWhole =
-    taking.has(whole) ||
+  const lanes = all.filter((name) => isLive || active.has(name) || named.has(name));
+  const hasGlobalLane =
+    active.has(globalLane) ||
     starts.some((slot) => !all.includes(slot)) ||
     story.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
-  return [...(hasWhole ? [whole] : []), ...(lanes.length === 0 ? all : lanes)];
+  return [...(hasGlobalLane ? [globalLane] : []), ...(lanes.length === 0 ? all : lanes)];
 }
 
 /**
  * The header of each lane, including that of a refinement's abstract system: its name and its initial state.
  * @param usedWidths the width of the step labels in each lane
  */
-export const headersOf = (
+export const laneHeaders = (
   trace: Trace,
   lanes: readonly string[],
   width: number,
   usedWidths: readonly number[],
 ): readonly (readonly [name: Paragraph, ...Paragraph[]])[] => [
   ...lanes.map(
-    (name, at) => [nameText(name), ...beginning(trace, name, width, usedWidths[at]!)] as const,
+    (name, index) =>
+      [nameText(name), ...initialStateText(trace, name, width, usedWidths[index]!)] as const,
   ),
   ...(trace.abstract === undefined
     ? []
@@ -65,33 +68,42 @@ export const headersOf = (
 const nameText = (name: string): Paragraph => paragraph(name, LANE_NAME, Infinity);
 
 /** The initial state of a lane. */
-function beginning(trace: Trace, lane: string, width: number, used: number): readonly Paragraph[] {
-  const whole = wholeOf(trace);
+function initialStateText(
+  trace: Trace,
+  lane: string,
+  width: number,
+  used: number,
+): readonly Paragraph[] {
+  const globalLane = globalLaneName(trace);
   if (trace.processes.length > 0) {
-    const varied = describeInitialState(trace).filter(({ process = whole }) => process === lane);
-    if (lane === whole)
+    const varied = describeInitialState(trace).filter(
+      ({ process = globalLane }) => process === lane,
+    );
+    if (lane === globalLane)
       return varied.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
     return [
-      ...initialTexts(trace.initial[lane], Math.max(used, 0.7 * width)),
-      ...varied.map(() => paragraph(SEVERAL, ASIDE, width)),
+      ...processStateText(trace.initial[lane], Math.max(used, 0.7 * width)),
+      ...varied.map(() => paragraph(SEVERAL_STARTS, ASIDE, width)),
     ];
   }
   const { initial, starts } = trace;
   // A task of async code begins with nothing but Holds's own bookkeeping.
-  if (lane !== whole && Object.hasOwn(initial, HIDDEN_FIELD)) return [];
+  if (lane !== globalLane && Object.hasOwn(initial, HIDDEN_FIELD)) return [];
   const members = membersOf(trace);
   const fields =
-    lane === whole ? sharedFields(initial, members) : ownFields(initial, lane, members);
+    lane === globalLane ? sharedFields(initial, members) : ownFields(initial, lane, members);
   return [
     ...fieldTexts(fields, width),
-    ...(lane === whole && starts !== undefined ? [paragraph(SEVERAL, ASIDE, width)] : []),
+    ...(lane === globalLane && starts !== undefined
+      ? [paragraph(SEVERAL_STARTS, ASIDE, width)]
+      : []),
   ];
 }
 
-const SEVERAL = 'one of several initial states';
+const SEVERAL_STARTS = 'one of several initial states';
 
 /** The initial state of a process, with as many fields on a line as fit. */
-function initialTexts(form: Json | undefined, width: number): readonly Paragraph[] {
+function processStateText(form: Json | undefined, width: number): readonly Paragraph[] {
   const { local, timers } = decodeProcess(form);
   const shape = shapeOf(local);
   const parts =

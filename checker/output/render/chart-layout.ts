@@ -1,6 +1,6 @@
 /** Computes the coordinates of a sequence diagram's lanes and rows from the sizes of their labels. */
 
-import type { Row } from './chart-rows.ts';
+import type { ChartRow } from './chart-rows.ts';
 import { isToSelf, type Side } from './flight.ts';
 import { PADDING } from './picture.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
@@ -20,7 +20,7 @@ interface Gutter {
 }
 
 /** The positions of lanes and rows, in points. */
-export interface Layout {
+export interface ChartLayout {
   readonly lanes: readonly Lane[];
   /** The gutter to the right of each lane. */
   readonly gutters: readonly Gutter[];
@@ -30,7 +30,7 @@ export interface Layout {
   readonly right: number;
 }
 
-const NARROWEST_LANE = 84;
+const MIN_LANE_WIDTH = 84;
 const SLANT = 40;
 const ROW_GAP = 9;
 
@@ -38,28 +38,28 @@ const ROW_GAP = 9;
 export const ARROW_HEAD = 14;
 
 /** The width of the arrow of a self-addressed message, beside its label. */
-export const MARK = 26;
+export const SELF_ARROW_WIDTH = 26;
 
 /**
  * Positions the lanes from left to right, and the rows downward from `top`.
  * @param gapBefore extra space above the row with that index
  */
-export function layoutOf(
+export function layOutChart(
   headers: readonly (readonly Paragraph[])[],
-  rows: readonly Row[],
+  rows: readonly ChartRow[],
   top: number,
   gapBefore: { readonly row: number; readonly height: number } | undefined,
-): Layout {
+): ChartLayout {
   const lanes: Lane[] = [];
   const gutters: Gutter[] = [];
   let x = 0;
   for (const [index, header] of headers.entries()) {
     const left = x;
     const right = left + laneWidth(header, index, rows);
-    const slantLeft = right + roomBeside(index, 'right', rows);
+    const slantLeft = right + labelWidthBeside(index, 'right', rows);
     const isLast = index === headers.length - 1;
     const slantRight = slantLeft + (isLast ? 0 : SLANT);
-    x = isLast ? slantRight : slantRight + roomBeside(index + 1, 'left', rows);
+    x = isLast ? slantRight : slantRight + labelWidthBeside(index + 1, 'left', rows);
     lanes.push({ left, right });
     gutters.push({ slantLeft, slantRight });
   }
@@ -73,18 +73,18 @@ export function layoutOf(
   return { lanes, gutters, tops, bottom, right: x };
 }
 
-function laneWidth(header: readonly Paragraph[], lane: number, rows: readonly Row[]): number {
-  const texts = rows.flatMap(({ cells }) =>
+function laneWidth(header: readonly Paragraph[], lane: number, rows: readonly ChartRow[]): number {
+  const widths = rows.flatMap(({ cells }) =>
     cells.flatMap((cell) => (cell.lane === lane ? widthOfAll(cell.text) : [])),
   );
-  return Math.max(NARROWEST_LANE, widthOfAll(header), ...texts) + 2 * PADDING;
+  return Math.max(MIN_LANE_WIDTH, widthOfAll(header), ...widths) + 2 * PADDING;
 }
 
 /** The width that message labels need on one side of a lane. */
-function roomBeside(lane: number, side: Side, rows: readonly Row[]): number {
-  const rooms = rows.flatMap(({ lane: reached, arrival }) => {
-    if (reached !== lane || arrival?.side !== side) return [];
-    return [arrival.width + ARROW_HEAD + (isToSelf(arrival.flight) ? MARK : 8)];
+function labelWidthBeside(lane: number, side: Side, rows: readonly ChartRow[]): number {
+  const widths = rows.flatMap(({ lane: receiver, arrival }) => {
+    if (receiver !== lane || arrival?.side !== side) return [];
+    return [arrival.width + ARROW_HEAD + (isToSelf(arrival.arrow) ? SELF_ARROW_WIDTH : 8)];
   });
-  return Math.max(8, ...rooms);
+  return Math.max(8, ...widths);
 }

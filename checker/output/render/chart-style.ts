@@ -4,7 +4,7 @@ import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { AbstractDisplayStep } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { BoxLook, Line } from './picture.ts';
+import type { BoxStyle, Polyline } from './picture.ts';
 import type { TextStyle } from './text.ts';
 
 // The colours are distinguishable with any kind of colour vision (Okabe and Ito). No information is conveyed by colour alone: a label or a
@@ -26,28 +26,28 @@ export const ASIDE: TextStyle = { size: 8.5, colour: GREY };
 export const CROSS: TextStyle = { size: 22, colour: VERMILION, bold: true };
 export const REASON: TextStyle = { size: 12, colour: INK };
 export const FAIRNESS: TextStyle = { size: 10, colour: GREY };
-export const FOR_EVER: TextStyle = { size: 11, colour: '#5B3A8C', bold: true };
+export const LOOP_LABEL: TextStyle = { size: 11, colour: '#5B3A8C', bold: true };
 /** Nearly transparent. */
-export const REGION: BoxLook = { fill: '#5B3A8C12', border: '#5B3A8C00' };
-export const LOOP_TEXT: BoxLook = { fill: '#F4F1F8', border: '#F4F1F8' };
+export const REGION: BoxStyle = { fill: '#5B3A8C12', border: '#5B3A8C00' };
+export const LOOP_TEXT: BoxStyle = { fill: '#F4F1F8', border: '#F4F1F8' };
 
-const GOOD: BoxLook = { fill: '#DDF2EA', border: GREEN };
-const BAD: BoxLook = { fill: '#FBE1D3', border: VERMILION };
-const CALM: BoxLook = { fill: '#F5F5F5', border: '#8A8A8A' };
+const GOOD: BoxStyle = { fill: '#DDF2EA', border: GREEN };
+const BAD: BoxStyle = { fill: '#FBE1D3', border: VERMILION };
+const NEUTRAL: BoxStyle = { fill: '#F5F5F5', border: '#8A8A8A' };
 
 /** A write to the shared fields of a state-machine model. */
-export const SHARED: BoxLook = { fill: '#FFF4D6', border: '#8A5A00' };
+export const SHARED: BoxStyle = { fill: '#FFF4D6', border: '#8A5A00' };
 /** A read of a shared field. */
-export const READ: BoxLook = { ...SHARED, fill: '#FFFFFF', dashed: true };
-export const LANE_HEADER: BoxLook = { fill: '#EDEDED', border: '#8A8A8A' };
+export const READ: BoxStyle = { ...SHARED, fill: '#FFFFFF', dashed: true };
+export const LANE_HEADER: BoxStyle = { fill: '#EDEDED', border: '#8A8A8A' };
 
 /** The style of a segment of a lifeline. */
-type Life = Pick<Line, 'colour' | 'style' | 'thickness'>;
+type LifelineStyle = Pick<Polyline, 'colour' | 'style' | 'thickness'>;
 
-export const LIFE: Life = { colour: GREY, style: 'solid', thickness: 1 };
+export const LIFELINE: LifelineStyle = { colour: GREY, style: 'solid', thickness: 1 };
 
 /** The style of a process's lifeline after a transition; undefined if it stays the same. */
-export function lifeAfter({ kind }: Transition): Life | undefined {
+export function lifelineAfter({ kind }: Transition): LifelineStyle | undefined {
   switch (kind) {
     case 'crash':
       return { colour: '#C4C4C4', style: 'solid', thickness: 14 };
@@ -57,7 +57,7 @@ export function lifeAfter({ kind }: Transition): Life | undefined {
       return { colour: VERMILION, style: 'solid', thickness: 2 };
     case 'restart':
     case 'resume':
-      return LIFE;
+      return LIFELINE;
     default:
       return undefined;
   }
@@ -75,7 +75,7 @@ export function messageColours({ steps }: Trace): (kind: string) => string {
 export const messageName = (colour: string): TextStyle => ({ size: 9.5, colour, bold: true });
 
 /** The style of a step's box. */
-export function stepLook(transition: Transition): BoxLook {
+export function stepStyle(transition: Transition): BoxStyle {
   switch (transition.kind) {
     case 'act':
     case 'action':
@@ -83,7 +83,7 @@ export function stepLook(transition: Transition): BoxLook {
     case 'deliver':
       return { fill: '#FFFFFF', border: '#555555' };
     case 'discard':
-      return { ...CALM, dashed: true };
+      return { ...NEUTRAL, dashed: true };
     case 'timer':
       return SHARED;
     case 'crash':
@@ -102,7 +102,7 @@ export function stepLook(transition: Transition): BoxLook {
       return GOOD;
     case 'tick':
     case 'clock tick':
-      return CALM;
+      return NEUTRAL;
     case 'loss':
     case 'duplication':
       return { fill: '#FFFFFF', border: VERMILION };
@@ -110,68 +110,68 @@ export function stepLook(transition: Transition): BoxLook {
 }
 
 /** The style of the box of an abstract system's step. */
-export const abstractLook = (kind: AbstractDisplayStep['kind']): BoxLook =>
+export const abstractStyle = (kind: AbstractDisplayStep['kind']): BoxStyle =>
   kind === 'astray' ? { ...BAD, thickness: 3 } : { fill: '#F3EAF7', border: '#6A3D8F' };
 
-export const FITS_NOWHERE: TextStyle = { size: 10.5, colour: VERMILION, bold: true };
-export const PLACE_NAME: TextStyle = { size: 10.5, colour: '#FFFFFF', bold: true };
+export const UNLINEARIZABLE: TextStyle = { size: 10.5, colour: VERMILION, bold: true };
+export const RANK_TEXT: TextStyle = { size: 10.5, colour: '#FFFFFF', bold: true };
 /** The position of a call in a linearization. */
-export const PLACE: BoxLook = { fill: GREEN, border: GREEN };
+export const RANK: BoxStyle = { fill: GREEN, border: GREEN };
 /** The line from a step to the call that it invokes or completes. */
 export const GUIDE = { colour: '#B5B5B5', style: 'dotted', thickness: 1 } as const;
 
 /** The style of a call's bar. */
-export function callLook(end: CallForm['end'] | 'unlinearizable'): BoxLook {
+export function callStyle(end: CallForm['end'] | 'unlinearizable'): BoxStyle {
   switch (end) {
     case 'answered':
       return GOOD;
     case 'pending':
     case 'cut off':
-      return { ...CALM, dashed: true };
+      return { ...NEUTRAL, dashed: true };
     case 'unlinearizable':
       return { ...BAD, thickness: 3 };
   }
 }
 
 /** The colour of a violation or a witness. */
-export const verdictColour = ({ property }: Trace): string => VERDICT_LOOKS[property.shows].border;
+export const verdictColour = ({ property }: Trace): string => VERDICT_STYLES[property.shows].border;
 
-const VERDICT_LOOKS = { violation: BAD, witness: GOOD, pruned: SHARED };
+const VERDICT_STYLES = { violation: BAD, witness: GOOD, pruned: SHARED };
 
-export const verdictLook = ({ property }: Trace): BoxLook => ({
-  ...VERDICT_LOOKS[property.shows],
+export const verdictStyle = ({ property }: Trace): BoxStyle => ({
+  ...VERDICT_STYLES[property.shows],
   thickness: 2,
 });
 
 /**
  * Highlights the last step, where the violation or the witness occurs. A trace without a reason has neither, and a cycle has no last step.
  */
-export const lastLook = (trace: Trace, look: BoxLook): BoxLook =>
+export const lastStepStyle = (trace: Trace, style: BoxStyle): BoxStyle =>
   trace.property.reason === '' || (trace.loop !== undefined && trace.loop < trace.steps.length)
-    ? look
-    : { ...look, border: verdictColour(trace), thickness: 3 };
+    ? style
+    : { ...style, border: verdictColour(trace), thickness: 3 };
 
-export const FRAME: BoxLook = { fill: '#FFFFFF', border: '#8A8A8A' };
+export const FRAME: BoxStyle = { fill: '#FFFFFF', border: '#8A8A8A' };
 export const FRAME_TITLE: TextStyle = { size: 13, colour: INK, bold: true };
 export const FRAME_DECISION: TextStyle = { size: 11.5, colour: VERMILION, bold: true };
 export const PROCESS_NAME: TextStyle = { size: 11.5, colour: INK, bold: true };
 /** The row of a process that has changed since the frame before. */
-export const CHANGED_ROW: BoxLook = { fill: SHARED.fill, border: SHARED.fill };
+export const CHANGED_ROW: BoxStyle = { fill: SHARED.fill, border: SHARED.fill };
 export const PART: TextStyle = { size: 11.5, colour: INK };
 export const BADGE_NAME: TextStyle = { size: 11, colour: '#FFFFFF', bold: true };
-export const BADGE: BoxLook = { fill: '#0060A0', border: '#0060A0' };
+export const BADGE: BoxStyle = { fill: '#0060A0', border: '#0060A0' };
 /** The badge of a process that is down or paused. */
-export const OUT: BoxLook = { fill: GREY, border: GREY };
+export const DOWN_BADGE: BoxStyle = { fill: GREY, border: GREY };
 export const CELL_TEXT: TextStyle = { size: 11, colour: INK };
-export const CELL: BoxLook = { fill: '#FFFFFF', border: '#8A8A8A' };
+export const CELL: BoxStyle = { fill: '#FFFFFF', border: '#8A8A8A' };
 /** A cell that stands out, such as a committed entry. */
-export const FRAMED_CELL: BoxLook = { ...GOOD, thickness: 2.5 };
+export const FRAMED_CELL: BoxStyle = { ...GOOD, thickness: 2.5 };
 /** One remaining tick of a timer. */
-export const TICK: BoxLook = { fill: '#8A5A00', border: '#8A5A00' };
+export const TICK: BoxStyle = { fill: '#8A5A00', border: '#8A5A00' };
 
-export const TABLE_HEADER: BoxLook = { fill: LANE_HEADER.fill, border: LANE_HEADER.fill };
+export const TABLE_HEADER: BoxStyle = { fill: LANE_HEADER.fill, border: LANE_HEADER.fill };
 export const TABLE_NAME: TextStyle = { ...CHANGE, bold: true };
 /** A value that a step does not change. */
 export const UNCHANGED: TextStyle = { ...CHANGE, colour: '#757575' };
-export const ROW: BoxLook = { fill: '#FFFFFF', border: '#DDDDDD', thickness: 0.5 };
-export const FAULT_ROW: BoxLook = { ...ROW, fill: BAD.fill };
+export const ROW: BoxStyle = { fill: '#FFFFFF', border: '#DDDDDD', thickness: 0.5 };
+export const FAULT_ROW: BoxStyle = { ...ROW, fill: BAD.fill };

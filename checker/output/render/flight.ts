@@ -6,7 +6,7 @@ import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 /**
  * A message, from the step that sent it to the step that consumed it. Where the network duplicates it, one arrow ends and another starts.
  */
-export interface Flight {
+export interface Arrow {
   readonly journey: MessageLifetime;
   readonly fromLane: number;
   readonly toLane: number;
@@ -28,39 +28,38 @@ export type Side = 'left' | 'right';
  * One arrow to each step that consumes a message, and one for each message that leaves a cycle. Other messages that stay in flight have
  * none.
  */
-export const flightsOf = (
+export const collectArrows = (
   story: readonly DisplayStep[],
   processes: readonly string[],
-): readonly Flight[] => {
-  const flightTo = (toStep: number, journey: MessageLifetime, into: Flight['into']): Flight => {
+): readonly Arrow[] => {
+  const arrowTo = (toStep: number, journey: MessageLifetime, into: Arrow['into']): Arrow => {
     const { from, to, start, duplicatedAt: doubledAt, isCopy } = journey;
-    const doubled = doubledAt.findLast((step) => step < toStep);
+    const duplicatedAt = doubledAt.findLast((step) => step < toStep);
     return {
       journey,
       toStep,
       into,
-      fromStep: doubled ?? start,
+      fromStep: duplicatedAt ?? start,
       fromLane: processes.indexOf(from),
       toLane: processes.indexOf(to),
-      fromMark: isCopy || doubled !== undefined,
+      fromMark: isCopy || duplicatedAt !== undefined,
     };
   };
   return story.flatMap(({ number, transition: { kind }, received, sends }) => [
     ...(received === undefined
       ? []
-      : [flightTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
+      : [arrowTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
     ...sends
       .filter(({ arrivesNextIteration: isForNextRound }) => isForNextRound)
-      .map((one) => flightTo(story.length + 1, one, 'next round')),
+      .map((send) => arrowTo(story.length + 1, send, 'next round')),
   ]);
 };
 
 /** The side on which an arrow leaves its sender. A self-addressed message leaves and arrives on the right. */
-export const sideOut = ({ fromLane, toLane }: Flight): Side =>
+export const sideOut = ({ fromLane, toLane }: Arrow): Side =>
   toLane < fromLane ? 'left' : 'right';
 
 /** The side on which an arrow reaches its receiver. */
-export const sideIn = ({ fromLane, toLane }: Flight): Side =>
-  fromLane < toLane ? 'left' : 'right';
+export const sideIn = ({ fromLane, toLane }: Arrow): Side => (fromLane < toLane ? 'left' : 'right');
 
-export const isToSelf = ({ fromLane, toLane }: Flight): boolean => fromLane === toLane;
+export const isToSelf = ({ fromLane, toLane }: Arrow): boolean => fromLane === toLane;

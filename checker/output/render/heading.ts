@@ -14,12 +14,12 @@ export const headline = ({ spec, variant, steps, loop }: Trace): string =>
   `${spec}${variant === null ? '' : `, variant ${variant}`}: ${describeLength(steps.length, loop)}`;
 
 /** The title of a diagram: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
-export function finding({ property: { shows, name, label } }: Trace): string {
-  const what = label === undefined ? `“${name}”` : `${label} (“${name}”)`;
-  return `${WORDS[shows].title} ${what}`;
+export function diagramTitle({ property: { shows, name, label } }: Trace): string {
+  const property = label === undefined ? `“${name}”` : `${label} (“${name}”)`;
+  return `${LABELS[shows].title} ${property}`;
 }
 
-const WORDS = {
+const LABELS = {
   violation: { title: 'Violation of', verdict: 'Violated' },
   witness: { title: 'Witness of', verdict: 'Reached' },
   pruned: { title: 'A pruned execution for', verdict: 'Undecided' },
@@ -29,10 +29,10 @@ const WORDS = {
 export const verdictLine = ({ property: { shows, name, label } }: Trace): string =>
   name === ''
     ? 'The trace ends here.'
-    : `${WORDS[shows].verdict}: ${name}${label === undefined ? '' : ` (${label})`}`;
+    : `${LABELS[shows].verdict}: ${name}${label === undefined ? '' : ` (${label})`}`;
 
 /** The parameters worth showing, then the fault budgets. A state-machine model has no network. */
-export const settings = ({ parameters, processes }: Trace): readonly string[] => [
+export const settingTexts = ({ parameters, processes }: Trace): readonly string[] => [
   ...headingSettings(parameters)
     .filter(([name]) => name !== 'network' || processes.length > 0)
     .filter(([name, value]) => !isBudget(name, value))
@@ -48,11 +48,12 @@ const isBudget = (name: string, value: ParameterValue): boolean =>
  */
 export function variantChanges({ parameters, instead = {}, steps }: Trace): readonly string[] {
   const set = Object.entries(instead).map(
-    ([name, own]) => `${name} to ${parameters[name]} instead of ${own}`,
+    ([name, original]) => `${name} to ${parameters[name]} instead of ${original}`,
   );
   const firstSteps = new Map<string, number>();
-  for (const [at, step] of steps.entries())
-    for (const rule of brokenRules(step)) if (!firstSteps.has(rule)) firstSteps.set(rule, at + 1);
+  for (const [index, step] of steps.entries())
+    for (const rule of brokenRules(step))
+      if (!firstSteps.has(rule)) firstSteps.set(rule, index + 1);
   return [
     ...(set.length === 0 ? [] : [`This variant sets ${joinNames(set)}.`]),
     ...Array.from(

@@ -14,7 +14,7 @@ export interface Point {
 }
 
 /** The outline and the fill of a box. */
-export interface BoxLook {
+export interface BoxStyle {
   readonly fill: string;
   readonly border: string;
   readonly thickness?: number;
@@ -29,7 +29,7 @@ export interface Box {
   readonly height: number;
   readonly text: readonly Paragraph[];
   readonly align: 'left' | 'centre';
-  readonly look?: BoxLook | undefined;
+  readonly look?: BoxStyle | undefined;
 }
 
 /** The height of a box around a text; 0 without text. */
@@ -41,7 +41,7 @@ export const boxAt = (
   name: string,
   { left, top, width, height }: Record<'left' | 'top' | 'width' | 'height', number>,
   text: readonly Paragraph[],
-  look?: BoxLook,
+  style?: BoxStyle,
   align: Box['align'] = 'left',
 ): Box => ({
   name,
@@ -50,11 +50,11 @@ export const boxAt = (
   height,
   align,
   text,
-  look,
+  look: style,
 });
 
 /** A polyline, optionally with an arrowhead at its end. */
-export interface Line {
+export interface Polyline {
   readonly name: string;
   readonly points: readonly Point[];
   readonly colour: string;
@@ -64,7 +64,7 @@ export interface Line {
 }
 
 /** A drawing of boxes over lines. The unit is a point; the origin is the upper left corner, and y grows downward. */
-export interface Picture {
+export interface Diagram {
   readonly boxes: readonly Box[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly Polyline[];
 }

@@ -2,62 +2,69 @@
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { callsColumn } from './calls-column.ts';
-import { arrowsOf } from './chart-arrows.ts';
-import { headersOf, lanesToDraw } from './chart-lanes.ts';
-import { type Layout, layoutOf } from './chart-layout.ts';
-import { type Row, rowOf, type Widths } from './chart-rows.ts';
-import { LANE_HEADER, LIFE, lastLook, lifeAfter, messageColours, stepLook } from './chart-style.ts';
-import { type Flight, flightsOf } from './flight.ts';
-import { LOOP_GAP, loopOf } from './loop.ts';
-import { type Box, boxAt, type Line, outerHeight, type Picture } from './picture.ts';
+import { drawCalls } from './calls-column.ts';
+import { drawArrows } from './chart-arrows.ts';
+import { laneHeaders, lanesToDraw } from './chart-lanes.ts';
+import { type ChartLayout, layOutChart } from './chart-layout.ts';
+import { buildRow, type ChartRow, type LabelWidths } from './chart-rows.ts';
+import {
+  LANE_HEADER,
+  LIFELINE,
+  lastStepStyle,
+  lifelineAfter,
+  messageColours,
+  stepStyle,
+} from './chart-style.ts';
+import { type Arrow, collectArrows } from './flight.ts';
+import { drawLoop, LOOP_GAP } from './loop.ts';
+import { type Box, boxAt, type Diagram, outerHeight, type Polyline } from './picture.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
 
 /** A diagram with its right and bottom edges. */
-export interface Drawing extends Picture {
+export interface Drawing extends Diagram {
   readonly right: number;
   readonly bottom: number;
 }
 
-const HEADER = 28;
+const HEADER_HEIGHT = 28;
 
 /** A diagram with at least this many steps repeats the lane names at the bottom. */
-const MANY = 12;
+const MIN_STEPS_FOR_FOOTER = 12;
 
 /**
  * Draws the diagram downward from `top`. In a state-machine model, each process that acts has a lane, and shared fields have their own.
  * @param live the label widths in the explorer, where the user can extend the trace, so that every process and every step is drawn
  */
-export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawing {
+export function drawSequenceDiagram(trace: Trace, top: number, live?: LabelWidths): Drawing {
   const isLive = live !== undefined;
   const story = displayStepsOf(trace).map((scene) =>
     isLive ? { ...scene, isIdle: false } : scene,
   );
   const lanes = lanesToDraw(trace, story, isLive);
-  const isDrawn = ({ toStep }: Flight) => !story[toStep - 1]?.isIdle;
-  const flights = flightsOf(story, lanes).filter(isDrawn);
-  const widths = lanesOf(trace).length === 0 ? SINGLE : (live ?? widthsFor(lanes.length));
+  const isDrawn = ({ toStep }: Arrow) => !story[toStep - 1]?.isIdle;
+  const messages = collectArrows(story, lanes).filter(isDrawn);
+  const widths = lanesOf(trace).length === 0 ? SINGLE_LANE : (live ?? widthsFor(lanes.length));
   const colourOf = messageColours(trace);
-  const common = { lanes: lanes.length, flights, widths, colourOf };
-  const rows = story.map((scene) => rowOf(scene, laneIn(lanes, scene), common));
+  const common = { lanes: lanes.length, flights: messages, widths, colourOf };
+  const rows = story.map((scene) => buildRow(scene, laneIndex(lanes, scene), common));
   const cells = rows.flatMap((row) => row.cells);
-  const used = lanes.map((_, at) =>
-    widthOfAll(cells.flatMap(({ lane, text }) => (lane === at ? text : []))),
+  const used = lanes.map((_, index) =>
+    widthOfAll(cells.flatMap(({ lane, text }) => (lane === index ? text : []))),
   );
-  const headers = headersOf(trace, lanes, widths.box, used);
-  const header = Math.max(HEADER, ...headers.map(outerHeight));
+  const headers = laneHeaders(trace, lanes, widths.box, used);
+  const header = Math.max(HEADER_HEIGHT, ...headers.map(outerHeight));
   const gap = trace.loop === undefined ? undefined : { row: trace.loop, height: LOOP_GAP };
-  const layout = layoutOf(headers, rows, top + header + 10, gap);
-  const calls = callsColumn(trace, {
+  const layout = layOutChart(headers, rows, top + header + 10, gap);
+  const calls = drawCalls(trace, {
     top,
     header,
     right: layout.right,
     bottom: layout.bottom,
     steps: [top + header, ...rows.map(({ height }, index) => layout.tops[index]! + height / 2)],
   });
-  const arrows = arrowsOf(rows, layout, colourOf);
-  const footer = rows.length < MANY ? 0 : HEADER + 8;
-  const loop = loopOf(trace, {
+  const arrows = drawArrows(rows, layout, colourOf);
+  const footer = rows.length < MIN_STEPS_FOR_FOOTER ? 0 : HEADER_HEIGHT + 8;
+  const loop = drawLoop(trace, {
     start: (layout.tops[trace.loop ?? 0] ?? layout.bottom) - LOOP_GAP,
     end: layout.bottom,
     right: layout.right,
@@ -66,21 +73,21 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
   const end = layout.bottom + loop.height;
   return {
     lines: [
-      ...lifelines(rows, layout, top + header),
-      ...rows.flatMap((row, index) => acrossAll(row, index, layout)),
-      ...rows.flatMap((row, index) => accesses(row, index, layout)),
+      ...drawLifelines(rows, layout, top + header),
+      ...rows.flatMap((row, index) => drawGlobalLine(row, index, layout)),
+      ...rows.flatMap((row, index) => drawAccesses(row, index, layout)),
       ...arrows.lines,
       ...calls.lines,
       ...loop.lines,
     ],
     boxes: [
       ...loop.boxes,
-      ...laneNames(trace, 'lane', layout, headers, { top, height: header }),
-      ...rows.flatMap((row, index) => stepBoxes(trace, row, index, layout)),
+      ...drawLaneNames(trace, 'lane', layout, headers, { top, height: header }),
+      ...rows.flatMap((row, index) => drawStep(trace, row, index, layout)),
       ...arrows.boxes,
       ...(footer === 0
         ? []
-        : laneNames(trace, 'foot', layout, names, { top: end, height: HEADER })),
+        : drawLaneNames(trace, 'foot', layout, names, { top: end, height: HEADER_HEIGHT })),
       ...calls.boxes,
     ],
     right: calls.right,
@@ -89,15 +96,15 @@ export function spaceTimeChart(trace: Trace, top: number, live?: Widths): Drawin
 }
 
 /** The index of a step's lane. The global lane comes first, and a process may have the same name. */
-const laneIn = (lanes: readonly string[], { lane }: DisplayStep): number =>
+const laneIndex = (lanes: readonly string[], { lane }: DisplayStep): number =>
   lane === undefined ? 0 : lanes.lastIndexOf(lane);
 
 /** A line across all lanes, for an environment transition that affects every process. */
-function acrossAll(
-  { scene, height }: Row,
+function drawGlobalLine(
+  { scene, height }: ChartRow,
   index: number,
-  { lanes, tops }: Layout,
-): readonly Line[] {
+  { lanes, tops }: ChartLayout,
+): readonly Polyline[] {
   if (scene.lane !== undefined || scene.transition.kind === 'action') return [];
   const y = tops[index]! + height / 2;
   const ends = [lanes[0]!.right, lanes.at(-1)!.right];
@@ -105,7 +112,7 @@ function acrossAll(
     {
       name: `all_${scene.number}`,
       points: ends.map((x) => ({ x, y })),
-      colour: stepLook(scene.transition).border,
+      colour: stepStyle(scene.transition).border,
       style: 'dashed',
       thickness: 1,
       arrow: false,
@@ -114,70 +121,88 @@ function acrossAll(
 }
 
 /** The widths for a state-machine model that has no processes, and so a single lane. */
-const SINGLE: Widths = { box: 420, arrow: 0 };
+const SINGLE_LANE: LabelWidths = { box: 420, arrow: 0 };
 
-function widthsFor(lanes: number): Widths {
+function widthsFor(lanes: number): LabelWidths {
   if (lanes <= 3) return { box: 190, arrow: 120 };
   return lanes <= 5 ? { box: 165, arrow: 105 } : { box: 145, arrow: 95 };
 }
 
 /** The headers or footers of the lanes. In a trace without steps, they are highlighted as the violation or the witness. */
-const laneNames = (
+const drawLaneNames = (
   trace: Trace,
   prefix: string,
-  { lanes }: Layout,
-  texts: readonly (readonly Paragraph[])[],
+  { lanes }: ChartLayout,
+  labels: readonly (readonly Paragraph[])[],
   row: { readonly top: number; readonly height: number },
 ): readonly Box[] =>
   lanes.map(({ left, right }, index) => {
-    const place = { ...row, left, width: right - left };
-    const look = trace.steps.length === 0 ? lastLook(trace, LANE_HEADER) : LANE_HEADER;
-    return boxAt(`${prefix}_${index + 1}`, place, texts[index]!, look, 'centre');
+    const rect = { ...row, left, width: right - left };
+    const style = trace.steps.length === 0 ? lastStepStyle(trace, LANE_HEADER) : LANE_HEADER;
+    return boxAt(`${prefix}_${index + 1}`, rect, labels[index]!, style, 'centre');
   });
 
 /** The boxes of a step. That of its process is as high as its arrows need. */
-const stepBoxes = (trace: Trace, row: Row, index: number, layout: Layout): readonly Box[] =>
-  row.cells.map(({ name, lane, text, look }) => {
+const drawStep = (
+  trace: Trace,
+  row: ChartRow,
+  index: number,
+  layout: ChartLayout,
+): readonly Box[] =>
+  row.cells.map(({ name, lane, text, look: style }) => {
     const { left, right } = layout.lanes[lane]!;
     const height = name === 'step' ? row.height : outerHeight(text);
-    const place = { left, top: layout.tops[index]!, width: right - left, height };
+    const rect = { left, top: layout.tops[index]!, width: right - left, height };
     const isLast = name === 'step' && index === trace.steps.length - 1;
-    return boxAt(`${name}_${row.scene.number}`, place, text, isLast ? lastLook(trace, look) : look);
+    return boxAt(
+      `${name}_${row.scene.number}`,
+      rect,
+      text,
+      isLast ? lastStepStyle(trace, style) : style,
+    );
   });
 
 /** The arrow from a step to the shared fields that it writes; dashed if it only reads them. */
-const accesses = ({ scene, lane, cells }: Row, index: number, layout: Layout): readonly Line[] =>
+const drawAccesses = (
+  { scene, lane, cells }: ChartRow,
+  index: number,
+  layout: ChartLayout,
+): readonly Polyline[] =>
   cells
     .filter(({ name }) => name === 'shared')
-    .map(({ text, look }) => {
+    .map(({ text, look: style }) => {
       const y = layout.tops[index]! + outerHeight(text) / 2;
       const ends = [layout.lanes[lane]!.left, layout.lanes[0]!.right];
       return {
         name: `access_${scene.number}`,
         points: ends.map((x) => ({ x, y })),
-        colour: look.border,
-        style: look.dashed ? 'dashed' : 'solid',
+        colour: style.border,
+        style: style.dashed ? 'dashed' : 'solid',
         thickness: 1.2,
         arrow: true,
       };
     });
 
 /** The lifelines of all processes: a grey bar while down, a dashed bar while paused, and red while Byzantine. */
-function lifelines(rows: readonly Row[], layout: Layout, top: number): readonly Line[] {
+function drawLifelines(
+  rows: readonly ChartRow[],
+  layout: ChartLayout,
+  top: number,
+): readonly Polyline[] {
   return layout.lanes.flatMap(({ left, right }, lane) => {
-    const turns = rows.flatMap((row, index) => {
-      const look = lifeAfter(row.scene.transition);
-      if (row.lane !== lane || look === undefined) return [];
-      return [{ y: layout.tops[index]! + row.height / 2, look }];
+    const changes = rows.flatMap((row, index) => {
+      const style = lifelineAfter(row.scene.transition);
+      if (row.lane !== lane || style === undefined) return [];
+      return [{ y: layout.tops[index]! + row.height / 2, look: style }];
     });
-    const starts = [{ y: top, look: LIFE }, ...turns];
-    return starts.map(({ y, look }, index) => ({
+    const starts = [{ y: top, look: LIFELINE }, ...changes];
+    return starts.map(({ y, look: style }, index) => ({
       name: `life_${lane + 1}_${index + 1}`,
       points: [y, starts[index + 1]?.y ?? layout.bottom].map((end) => ({
         x: (left + right) / 2,
         y: end,
       })),
-      ...look,
+      ...style,
       arrow: false,
     }));
   });

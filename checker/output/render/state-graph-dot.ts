@@ -6,10 +6,10 @@ import { isList } from '../../language/values/shape.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
-import { escaped } from './picture-dot.ts';
+import { escapeDot } from './picture-dot.ts';
 
 /** The maximum length of a line in a node. The tooltip has the whole state. */
-const LONGEST = 48;
+const MAX_LINE_LENGTH = 48;
 
 /**
  * Formats a small model's whole state graph for Graphviz, as the `graph` command draws it. Nodes show only the fields that vary between
@@ -20,8 +20,8 @@ export function stateGraphToDot({ states, initial, steps }: StateGraph): string 
   const nodes = states.map((state, number) => {
     const lines = varying.flatMap((name) => partText(name, state[name] ?? null));
     const all = Object.entries(state).map(([name, value]) => `${name} ${formatForm(value)}`);
-    const look = number < initial ? ', penwidth=2.5' : '';
-    return `  s${number} [label="${labelOf(lines)}", tooltip="${labelOf(all)}"${look}];`;
+    const attributes = number < initial ? ', penwidth=2.5' : '';
+    return `  s${number} [label="${labelOf(lines)}", tooltip="${labelOf(all)}"${attributes}];`;
   });
   const edges = new Map<string, Set<string>>();
   for (const { from, to, transition } of steps) {
@@ -49,8 +49,8 @@ function partText(name: string, value: Json): readonly string[] {
   const messages = messagesIn(value).map(({ to, message }) => `${message.kind} to ${to}`);
   if (isNetwork && messages.length === 0) return [];
   const line = isNetwork ? `→ ${messages.join(', ')}` : `${name} ${formatForm(value)}`;
-  return [line.length > LONGEST ? `${line.slice(0, LONGEST - 1)}…` : line];
+  return [line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}…` : line];
 }
 
 const labelOf = (lines: readonly string[]): string =>
-  lines.map((line) => `${escaped(escapeInvisible(line))}\\l`).join('');
+  lines.map((line) => `${escapeDot(escapeInvisible(line))}\\l`).join('');

@@ -8,7 +8,7 @@ import {
 } from '../../search/trace/display-steps.ts';
 import { briefFields } from '../../search/trace/phrases.ts';
 import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-style.ts';
-import type { Flight } from './flight.ts';
+import type { Arrow } from './flight.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
 /** The text of a step's box: its number and transition, the changes, and the sent messages that never arrive. */
@@ -41,7 +41,7 @@ export interface ArrowText {
 }
 
 export function arrowText(
-  { journey, into, toStep }: Flight,
+  { journey, into, toStep }: Arrow,
   { sends }: DisplayStep,
   colour: string,
   width: number,
@@ -59,12 +59,16 @@ export function arrowText(
     above: [...paragraphs(mark, TITLE, width), paragraph(name, messageName(colour), width)],
     below: [
       ...paragraphs(fields, SMALL, width),
-      ...paragraphs(into === 'duplication' && isInFlight(sends) ? WAITING : '', ASIDE, width),
+      ...paragraphs(
+        into === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '',
+        ASIDE,
+        width,
+      ),
     ],
   };
 }
 
-const WAITING = 'the copy is still in flight';
+const COPY_IN_FLIGHT = 'the copy is still in flight';
 
 /** Whether the copy that a duplication made stays in flight. */
 const isInFlight = ([copy]: DisplayStep['sends']): boolean =>

@@ -12,68 +12,79 @@ import {
   CELL,
   CELL_TEXT,
   CHANGED_ROW,
+  DOWN_BADGE,
   FRAME,
   FRAME_DECISION,
   FRAME_TITLE,
   FRAMED_CELL,
-  lastLook,
-  OUT,
+  lastStepStyle,
   PART,
   PROCESS_NAME,
   TICK,
 } from './chart-style.ts';
-import { type Box, type BoxLook, boxAt, INSET, PADDING } from './picture.ts';
+import { type Box, type BoxStyle, boxAt, INSET, PADDING } from './picture.ts';
 import type { Drawing } from './space-time.ts';
 import { stepTitle } from './step-text.ts';
-import { heightOf, magnified, type Paragraph, paragraph, widthOf } from './text.ts';
+import { heightOf, type Paragraph, paragraph, scaleFont, widthOf } from './text.ts';
 
 /** Space between frames. */
 const GAP = 14;
 
 /** Space between the parts of a process. */
-const BESIDE = 9;
+const PART_GAP = 9;
 
-const ROW = 22;
+const ROW_HEIGHT = 22;
 
 /** The minimum width of a frame. */
-const NARROWEST = 220;
+const MIN_FRAME_WIDTH = 220;
 
-const MOST_COLUMNS = 4;
+const MAX_COLUMNS = 4;
 
 /**
  * Draws the frames in a grid of the specified width. Empty for a trace without frames.
  * @param maxScale the maximum magnification of the text
  */
-export function storyboard(trace: Trace, top: number, width: number, most: number): Drawing {
+export function drawStoryboard(
+  trace: Trace,
+  top: number,
+  width: number,
+  maxScale: number,
+): Drawing {
   const frames = withoutIdle(trace.frames ?? []);
   const names = Math.max(0, ...frames.flatMap(({ shows }) => Object.keys(shows)).map(nameWidth));
   const parts = Math.max(0, ...frames.flatMap(({ shows }) => Object.values(shows)).map(partsWidth));
-  const least = Math.max(NARROWEST, names + parts + 2 * PADDING);
-  const fitting = (size: number) => Math.floor((width + GAP) / (size * least + GAP));
+  const minWidth = Math.max(MIN_FRAME_WIDTH, names + parts + 2 * PADDING);
+  const columnsAt = (size: number) => Math.floor((width + GAP) / (size * minWidth + GAP));
   // Two columns of smaller frames are better than one.
-  const columns = Math.max(1, Math.min(2, fitting(1)), Math.min(MOST_COLUMNS, fitting(most)));
-  const each = Math.max(least, (width + GAP) / columns - GAP);
-  const scale = Math.min(most, each / least);
+  const columns = Math.max(
+    1,
+    Math.min(2, columnsAt(1)),
+    Math.min(MAX_COLUMNS, columnsAt(maxScale)),
+  );
+  const frameWidth = Math.max(minWidth, (width + GAP) / columns - GAP);
+  const scale = Math.min(maxScale, frameWidth / minWidth);
   const scenes = displayStepsOf(trace);
   const titles = frames.map((frame) =>
-    titleOf(frame, scenes[frame.step - 1]!, each - 2 * PADDING, scale),
+    frameTitle(frame, scenes[frame.step - 1]!, frameWidth - 2 * PADDING, scale),
   );
   const boxes: Box[] = [];
   let bottom = top;
   for (let first = 0; first < frames.length; first += columns) {
     const row = frames.slice(first, first + columns);
     const title = Math.max(...titles.slice(first, first + columns).map(heightOf)) + 2 * INSET;
-    const height = title + scale * ROW * Object.keys(row[0]!.shows).length + INSET;
+    const height = title + scale * ROW_HEIGHT * Object.keys(row[0]!.shows).length + INSET;
     for (const [column, frame] of row.entries()) {
-      const at = first + column;
-      const place = { left: column * (each + GAP), top: bottom, width: each, height };
-      const look = frame.step === trace.steps.length ? lastLook(trace, FRAME) : FRAME;
-      boxes.push(boxAt(`frame_${at + 1}`, place, titles[at]!, look));
-      boxes.push(...rowsOf(frame, frames[at - 1], { ...place, top: bottom + title, names, scale }));
+      const index = first + column;
+      const rect = { left: column * (frameWidth + GAP), top: bottom, width: frameWidth, height };
+      const style = frame.step === trace.steps.length ? lastStepStyle(trace, FRAME) : FRAME;
+      boxes.push(boxAt(`frame_${index + 1}`, rect, titles[index]!, style));
+      boxes.push(
+        ...drawRows(frame, frames[index - 1], { ...rect, top: bottom + title, names, scale }),
+      );
     }
     bottom += height + GAP;
   }
-  return { boxes, lines: [], right: columns * (each + GAP) - GAP, bottom };
+  return { boxes, lines: [], right: columns * (frameWidth + GAP) - GAP, bottom };
 }
 
 /** The frames without the processes that are empty in all of them. */
@@ -86,7 +97,7 @@ function withoutIdle(frames: readonly StoryboardFrame[]): readonly StoryboardFra
 }
 
 /** The number of a step, followed by its milestone or else by its event. */
-export function headingOf({ step, text }: StoryboardFrame, scene: DisplayStep): string {
+export function frameHeading({ step, text }: StoryboardFrame, scene: DisplayStep): string {
   const { transition, lane = '' } = scene;
   const what =
     transition.kind === 'loss' || transition.kind === 'duplication'
@@ -96,19 +107,19 @@ export function headingOf({ step, text }: StoryboardFrame, scene: DisplayStep): 
 }
 
 /** The heading of a frame, then the results in which the variant differs from the original model. */
-function titleOf(
+function frameTitle(
   frame: StoryboardFrame,
   scene: DisplayStep,
   width: number,
   scale: number,
 ): readonly Paragraph[] {
   return [
-    paragraph(headingOf(frame, scene), magnified(FRAME_TITLE, scale), width),
-    ...scene.overruled.map((line) => paragraph(line, magnified(FRAME_DECISION, scale), width)),
+    paragraph(frameHeading(frame, scene), scaleFont(FRAME_TITLE, scale), width),
+    ...scene.overruled.map((line) => paragraph(line, scaleFont(FRAME_DECISION, scale), width)),
   ];
 }
 
-interface Place {
+interface FrameLayout {
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -118,49 +129,52 @@ interface Place {
 }
 
 /** A row for each process: its name, then its parts. Rows that have changed since the previous frame are highlighted. */
-const rowsOf = (
+const drawRows = (
   { step, shows }: StoryboardFrame,
   before: StoryboardFrame | undefined,
-  { left, top, width, names, scale }: Place,
+  { left, top, width, names, scale }: FrameLayout,
 ): readonly Box[] =>
   Object.entries(shows).flatMap(([process, parts], index) => {
-    const height = scale * ROW;
-    const place = { left: left + 3, top: top + index * height, width: width - 6, height };
+    const height = scale * ROW_HEIGHT;
+    const rect = { left: left + 3, top: top + index * height, width: width - 6, height };
     const name = `frame_${step}_${index + 1}`;
     const isChanged = JSON.stringify(parts) !== JSON.stringify(before?.shows[process] ?? parts);
-    const title = [paragraph(process, magnified(PROCESS_NAME, scale), Infinity)];
+    const title = [paragraph(process, scaleFont(PROCESS_NAME, scale), Infinity)];
     let x = PADDING / scale + names;
     return [
-      boxAt(name, place, title, isChanged ? CHANGED_ROW : undefined),
-      ...parts.flatMap((part, at) => {
+      boxAt(name, rect, title, isChanged ? CHANGED_ROW : undefined),
+      ...parts.flatMap((part, partIndex) => {
         const start = left + scale * x;
-        x += partWidth(part) + BESIDE;
-        return partBoxes(part, `${name}_${at + 1}`, { left: start, top: place.top, scale });
+        x += partWidth(part) + PART_GAP;
+        return drawPart(part, `${name}_${partIndex + 1}`, { left: start, top: rect.top, scale });
       }),
     ];
   });
 
-const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + BESIDE;
+const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + PART_GAP;
 
 const partsWidth = (parts: readonly StoryboardPart[]): number =>
-  parts.reduce((sum, part) => sum + partWidth(part) + BESIDE, 0);
+  parts.reduce((sum, part) => sum + partWidth(part) + PART_GAP, 0);
 
 /** How a part is drawn: a label, followed by a row of cells. */
-interface Look {
+interface PartView {
   readonly words: string;
-  readonly cells: readonly { readonly text: string; readonly look: BoxLook }[];
+  readonly cells: readonly { readonly text: string; readonly look: BoxStyle }[];
 }
 
-function lookOf(part: StoryboardPart): Look {
+function viewOf(part: StoryboardPart): PartView {
   if ('badge' in part) {
-    const isOut = part.badge === 'down' || part.badge === 'paused';
-    return { words: '', cells: [{ text: part.badge, look: isOut ? OUT : BADGE }] };
+    const isDown = part.badge === 'down' || part.badge === 'paused';
+    return { words: '', cells: [{ text: part.badge, look: isDown ? DOWN_BADGE : BADGE }] };
   }
   if ('value' in part) return { words: `${part.name} ${part.value}`, cells: [] };
   if ('cells' in part)
     return {
       words: part.cells.length === 0 ? `${part.name} is empty` : part.name,
-      cells: part.cells.map((text, at) => ({ text, look: at < part.framed ? FRAMED_CELL : CELL })),
+      cells: part.cells.map((text, index) => ({
+        text,
+        look: index < part.framed ? FRAMED_CELL : CELL,
+      })),
     };
   return part.left === 0
     ? { words: `${part.name} has expired`, cells: [] }
@@ -170,34 +184,34 @@ function lookOf(part: StoryboardPart): Look {
       };
 }
 
-const wordsWidth = (words: string): number => (words === '' ? 0 : widthOf(words, PART) + 5);
+const labelWidth = (label: string): number => (label === '' ? 0 : widthOf(label, PART) + 5);
 
 const cellWidth = (text: string): number => Math.max(6, widthOf(text, BADGE_NAME)) + 8;
 
 const partWidth = (part: StoryboardPart): number => {
-  const { words, cells } = lookOf(part);
-  return cells.reduce((sum, { text }) => sum + cellWidth(text), wordsWidth(words));
+  const { words: label, cells } = viewOf(part);
+  return cells.reduce((sum, { text }) => sum + cellWidth(text), labelWidth(label));
 };
 
-function partBoxes(
+function drawPart(
   part: StoryboardPart,
   name: string,
-  { left, top, scale }: Pick<Place, 'left' | 'top' | 'scale'>,
+  { left, top, scale }: Pick<FrameLayout, 'left' | 'top' | 'scale'>,
 ): readonly Box[] {
-  const { words, cells } = lookOf(part);
-  const height = scale * ROW;
-  const width = scale * wordsWidth(words) + 2 * PADDING;
-  const text = [paragraph(words, magnified(PART, scale), Infinity)];
-  let x = left + scale * wordsWidth(words);
+  const { words: label, cells } = viewOf(part);
+  const height = scale * ROW_HEIGHT;
+  const width = scale * labelWidth(label) + 2 * PADDING;
+  const text = [paragraph(label, scaleFont(PART, scale), Infinity)];
+  let x = left + scale * labelWidth(label);
   return [
-    ...(words === '' ? [] : [boxAt(name, { left: left - PADDING, top, width, height }, text)]),
-    ...cells.map(({ text, look }, at) => {
-      const wide = scale * cellWidth(text);
-      const place = { left: x, top: top + 3, width: wide - 3, height: height - 6 };
-      x += wide;
-      const style = magnified('badge' in part ? BADGE_NAME : CELL_TEXT, scale);
-      const inside = text === '' ? [] : [paragraph(text, style, Infinity)];
-      return boxAt(`${name}_${at + 1}`, place, inside, look, 'centre');
+    ...(label === '' ? [] : [boxAt(name, { left: left - PADDING, top, width, height }, text)]),
+    ...cells.map(({ text, look: boxStyle }, index) => {
+      const outerWidth = scale * cellWidth(text);
+      const rect = { left: x, top: top + 3, width: outerWidth - 3, height: height - 6 };
+      x += outerWidth;
+      const font = scaleFont('badge' in part ? BADGE_NAME : CELL_TEXT, scale);
+      const inside = text === '' ? [] : [paragraph(text, font, Infinity)];
+      return boxAt(`${name}_${index + 1}`, rect, inside, boxStyle, 'centre');
     }),
   ];
 }

@@ -25,16 +25,16 @@ import {
   CHANGED_ROW,
   DECISION,
   FAULT_ROW,
-  FOR_EVER,
   FRAME,
-  lastLook,
+  LOOP_LABEL,
+  lastStepStyle,
   ROW,
   SMALL,
   TABLE_HEADER,
   TABLE_NAME,
   UNCHANGED,
 } from './chart-style.ts';
-import { type BoxLook, boxAt, PADDING } from './picture.ts';
+import { type BoxStyle, boxAt, PADDING } from './picture.ts';
 import type { Drawing } from './space-time.ts';
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 import { transitionText } from './trace-text.ts';
@@ -43,70 +43,75 @@ import { transitionText } from './trace-text.ts';
 const EVENT_WIDTH = 270;
 
 /** The maximum length of a value. For a longer one, a cell shows only what the step changed. */
-const LONGEST = 22;
+const MAX_VALUE_LENGTH = 22;
 const CELL_WIDTH = 150;
 
 /** A table has at least this many steps, even if they do not fit. */
-const FEWEST_STEPS = 4;
+const MIN_STEPS = 4;
 
 /** The contents of a row: the step, its description, and a cell for each column. */
 interface Row {
   readonly name: string;
   readonly cells: readonly (readonly Paragraph[])[];
-  readonly look?: BoxLook;
+  readonly look?: BoxStyle;
   readonly step?: number;
 }
 
 /** Draws as many of the most important fields and steps as fit into `width` and `height`. */
-export function storyboardTable(trace: Trace, top: number, width: number, height: number): Drawing {
+export function drawStoryboardTable(
+  trace: Trace,
+  top: number,
+  width: number,
+  height: number,
+): Drawing {
   const story = displayStepsOf(trace);
   const all = columnsOf(trace);
   const ranked = stepsByImportance(trace, story, all).slice(
     0,
-    Math.max(FEWEST_STEPS, height / rowHeight([])),
+    Math.max(MIN_STEPS, height / rowHeight([])),
   );
-  const names = widthOfAll([INITIALLY, ...ranked.map(nameOf)]) + PADDING;
-  const widths = fitting(
+  const names = widthOfAll([INITIALLY, ...ranked.map(stepName)]) + PADDING;
+  const widths = fitColumns(
     all,
     [0, ...ranked.map(({ number }) => number)],
     width - names - EVENT_WIDTH,
   );
   const columns = [...widths.keys()];
-  const hidden = all.filter((one) => !widths.has(one));
+  const hidden = all.filter((column) => !widths.has(column));
   const free = width - names - sum([...widths.values()]) - 2 * PADDING;
-  const owners = columns.map(({ owner }, at) =>
-    owner === columns[at - 1]?.owner ? [] : [paragraph(owner, TABLE_NAME, Infinity)],
+  const owners = columns.map(({ owner }, index) =>
+    owner === columns[index - 1]?.owner ? [] : [paragraph(owner, TABLE_NAME, Infinity)],
   );
   const head = [
     { name: 'owners', cells: [[], [], ...owners], style: TABLE_HEADER },
     { name: 'fields', cells: [[], [], ...columns.map(headerOf)], style: TABLE_HEADER },
     {
       name: 'frame_0',
-      cells: [[INITIALLY], [], ...columns.map((one) => cellOf(one, 0))],
+      cells: [[INITIALLY], [], ...columns.map((column) => cellOf(column, 0))],
       style: ROW,
     },
   ].filter(() => columns.length > 0);
   const end = describeEnding(trace);
-  let left =
+  let remaining =
     height - sum(head.map(({ cells }) => rowHeight(cells))) - (end ? 3 : 1) * rowHeight([]);
   const shown = ranked
     .map((scene) => {
       const { number: step, transition } = scene;
-      const event = eventOf(trace, scene, hidden, free);
-      const cells = [[nameOf(scene)], event, ...columns.map((one) => cellOf(one, step))];
-      const look = isFault(transition) ? FAULT_ROW : ROW;
+      const event = describeStep(trace, scene, hidden, free);
+      const cells = [[stepName(scene)], event, ...columns.map((column) => cellOf(column, step))];
+      const style = isFault(transition) ? FAULT_ROW : ROW;
       return {
         name: `frame_${step}`,
         step,
         cells,
-        style: step === story.length ? lastLook(trace, look) : look,
+        style: step === story.length ? lastStepStyle(trace, style) : style,
       };
     })
-    .filter(({ cells }, at) => {
-      left -= rowHeight(cells);
-      return left >= 0 || at < FEWEST_STEPS;
+    .filter(({ cells }, index) => {
+      remaining -= rowHeight(cells);
+      return remaining >= 0 || index < MIN_STEPS;
     })
-    .sort((one, other) => one.step - other.step);
+    .sort((a, b) => a.step - b.step);
   const cycle = shown.filter(({ step }) => step > (trace.loop ?? Infinity));
   const legend = [
     columns.some(({ isRead }) => isRead) ? 'The property reads the orange fields.' : '',
@@ -115,20 +120,25 @@ export function storyboardTable(trace: Trace, top: number, width: number, height
   const rows = [
     ...head,
     ...shown.filter((row) => !cycle.includes(row)),
-    ...note('frames_loop', cycle.length > 0 ? 'repeats forever:' : ''),
+    ...noteRow('frames_loop', cycle.length > 0 ? 'repeats forever:' : ''),
     ...cycle,
-    ...note('frames_end', end),
-    ...note('legend', legend.join(' ').trim(), SMALL),
+    ...noteRow('frames_end', end),
+    ...noteRow('legend', legend.join(' ').trim(), SMALL),
   ];
   const events = widthOfAll(shown.flatMap(({ cells }) => cells[1]!)) + 2 * PADDING;
-  return drawn(rows, [names, events, ...widths.values()], columns, top);
+  return drawRows(rows, [names, events, ...widths.values()], columns, top);
 }
 
-const nameOf = ({ number, lane = '' }: DisplayStep) =>
+const stepName = ({ number, lane = '' }: DisplayStep) =>
   paragraph(`${number}. ${lane}`, TABLE_NAME, CELL_WIDTH);
 
 /** Describes a step, with its milestone and its changes to the fields that have no column. */
-function eventOf({ frames }: Trace, scene: DisplayStep, hidden: readonly Column[], width: number) {
+function describeStep(
+  { frames }: Trace,
+  scene: DisplayStep,
+  hidden: readonly Column[],
+  width: number,
+) {
   const milestone = frames?.find(({ step }) => step === scene.number)?.text ?? [];
   const effects = [milestone, changesIn(hidden, scene), describeUndelivered(scene)]
     .flat()
@@ -139,17 +149,17 @@ function eventOf({ frames }: Trace, scene: DisplayStep, hidden: readonly Column[
   ];
 }
 
-const note = (name: string, text = '', style = FOR_EVER): readonly Row[] =>
+const noteRow = (name: string, text = '', style = LOOP_LABEL): readonly Row[] =>
   text === '' ? [] : [{ name, cells: [[paragraph(text, style, Infinity)]] }];
 
 const INITIALLY = paragraph('initially', UNCHANGED, Infinity);
 
-const sum = (all: readonly number[]): number => all.reduce((total, one) => total + one, 0);
+const sum = (all: readonly number[]): number => all.reduce((total, value) => total + value, 0);
 
 const rowHeight = (cells: Row['cells']): number => Math.max(11, ...cells.map(heightOf)) + 5;
 
 /** The columns that fit in a width, with their widths, ordered by owner. A field gets a column for all its owners or for none. */
-function fitting(
+function fitColumns(
   all: readonly Column[],
   steps: readonly number[],
   width: number,
@@ -157,15 +167,15 @@ function fitting(
   const widths = new Map<Column, number>();
   for (const name of new Set(all.map(({ field }) => field))) {
     const group = all.filter(({ field }) => field === name);
-    const own = group.map((column) => {
+    const groupWidths = group.map((column) => {
       const isFirst = ![...widths.keys()].some(({ owner }) => owner === column.owner);
       const texts = [...headerOf(column), ...steps.flatMap((step) => cellOf(column, step))];
       return (
         Math.max(widthOfAll(texts), isFirst ? widthOf(column.owner, TABLE_NAME) : 0) + PADDING + 4
       );
     });
-    if (sum([...widths.values(), ...own]) > width) continue;
-    for (const [at, column] of group.entries()) widths.set(column, own[at]!);
+    if (sum([...widths.values(), ...groupWidths]) > width) continue;
+    for (const [index, column] of group.entries()) widths.set(column, groupWidths[index]!);
   }
   return new Map([...widths].sort(([one], [other]) => one.place - other.place));
 }
@@ -180,14 +190,16 @@ function cellOf({ values, changes, isRead }: Column, step: number): readonly Par
   const text = value === undefined ? '–' : formatForm(value);
   const isDecisive = isRead && step === values.length - 1;
   if (!changes.has(step) && !isDecisive)
-    return [paragraph(clip(text, LONGEST), UNCHANGED, Infinity)];
-  const isWhole = text.length <= (isDecisive ? 3 : 1) * LONGEST || !changes.has(step);
+    return [paragraph(clip(text, MAX_VALUE_LENGTH), UNCHANGED, Infinity)];
+  const isWhole = text.length <= (isDecisive ? 3 : 1) * MAX_VALUE_LENGTH || !changes.has(step);
   const shown = isWhole ? text : differences(before, value ?? null).join(', ');
-  return [paragraph(clip(shown, 3 * LONGEST), isDecisive ? TABLE_NAME : CHANGE, CELL_WIDTH)];
+  return [
+    paragraph(clip(shown, 3 * MAX_VALUE_LENGTH), isDecisive ? TABLE_NAME : CHANGE, CELL_WIDTH),
+  ];
 }
 
 /** Positions the rows, highlights the cells that their steps change, and draws a line to the left of each owner's columns. */
-function drawn(
+function drawRows(
   rows: readonly Row[],
   widths: readonly number[],
   columns: readonly Column[],
@@ -195,32 +207,32 @@ function drawn(
 ): Drawing {
   const right = sum(widths) + 3;
   let bottom = top;
-  const boxes = rows.flatMap(({ name, cells, look, step = 0 }) => {
+  const boxes = rows.flatMap(({ name, cells, look: style, step = 0 }) => {
     const row = { top: bottom, height: rowHeight(cells) };
     bottom += row.height;
-    const texts = cells.flatMap((text, at) => {
-      const place = {
-        left: sum(widths.slice(0, at)) + 1,
+    const texts = cells.flatMap((text, index) => {
+      const rect = {
+        left: sum(widths.slice(0, index)) + 1,
         top: row.top + 1.5,
-        width: widths[at]! - 1,
+        width: widths[index]! - 1,
         height: row.height - 3,
       };
-      const isChanged = columns[at - 2]?.changes.has(step);
+      const isChanged = columns[index - 2]?.changes.has(step);
       return text.length === 0
         ? []
-        : boxAt(`${name}_${at + 1}`, place, text, isChanged ? CHANGED_ROW : undefined);
+        : boxAt(`${name}_${index + 1}`, rect, text, isChanged ? CHANGED_ROW : undefined);
     });
-    const borders = columns.flatMap(({ owner }, at) =>
-      owner === columns[at - 1]?.owner || cells.length === 1
+    const borders = columns.flatMap(({ owner }, index) =>
+      owner === columns[index - 1]?.owner || cells.length === 1
         ? []
         : boxAt(
-            `${name}_owner_${at + 1}`,
-            { ...row, left: sum(widths.slice(0, at + 2)), width: 0.2 },
+            `${name}_owner_${index + 1}`,
+            { ...row, left: sum(widths.slice(0, index + 2)), width: 0.2 },
             [],
             FRAME,
           ),
     );
-    return [boxAt(name, { ...row, left: 0, width: right }, [], look), ...texts, ...borders];
+    return [boxAt(name, { ...row, left: 0, width: right }, [], style), ...texts, ...borders];
   });
   return { boxes, lines: [], right, bottom: bottom + 8 };
 }

@@ -6,7 +6,7 @@ export type Graphviz = (dot: string) => Promise<string>;
 /** Renders DOT source as SVG. Deterministic, byte for byte. */
 export async function dotToSvg(dot: string, graphviz: Graphviz): Promise<string> {
   const unknown = [...new Set(dot.match(UNKNOWN))];
-  return restored(await graphviz(measurable(dot, unknown)), unknown);
+  return decode(await graphviz(encode(dot, unknown)), unknown);
 }
 
 /** The characters that Graphviz has no width for, and `|`, which starts a code. */
@@ -16,11 +16,16 @@ const UNKNOWN = /[|\u0080-\u{10ffff}]/gu;
 const DIGITS = 'ijl.,:;!';
 
 /** Replaces the characters that Graphviz cannot measure, and would warn about, by codes. `decode` puts them back. */
-const measurable = (dot: string, unknown: readonly string[]): string =>
-  dot.replaceAll(UNKNOWN, (one) => `|${code(unknown.indexOf(one), digitsFor(unknown))}`);
+const encode = (dot: string, unknown: readonly string[]): string =>
+  dot.replaceAll(
+    UNKNOWN,
+    (character) => `|${code(unknown.indexOf(character), digitsFor(unknown))}`,
+  );
 
-function restored(svg: string, unknown: readonly string[]): string {
-  const codes = new Map(unknown.map((one, index) => [code(index, digitsFor(unknown)), one]));
+function decode(svg: string, unknown: readonly string[]): string {
+  const codes = new Map(
+    unknown.map((character, index) => [code(index, digitsFor(unknown)), character]),
+  );
   const coded = new RegExp(`\\|([${DIGITS}]{${digitsFor(unknown)}})`, 'g');
   return svg.replaceAll(coded, (text, digits: string) => codes.get(digits) ?? text);
 }

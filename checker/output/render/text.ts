@@ -16,7 +16,7 @@ export interface Paragraph {
 }
 
 /** The same font, larger. */
-export const magnified = (style: TextStyle, scale: number): TextStyle => ({
+export const scaleFont = (style: TextStyle, scale: number): TextStyle => ({
   ...style,
   size: style.size * scale,
 });
@@ -25,18 +25,18 @@ export const magnified = (style: TextStyle, scale: number): TextStyle => ({
 export const LINE_HEIGHT = 1.2;
 
 /** The maximum number of lines in a paragraph. The rest is truncated. */
-const MOST_LINES = 8;
+const MAX_LINES = 8;
 
 /** More characters than `MAX_LINES` lines can hold. */
-const MOST_CHARACTERS = 10_000;
+const MAX_CHARACTERS = 10_000;
 
 /** Wraps a string to a maximum width. Lines after the first are indented. */
 export function paragraph(text: string, style: TextStyle, width: number): Paragraph {
   const lines: string[] = [];
   let line = '';
-  for (const word of escapeInvisible(text.slice(0, MOST_CHARACTERS))
+  for (const word of escapeInvisible(text.slice(0, MAX_CHARACTERS))
     .split(' ')
-    .flatMap((one) => pieces(one, style, width))) {
+    .flatMap((token) => splitWord(token, style, width))) {
     const longer = line === '' ? word : `${line} ${word}`;
     if (line === '' || widthOf(longer, style) <= width) {
       line = longer;
@@ -46,7 +46,7 @@ export function paragraph(text: string, style: TextStyle, width: number): Paragr
     }
   }
   lines.push(line);
-  const shown = lines.length > MOST_LINES ? [...lines.slice(0, MOST_LINES), '…'] : lines;
+  const shown = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), '…'] : lines;
   return { lines: shown, style };
 }
 
@@ -78,7 +78,7 @@ function emsOf(character: string): number {
 }
 
 /** Splits a word into parts that fit a width. */
-function pieces(word: string, style: TextStyle, width: number): readonly string[] {
+function splitWord(word: string, style: TextStyle, width: number): readonly string[] {
   if (widthOf(word, style) <= width) return [word];
   const parts: string[] = [];
   let part = '';

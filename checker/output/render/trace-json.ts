@@ -21,19 +21,19 @@ import { prettyJson } from './pretty-json.ts';
 /** Serialises a trace, with its members in a fixed order. */
 export function traceToJson(trace: Trace): string {
   const steps = trace.steps.map((step) =>
-    ordered({ ...step, transition: ordered(step.transition, TRANSITION) }, Object.keys(STEP)),
+    orderKeys({ ...step, transition: orderKeys(step.transition, TRANSITION) }, Object.keys(STEP)),
   );
   // Line numbers would change the file whenever the model's source moves.
   const { stack: _, ...property } = trace.property;
   // Traces are JSON by their types; only optional members keep TypeScript from seeing it.
-  return `${prettyJson(ordered({ ...trace, property, steps }, Object.keys(TRACE)) as Json)}\n`;
+  return `${prettyJson(orderKeys({ ...trace, property, steps }, Object.keys(TRACE)) as Json)}\n`;
 }
 
 /** The order of the members of a transition. */
 const TRANSITION = ['kind', 'process', 'action', 'timer', 'member', 'choice', 'from', 'message'];
 
 /** Copies an object with its members in the order of `names`; any others follow. */
-const ordered = (value: object, names: readonly string[]): object => {
+const orderKeys = (value: object, names: readonly string[]): object => {
   const first = names.filter((name) => Object.hasOwn(value, name)).map((name) => [name, null]);
   return { ...Object.fromEntries(first), ...value };
 };
@@ -44,8 +44,8 @@ const ordered = (value: object, names: readonly string[]): object => {
  */
 export function traceFromJson(text: string): Trace {
   const json = parse(text);
-  const wrong = havingFields(TRACE)(json, 'trace');
-  if (wrong !== undefined) throw malformed(wrong);
+  const problem = havingFields(TRACE)(json, 'trace');
+  if (problem !== undefined) throw malformed(problem);
   // The line above has checked the type of every member.
   return json as unknown as Trace;
 }
@@ -53,7 +53,7 @@ export function traceFromJson(text: string): Trace {
 function parse(text: string): Json {
   try {
     const json: Json = JSON.parse(text);
-    if (depthBeyond(json, DEEPEST)) throw malformed('it is nested too deeply');
+    if (isDeeperThan(json, MAX_DEPTH)) throw malformed('it is nested too deeply');
     return json;
   } catch (error) {
     if (error instanceof SyntaxError)
@@ -62,24 +62,24 @@ function parse(text: string): Json {
   }
 }
 
-const DEEPEST = 200;
+const MAX_DEPTH = 200;
 
-const depthBeyond = (json: Json, depth: number): boolean => {
+const isDeeperThan = (json: Json, depth: number): boolean => {
   if (typeof json !== 'object' || json === null) return false;
   const parts: readonly Json[] = Object.values(json);
-  return depth === 0 || parts.some((part) => depthBeyond(part, depth - 1));
+  return depth === 0 || parts.some((part) => isDeeperThan(part, depth - 1));
 };
 
-const malformed = (what: string): UsageError =>
-  new UsageError(`This is not a trace file: ${what.replace(/\.$/, '')}.`);
+const malformed = (problem: string): UsageError =>
+  new UsageError(`This is not a trace file: ${problem.replace(/\.$/, '')}.`);
 
 const aWholeNumber = a('a whole number', Number.isInteger);
 const isPresent = a('a value', (value) => value !== undefined);
 const anObject = recordOf(() => undefined);
-const texts = listOf(aString);
+const strings = listOf(aString);
 const settings = recordOf(either('a number, a string or a boolean', aNumber, aString, aBoolean));
-const oneOf = (...words: readonly unknown[]): Validator =>
-  a(words.join(' or '), (value) => words.includes(value));
+const oneOf = (...allowed: readonly unknown[]): Validator =>
+  a(allowed.join(' or '), (value) => allowed.includes(value));
 
 const aMessage = havingFields({ kind: aString });
 const ofProcess = { process: aString };
@@ -104,20 +104,19 @@ const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, V
   jump: ofClock,
   drift: ofClock,
   lie: { ...ofProcess, to: aString, content: aMessage },
-  partition: { away: texts, links: oneOf('both', 'out', 'in') },
+  partition: { away: strings, links: oneOf('both', 'out', 'in') },
   heal: {},
   tick: {},
   late: {},
 };
 
-const aTransition: Validator = (value, place) => {
+const aTransition: Validator = (value, path) => {
   const kinds: ReadonlyMap<unknown, Readonly<Record<string, Validator>>> = new Map(
     Object.entries(TRANSITIONS),
   );
   const kind: unknown = Reflect.get(Object(value), 'kind');
   return (
-    oneOf(...kinds.keys())(kind, `${place}.kind`) ??
-    havingFields(kinds.get(kind) ?? {})(value, place)
+    oneOf(...kinds.keys())(kind, `${path}.kind`) ?? havingFields(kinds.get(kind) ?? {})(value, path)
   );
 };
 
@@ -134,7 +133,7 @@ const STEP: Readonly<Record<keyof TraceStep, Validator>> = {
   ),
   changed: anObject,
   sent: listOf(havingFields({ to: aString, message: aMessage })),
-  rewritten: optional(texts),
+  rewritten: optional(strings),
   reads: optional(aString),
   abstract: optional(
     either(
@@ -153,7 +152,7 @@ const aPart = either(
   'a badge, a value, cells or ticks',
   havingFields({ badge: aString }),
   havingFields({ name: aString, value: aString }),
-  havingFields({ name: aString, cells: texts, framed: aWholeNumber }),
+  havingFields({ name: aString, cells: strings, framed: aWholeNumber }),
   havingFields({ name: aString, left: aWholeNumber }),
 );
 
@@ -175,31 +174,31 @@ const TRACE: Readonly<Record<keyof Trace, Validator>> = {
   variant: either('a string or null', aString, oneOf(null)),
   parameters: settings,
   instead: optional(settings),
-  rules: optional(texts),
+  rules: optional(strings),
   property: havingFields({
     name: aString,
     label: optional(aString),
     kind: aString,
     shows: oneOf('violation', 'witness', 'pruned'),
     reason: aString,
-    reads: optional(texts),
+    reads: optional(strings),
   }),
   outline: optional(oneOf(true)),
-  fairness: optional(texts),
+  fairness: optional(strings),
   loop: optional(aWholeNumber),
   rises: optional(recordOf(aWholeNumber)),
   calls: optional(havingFields({ keeps: oneOf('real-time', 'program'), calls: listOf(aCall) })),
-  processes: texts,
+  processes: strings,
   initial: anObject,
-  starts: optional(texts),
+  starts: optional(strings),
   abstract: optional(havingFields({ system: aString, initial: anObject })),
   frames: optional(
     listOf(
       havingFields({ step: aWholeNumber, text: optional(aString), shows: recordOf(listOf(aPart)) }),
     ),
   ),
-  schedule: optional(texts),
-  primaryKeys: optional(recordOf(texts)),
-  focus: optional(texts),
+  schedule: optional(strings),
+  primaryKeys: optional(recordOf(strings)),
+  focus: optional(strings),
   steps: listOf(havingFields(STEP)),
 };

@@ -12,48 +12,48 @@ import {
   SMALL,
   SUBHEADING,
   verdictColour,
-  verdictLook,
+  verdictStyle,
 } from './chart-style.ts';
 import {
   correctRules,
-  finding,
+  diagramTitle,
   headline,
   omittedText,
-  settings,
+  settingTexts,
   variantChanges,
   verdictLine,
 } from './heading.ts';
-import { boxAt, INSET, PADDING, type Picture } from './picture.ts';
-import { spaceTimeChart } from './space-time.ts';
-import { statementChart } from './statements/chart.ts';
-import { storyboard } from './storyboard-picture.ts';
-import { storyboardTable } from './storyboard-table.ts';
-import { heightOf, magnified, type Paragraph, paragraph, widthOfAll } from './text.ts';
+import { boxAt, type Diagram, INSET, PADDING } from './picture.ts';
+import { drawSequenceDiagram } from './space-time.ts';
+import { drawStatements } from './statements/chart.ts';
+import { drawStoryboard } from './storyboard-picture.ts';
+import { drawStoryboardTable } from './storyboard-table.ts';
+import { heightOf, type Paragraph, paragraph, scaleFont, widthOfAll } from './text.ts';
 
-const NARROWEST = 460;
+const MIN_WIDTH = 460;
 
 /** The area of a diagram that a browser shows on a screen of 1366 × 768 pixels, in points and without the margins. */
 const SCREEN = { width: 965, height: 550 };
 
 /** Draws a trace. Unless its chart fits on the first screen, a storyboard comes first, with the verdict below it. */
-export function traceToPicture(trace: Trace): Picture {
-  const chart = (trace.primaryKeys ? statementChart : spaceTimeChart)(trace, 0);
-  const hasPanels = trace.frames?.some(({ shows }) => Object.keys(shows).length > 0);
-  const whole = Math.max(NARROWEST, chart.right);
-  const top = heightOf(titleOf(trace, whole, 1));
+export function traceToDiagram(trace: Trace): Diagram {
+  const chart = (trace.primaryKeys ? drawStatements : drawSequenceDiagram)(trace, 0);
+  const hasFrames = trace.frames?.some(({ shows }) => Object.keys(shows).length > 0);
+  const chartWidth = Math.max(MIN_WIDTH, chart.right);
+  const top = heightOf(titleText(trace, chartWidth, 1));
   const hasTable =
-    !hasPanels &&
+    !hasFrames &&
     trace.frames?.length !== 0 &&
     !trace.primaryKeys &&
     trace.steps.length > FEW_STEPS &&
     top + chart.bottom > SCREEN.height;
-  const width = hasTable ? SCREEN.width : whole;
-  const scale = hasTable ? 1 : Math.min(MOST_SCALE, Math.max(1, width / USUAL));
-  const title = titleOf(trace, width, scale);
-  const verdict = verdictOf(trace, width, scale);
+  const width = hasTable ? SCREEN.width : chartWidth;
+  const scale = hasTable ? 1 : Math.min(MAX_SCALE, Math.max(1, width / UNSCALED_WIDTH));
+  const title = titleText(trace, width, scale);
+  const verdict = verdictText(trace, width, scale);
   const height = heightOf(verdict) + 2 * INSET;
   const verdictAt = (top: number, right = width) =>
-    boxAt('verdict', { left: 0, top, width: right, height }, verdict, verdictLook(trace));
+    boxAt('verdict', { left: 0, top, width: right, height }, verdict, verdictStyle(trace));
   const heading = boxAt(
     'title',
     { left: 0, top: 0, width: widthOfAll(title), height: heightOf(title) },
@@ -61,24 +61,24 @@ export function traceToPicture(trace: Trace): Picture {
   );
   const start = heightOf(title) + 12;
   if (trace.primaryKeys) {
-    const { boxes } = statementChart(trace, start + height + 6);
+    const { boxes } = drawStatements(trace, start + height + 6);
     return { lines: [], boxes: [heading, verdictAt(start - 4), ...boxes] };
   }
-  if (!hasPanels && !hasTable) {
-    const { lines, boxes, bottom } = spaceTimeChart(trace, start);
+  if (!hasFrames && !hasTable) {
+    const { lines, boxes, bottom } = drawSequenceDiagram(trace, start);
     return { lines, boxes: [heading, ...boxes, verdictAt(bottom + 8)] };
   }
   const frames = hasTable
-    ? storyboardTable(trace, start, width, SCREEN.height - start - height - 8)
-    : storyboard(trace, start, width, scale);
-  const steps = [paragraph('Step by step', magnified(HEADING, scale), width)];
+    ? drawStoryboardTable(trace, start, width, SCREEN.height - start - height - 8)
+    : drawStoryboard(trace, start, width, scale);
+  const steps = [paragraph('Step by step', scaleFont(HEADING, scale), width)];
   const below = {
     left: 0,
     top: frames.bottom + height + 26,
-    width: NARROWEST,
+    width: MIN_WIDTH,
     height: heightOf(steps),
   };
-  const { lines, boxes } = spaceTimeChart(trace, below.top + below.height + 10);
+  const { lines, boxes } = drawSequenceDiagram(trace, below.top + below.height + 10);
   return {
     lines,
     boxes: [
@@ -95,38 +95,38 @@ export function traceToPicture(trace: Trace): Picture {
 const FEW_STEPS = 4;
 
 /** Above this width, the title and verdict grow with the chart, so that they stay readable when the whole diagram is scaled to fit. */
-const USUAL = 900;
-const MOST_SCALE = 1.7;
+const UNSCALED_WIDTH = 900;
+const MAX_SCALE = 1.7;
 
-function titleOf(trace: Trace, width: number, scale: number): readonly Paragraph[] {
+function titleText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const omitted = omittedText(displayStepsOf(trace));
   return [
-    paragraph(finding(trace), magnified(HEADING, scale), width),
-    paragraph(headline(trace), magnified(SUBHEADING, scale), width),
+    paragraph(diagramTitle(trace), scaleFont(HEADING, scale), width),
+    paragraph(headline(trace), scaleFont(SUBHEADING, scale), width),
     ...variantChanges(trace).map((text) =>
-      paragraph(text, magnified(FRAME_DECISION, scale), width),
+      paragraph(text, scaleFont(FRAME_DECISION, scale), width),
     ),
-    ...correctRules(trace).map((text) => paragraph(text, magnified(PART, scale), width)),
-    paragraph(settings(trace).join(',  '), magnified(SMALL, scale), width),
-    ...(omitted === undefined ? [] : [paragraph(omitted, magnified(SMALL, scale), width)]),
+    ...correctRules(trace).map((text) => paragraph(text, scaleFont(PART, scale), width)),
+    paragraph(settingTexts(trace).join(',  '), scaleFont(SMALL, scale), width),
+    ...(omitted === undefined ? [] : [paragraph(omitted, scaleFont(SMALL, scale), width)]),
   ];
 }
 
-function verdictOf(trace: Trace, width: number, scale: number): readonly Paragraph[] {
+function verdictText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const inner = width - 2 * PADDING;
   const fairness = describeFairness(trace);
   const style = { ...HEADING, size: 14, colour: verdictColour(trace) };
-  const aside = magnified(FAIRNESS, scale);
+  const aside = scaleFont(FAIRNESS, scale);
   return [
-    paragraph(verdictLine(trace), magnified(style, scale), inner),
+    paragraph(verdictLine(trace), scaleFont(style, scale), inner),
     paragraph(
       reasonSummary(trace.property.reason).replaceAll('\n', ' '),
-      magnified(REASON, scale),
+      scaleFont(REASON, scale),
       inner,
     ),
-    ...(trace.calls === undefined ? [] : [paragraph(ABOUT_PLACES, aside, inner)]),
+    ...(trace.calls === undefined ? [] : [paragraph(LINEARIZATION_LEGEND, aside, inner)]),
     ...(fairness === undefined ? [] : [paragraph(fairness, aside, inner)]),
   ];
 }
 
-const ABOUT_PLACES = 'The numbers beside the calls give the longest valid linearization.';
+const LINEARIZATION_LEGEND = 'The numbers beside the calls give the longest valid linearization.';

@@ -43,11 +43,11 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
       ? []
       : [abstractStart(trace.abstract, trace.steps.length === 0), '']),
     ...describeInitialState(trace).map(
-      ({ process: who = '', text }) => `   0  ${who.padEnd(lane)}begins with ${text}`,
+      ({ process = '', text }) => `   0  ${process.padEnd(lane)}begins with ${text}`,
     ),
     ...(trace.primaryKeys
       ? statementLines(trace, isWhole)
-      : story.flatMap((scene) => (scene.isIdle ? [] : sceneLines(trace, scene, lane)))),
+      : story.flatMap((scene) => (scene.isIdle ? [] : stepLines(trace, scene, lane)))),
     ...(omitted === undefined ? [] : [`      ${omitted}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
@@ -61,7 +61,7 @@ function reasonLines(trace: Trace): readonly string[] {
   return [
     ...trace.property.reason.split('\n').map((line) => (line === '' ? '' : `  ${line}`)),
     ...(trace.property.stack ?? []).map((frame) => `    ${formatFrame(frame)}`),
-    ...(trace.outline ? [OUTLINE] : []),
+    ...(trace.outline ? [NOT_REPLAYED_NOTE] : []),
     ...(fairness === undefined ? [] : [`  ${fairness}`]),
   ];
 }
@@ -78,14 +78,14 @@ const KEY_STEPS = 5;
 export function causeToText(trace: Trace, lines: number): string {
   const isLong = lines > VISIBLE_LINES && !trace.primaryKeys && !trace.outline;
   const columns = isLong ? columnsOf(trace).filter(({ isRead }) => isRead) : [];
-  const key = isLong
+  const keySteps = isLong
     ? stepsByImportance(trace, displayStepsOf(trace), columns).slice(0, KEY_STEPS)
     : [];
   const lane = laneWidth(trace);
-  const steps = key
-    .toSorted((one, other) => one.number - other.number)
+  const steps = keySteps
+    .toSorted((a, b) => a.number - b.number)
     .flatMap((scene) =>
-      together(
+      joinParts(
         stepLine(scene, lane),
         [...changesIn(columns, scene), ...wrongResults(scene)],
         ' '.repeat(6 + lane),
@@ -96,14 +96,14 @@ export function causeToText(trace: Trace, lines: number): string {
     .join('\n');
 }
 
-const OUTLINE =
+const NOT_REPLAYED_NOTE =
   '  There was no time to replay this trace in full. The replay command confirms and completes it.';
 
 /** Only the steps of a trace, including those without an effect. */
 export function stepsToText(trace: Trace): string {
   const lane = laneWidth(trace);
   return displayStepsOf(trace)
-    .flatMap((scene) => sceneLines(trace, scene, lane))
+    .flatMap((scene) => stepLines(trace, scene, lane))
     .map(escapeInvisible)
     .join('\n');
 }
@@ -111,10 +111,10 @@ export function stepsToText(trace: Trace): string {
 const laneWidth = (trace: Trace): number =>
   Math.max(0, ...lanesOf(trace).map((name) => name.length + 2));
 
-function sceneLines(trace: Trace, scene: DisplayStep, lane: number): readonly string[] {
-  const opening = scene.number - 1 === trace.loop ? [FOR_EVER] : [];
-  const parts = [...effects(scene), ...abstractStep(trace, scene)];
-  return [...opening, ...together(stepLine(scene, lane), parts, ' '.repeat(6 + lane))];
+function stepLines(trace: Trace, scene: DisplayStep, lane: number): readonly string[] {
+  const opening = scene.number - 1 === trace.loop ? [CYCLE_START] : [];
+  const parts = [...effectTexts(scene), ...abstractStep(trace, scene)];
+  return [...opening, ...joinParts(stepLine(scene, lane), parts, ' '.repeat(6 + lane))];
 }
 
 const stepLine = (scene: DisplayStep, lane: number): string =>
@@ -124,11 +124,11 @@ const wrongResults = ({ overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
 
 /** A step and its effects, on as few lines as possible. */
-function together(what: string, parts: readonly string[], indent: string): readonly string[] {
-  const lines = [what];
+function joinParts(head: string, parts: readonly string[], indent: string): readonly string[] {
+  const lines = [head];
   for (const part of parts) {
     const last = lines.at(-1)!;
-    const longer = `${last}${lines.length === 1 && last === what ? ': ' : '; '}${part}`;
+    const longer = `${last}${lines.length === 1 && last === head ? ': ' : '; '}${part}`;
     if (longer.length <= WIDTH) lines[lines.length - 1] = longer;
     else lines.push(`${indent}${part}`);
   }
@@ -136,13 +136,13 @@ function together(what: string, parts: readonly string[], indent: string): reado
 }
 
 /** The line before the first step of a cycle. */
-const FOR_EVER = '   ⟳  repeats forever:';
+const CYCLE_START = '   ⟳  repeats forever:';
 
 /** The abstract initial state. A trace without steps shows that it is a wrong one. */
 const abstractStart = (
   { system, initial }: NonNullable<Trace['abstract']>,
-  isAstray: boolean,
-): string => `      ${isAstray ? '≠' : '='} ${system}: ${formatRecordFields(initial)}`;
+  isMismatch: boolean,
+): string => `      ${isMismatch ? '≠' : '='} ${system}: ${formatRecordFields(initial)}`;
 
 /** The abstract system's step, on one line; none where it stutters. */
 function abstractStep({ abstract }: Trace, scene: DisplayStep): readonly string[] {
@@ -166,7 +166,7 @@ export function transitionText({ number, transition, isByzantine, received }: Di
 /**
  * The changes, a variant's wrong results, and the sent messages that never arrive. Other messages appear in the step that receives them.
  */
-const effects = (scene: DisplayStep): readonly string[] => [
+const effectTexts = (scene: DisplayStep): readonly string[] => [
   ...(isIgnored(scene) ? ['no effect'] : []),
   ...[...scene.changes, ...scene.shared, ...scene.historyChanges]
     .join(', ')

@@ -34,7 +34,7 @@ export interface ComparedFile {
 
 /** One check of a regression run, with the files of its counterexample. */
 export interface Regression {
-  readonly answer: CheckReport;
+  readonly report: CheckReport;
   /** The command that runs this check alone. */
   readonly command: string;
   readonly files: readonly ComparedFile[];
@@ -46,7 +46,7 @@ export type RegressionRow = Regression | CheckError;
 /** Whether a check has the result and the counterexample files that its spec declares. */
 export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided' {
   if (isCheckError(row)) return row.kind === 'limit' ? 'undecided' : 'failed';
-  const { answer: report, files } = row;
+  const { report, files } = row;
   if (expectationOf(report) === 'undecided' && !missesDeclaredLimit(report)) return 'undecided';
   const isPassed = isAsDeclared(report) && !failsStrictly(report) && files.every(isCurrent);
   return isPassed ? 'passed' : 'failed';
@@ -74,10 +74,10 @@ export function regressionLines(row: RegressionRow, width: number, paint: Colour
     const name = escapeInvisible(checkName(row)).padEnd(width);
     return [`${colour(mark)} ${name}  ${colour('not checked')}`, ...errorLines(row), ''].join('\n');
   }
-  const { result } = row.answer;
+  const { result } = row.report;
   const cells = [
     `${colour(mark)} ${escapeInvisible(checkName(result)).padEnd(width)}`,
-    colour(verdictOf(row.answer).padEnd(12)),
+    colour(verdictOf(row.report).padEnd(12)),
     sizeText(result).padStart(18),
     duration(result.seconds).padStart(8),
     ...counterexampleCells(row),
@@ -87,12 +87,12 @@ export function regressionLines(row: RegressionRow, width: number, paint: Colour
     ...warningsOf(result).map((warning) => `Warning: ${diagnosticText(warning)}`),
   ].flatMap((problem) => hanging('    ', problem.replaceAll('\n', ' ')));
   // Not wrapped, so that it can be copied.
-  const command = isAsDeclared(row.answer) ? [] : [`    To reproduce: ${row.command}`];
+  const command = isAsDeclared(row.report) ? [] : [`    To reproduce: ${row.command}`];
   return [cells.join('  '), ...problems, ...command, ''].join('\n');
 }
 
 /** The length of the counterexample, and whether its files were written. */
-function counterexampleCells({ answer: report, files }: Regression): readonly string[] {
+function counterexampleCells({ report, files }: Regression): readonly string[] {
   const path = failureToShow(report)?.path;
   if (path === undefined) return [];
   const written = files.some(({ state }) => state === 'written') ? ['written'] : [];
@@ -103,7 +103,7 @@ const STRICT = 'With --strict, a warning fails the check.';
 
 /** The problems of a check that has not passed, one sentence each. */
 export function problemsOf(regression: Regression): readonly string[] {
-  const { answer: report, files } = regression;
+  const { report, files } = regression;
   if (rowStatus(regression) === 'passed') return [];
   if (!isAsDeclared(report)) return explainVerdict(report);
   return [...fileProblems(files), ...(failsStrictly(report) ? [STRICT] : [])];
@@ -195,7 +195,7 @@ export const jsonRegression = (
 });
 
 function jsonCheck(regression: Regression): object {
-  const { result, violates } = regression.answer;
+  const { result, violates } = regression.report;
   return {
     spec: result.spec,
     variant: result.variant ?? null,

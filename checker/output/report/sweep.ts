@@ -14,7 +14,7 @@ import { colourOf, verdictOf } from './verdict.ts';
 export interface SweepRow {
   /** The values of the settings that the sweep varies. */
   readonly combination: SpecSettings;
-  readonly answer: CheckReport | CheckError;
+  readonly report: CheckReport | CheckError;
 }
 
 /** A line for each combination: its values, the outcome, the number of states, and the steps of the counterexample. */
@@ -24,15 +24,15 @@ export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Co
   const heading = [
     ...Object.keys(first.combination),
     'outcome',
-    `${isCheckError(first.answer) ? 'state' : unitOf(first.answer.result)}s`,
+    `${isCheckError(first.report) ? 'state' : unitOf(first.report.result)}s`,
     'steps',
   ];
-  const cells = rows.map(({ combination, answer: report }) => [
+  const cells = rows.map(({ combination, report }) => [
     ...Object.values(combination).map(String),
     ...resultCells(report),
   ]);
   const [top, ...others] = table([heading, ...cells], [...heading.keys()]);
-  const lines = rows.map(({ answer: report }, index) => {
+  const lines = rows.map(({ report }, index) => {
     const text = hanging(`  ${others[index]}  `, noteText(report)).join('\n').trimEnd();
     const [outcome] = resultCells(report);
     const colour = isCheckError(report) ? paint.red : colourOf(verdictOf(report), paint);
@@ -66,7 +66,7 @@ function failureText(report: CheckReport): string {
 export const jsonSweep = ({ spec, variant }: Selection, rows: readonly SweepRow[]): object => ({
   spec,
   variant: variant ?? null,
-  combinations: rows.map(({ combination, answer: report }) => {
+  combinations: rows.map(({ combination, report }) => {
     if (isCheckError(report))
       return { settings: combination, ...NOT_CHECKED, error: report.message };
     const { outcome, complete, states } = report.result;

@@ -1,15 +1,15 @@
 import { escapeInvisible } from '../../language/values/escape.ts';
 import {
   CHANGE,
-  callLook,
-  FITS_NOWHERE,
+  callStyle,
   GUIDE,
   LANE_NAME,
   SMALL,
   TITLE,
+  UNLINEARIZABLE,
 } from '../../output/render/chart-style.ts';
-import { type Box, boxAt, type Line, PADDING } from '../../output/render/picture.ts';
-import { pictureToSvg } from '../../output/render/picture-svg.ts';
+import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/picture.ts';
+import { diagramToSvg } from '../../output/render/picture-svg.ts';
 import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
 import { formatCall, formatCompletedCall } from '../../search/linearizability/format-call.ts';
@@ -19,7 +19,7 @@ import { endOf } from './timeline.ts';
 
 const LANE = 30;
 const TOP = 42;
-const HEADING: TextStyle = { ...FITS_NOWHERE, size: 13 };
+const HEADING: TextStyle = { ...UNLINEARIZABLE, size: 13 };
 
 const LONGEST = 60;
 
@@ -48,16 +48,16 @@ export function picture(
     const left = x(call.from) - (call.from < start ? PADDING : 0);
     const width = x(endOf(call)) + (endOf(call) > end ? PADDING : 0) - left;
     const top = TOP + clients.indexOf(call.client) * LANE + 4;
-    const look = { ...callLook(isOne ? 'misfit' : 'pending'), dashed: call.to === undefined };
+    const look = { ...callStyle(isOne ? 'misfit' : 'pending'), dashed: call.to === undefined };
     const text = [paragraph(textOf(call), isOne ? TITLE : CHANGE, Infinity)];
     return boxAt(`call_${index + 1}`, { left, top, width, height: LANE - 8 }, text, look);
   });
-  const lines = [...columns.values()].map((at, index): Line => {
+  const lines = [...columns.values()].map((at, index): Polyline => {
     const points = [TOP - 8, bottom + 4].map((y) => ({ x: at, y }));
     return { name: `time_${index + 1}`, points, ...GUIDE, arrow: false };
   });
   const heading = `${title.charAt(0).toUpperCase()}${title.slice(1)}`;
-  return pictureToSvg({
+  return diagramToSvg({
     lines,
     boxes: [
       label(heading, 0, 0, HEADING),

@@ -18,7 +18,7 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { type Outside, run } from './fake-io.ts';
 
 type Term = Rising<'term'>;
@@ -68,7 +68,7 @@ const counting = spec(
 
 /** The texts of a saved trace's diagram by the names of their boxes, and the lower edge of its verdict. */
 function diagramOf(json = '') {
-  const { boxes } = traceToPicture(traceFromJson(json));
+  const { boxes } = traceToDiagram(traceFromJson(json));
   const verdict = boxes.find(({ name }) => name === 'verdict')!;
   return {
     texts: new Map(

@@ -4,7 +4,7 @@ import connect from 'postgres';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { serializable } from '../../../checker/index.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
-import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { missingPostgres, missingRedis } from '../../servers.ts';
 import { PASSWORD } from '../servers/test-postgres.ts';
@@ -89,7 +89,7 @@ withServers('marks a lost update among 22 statements, and folds the others', asy
   `);
   expect(traceToText(trace, { isWhole: true }).match(/^[* ] +\d+ {2}/gm)).toHaveLength(22);
   expect(traceFromJson(traceToJson(trace))).toEqual(trace);
-  const bottoms = traceToPicture(trace).boxes.map(({ centre, height }) => centre.y + height / 2);
+  const bottoms = traceToDiagram(trace).boxes.map(({ centre, height }) => centre.y + height / 2);
   // A screen of 768 pixels has 576 points, and the picture has a margin of 22.
   expect(Math.max(...bottoms)).toBeLessThan(576 - 22);
 });

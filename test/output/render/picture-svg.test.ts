@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
-import { pictureToSvg } from '../../../checker/output/render/picture-svg.ts';
-import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import { diagramToSvg } from '../../../checker/output/render/picture-svg.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { exclusion } from './traces.ts';
 
 test('a picture is an XML document with the texts of the trace', async () => {
   const name = 'naïve → 日本語 | 😀 | "so" <it> & \u202e\0 is';
   const property = { ...exclusion.property, name };
-  const svg = pictureToSvg(traceToPicture({ ...exclusion, property }));
+  const svg = diagramToSvg(traceToDiagram({ ...exclusion, property }));
   const { errors } = await validateXML({ xml: svg, normalization: 'format' });
   expect(errors).toEqual([]);
   expect(svg).toContain('>at idle → waiting</text>');

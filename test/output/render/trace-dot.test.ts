@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Box, Line, Point } from '../../../checker/output/render/picture.ts';
-import { spaceTimeChart } from '../../../checker/output/render/space-time.ts';
-import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import type { Box, Point, Polyline } from '../../../checker/output/render/picture.ts';
+import { drawSequenceDiagram } from '../../../checker/output/render/space-time.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { traceToDot } from './trace-to-dot.ts';
@@ -52,7 +52,7 @@ test('a message that a cycle receives in its next round has an arrow to the end 
   const steps = [acquire!, receive!, acquire!];
   const trace = { ...exclusion, steps, loop: 1 };
   expect(traceToDot(trace)).toContain('acquire → server: arrives in the');
-  const onward = traceToPicture(trace).lines.find(({ name }) => name === 'message_3_on_1');
+  const onward = traceToDiagram(trace).lines.find(({ name }) => name === 'message_3_on_1');
   expect(onward).toMatchObject({ arrow: true });
 });
 
@@ -80,7 +80,7 @@ function crosses([from, to]: readonly [Point, Point], { centre, width, height }:
   });
 }
 
-const segments = ({ points }: Line): readonly (readonly [Point, Point])[] =>
+const segments = ({ points }: Polyline): readonly (readonly [Point, Point])[] =>
   points.slice(1).map((to, index) => [points[index]!, to]);
 
 describe('for random traces', () => {
@@ -90,7 +90,7 @@ describe('for random traces', () => {
         // A frame, or a row of a table, contains the boxes of its values.
         const isInFrame = ({ name }: Box) =>
           /^(frame_\d+|owners|fields|legend|frames_loop|frames_end)_/.test(name);
-        const boxes = traceToPicture(trace)
+        const boxes = traceToDiagram(trace)
           .boxes.filter((box) => !isInFrame(box))
           .map(tight);
         for (const [index, box] of boxes.entries())
@@ -104,7 +104,7 @@ describe('for random traces', () => {
   test('no message runs through the box of a step', () => {
     fc.assert(
       fc.property(traces, (trace) => {
-        const { boxes, lines } = traceToPicture(trace);
+        const { boxes, lines } = traceToDiagram(trace);
         const steps = boxes.filter(({ name }) => name.startsWith('step_'));
         const messages = lines.filter(({ name }) => name.startsWith('message_'));
         const through = messages.flatMap((message) =>
@@ -121,7 +121,7 @@ describe('for random traces', () => {
   test('every step with an effect is shown once in the chart', () => {
     fc.assert(
       fc.property(traces, (trace) => {
-        const { boxes } = spaceTimeChart(trace, 0);
+        const { boxes } = drawSequenceDiagram(trace, 0);
         const numbers = boxes.flatMap(({ text }) =>
           text.flatMap(({ lines }) => lines[0]?.match(/^(\d+)\. /)?.[1] ?? []),
         );

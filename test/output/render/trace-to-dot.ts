@@ -1,6 +1,6 @@
-import { pictureToDot } from '../../../checker/output/render/picture-dot.ts';
-import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import { diagramToDot } from '../../../checker/output/render/picture-dot.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 
 /** The picture of a trace as Graphviz text. */
-export const traceToDot = (trace: Trace): string => pictureToDot(traceToPicture(trace));
+export const traceToDot = (trace: Trace): string => diagramToDot(traceToDiagram(trace));

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { Call } from '../../../checker/index.ts';
 import type { CallForm, CallsForm } from '../../../checker/language/property/calls-form.ts';
 import {
-  callsColumn,
-  fitsNowhere,
-  type Times,
+  drawCalls,
+  isUnlinearizable,
+  type Timeline,
 } from '../../../checker/output/render/calls-column.ts';
 import {
   collectCalls,
@@ -50,7 +50,7 @@ const inPlace = (calls: readonly CallForm[]): readonly CallForm[] =>
 test('all answered calls except the last one have a place', LONG, () => {
   fc.assert(
     fc.property(gone, ({ run, form: { calls } }) => {
-      const misfits = calls.filter(fitsNowhere);
+      const misfits = calls.filter(isUnlinearizable);
       expect(misfits).toHaveLength(1);
       expect(misfits[0]?.to).toBe(run.events.length - 1);
       expect(inPlace(calls).map(({ place }) => place)).toEqual(
@@ -104,8 +104,8 @@ test(
       fc.property(gone, ({ run, form }) => {
         const steps = [...run.events.keys()].map((step) => 100 + 50 * step);
         const bottom = 100 + 50 * steps.length;
-        const times: Times = { top: 60, header: 28, steps, right: 300, bottom };
-        const { boxes } = callsColumn({ ...exclusion, calls: form }, times);
+        const times: Timeline = { top: 60, header: 28, steps, right: 300, bottom };
+        const { boxes } = drawCalls({ ...exclusion, calls: form }, times);
         const box = (name: string) => boxes.find((one) => one.name === name)!;
         const heights = form.calls
           .map(({ place }, index) => ({ place, index }))

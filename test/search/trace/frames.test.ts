@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { bar, cells, each, eachStep, invariant, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
-import { traceToPicture } from '../../../checker/output/render/trace-picture.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { findTrace } from './search.ts';
@@ -79,7 +79,7 @@ test('a long trace has a frame for each milestone, and for its end', () => {
   });
   expect(trace.frames?.[3]?.shows['runner']?.[0]).toEqual({ badge: 'tired' });
   expect(isConfirmed).toBe(true);
-  const names = traceToPicture(trace).boxes.map(({ name }) => name);
+  const names = traceToDiagram(trace).boxes.map(({ name }) => name);
   expect(names.filter((name) => /^frame_\d+$/.test(name))).toHaveLength(4);
 });
 

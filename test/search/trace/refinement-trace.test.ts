@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { spaceTimeChart } from '../../../checker/output/render/space-time.ts';
+import { drawSequenceDiagram } from '../../../checker/output/render/space-time.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import type { AbstractStep } from '../../../checker/search/semantics/abstract-step.ts';
@@ -51,7 +51,7 @@ test('a wrong initial state gives a trace without steps', () => {
 
 /** The texts in the lane of the abstract system, which is the last of a chart. */
 function lastLane(one: Trace): readonly string[] {
-  const { boxes } = spaceTimeChart(one, 0);
+  const { boxes } = drawSequenceDiagram(one, 0);
   const { x } = boxes.findLast(({ name }) => name.startsWith('lane_'))!.centre;
   const inLane = boxes.filter(({ centre }) => centre.x === x);
   return inLane.flatMap(({ text }) => text.flatMap(({ lines }) => lines.join(' ')));

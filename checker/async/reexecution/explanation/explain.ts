@@ -1,4 +1,9 @@
-import { atMost, keyedRows, rowChanges, tableOf } from '../../../output/render/statements/rows.ts';
+import {
+  keyedRows,
+  limitChanges,
+  rowChanges,
+  tableOf,
+} from '../../../output/render/statements/rows.ts';
 import type { SearchPath, Trace } from '../../../search/trace/trace.ts';
 import type { Evidence } from '../search/evaluation.ts';
 import type { Line } from '../step-log.ts';
@@ -30,7 +35,7 @@ export function explain(
   );
   const isLong = brief !== undefined && reason.length > LONGEST_REASON && read.length > 0;
   return {
-    reason: isLong ? `${brief} after ${atMost(4, read).join(', ')}` : reason,
+    reason: isLong ? `${brief} after ${limitChanges(4, read).join(', ')}` : reason,
     focus: [...new Set([...focus, ...tables])],
     steps: steps.map(({ transition }, at) => {
       const { text = '', statement: { rows, footprint } = {} } = lines[at] ?? {};

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Box, Picture } from '../../render/picture.ts';
-import { drawingOf } from '../../render/picture-svg.ts';
-import { spaceTimeChart } from '../../render/space-time.ts';
+import type { Box, Diagram } from '../../render/picture.ts';
+import { svgElements } from '../../render/picture-svg.ts';
+import { drawSequenceDiagram } from '../../render/space-time.ts';
 import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';
@@ -28,7 +28,7 @@ export function Chart(view: View): JSX.Element {
   const { trace, walk, go } = view;
   const { taken } = walk;
   const { drawing, names, rest, rows } = useMemo(() => {
-    const drawing = spaceTimeChart(trace, 0, WIDTHS);
+    const drawing = drawSequenceDiagram(trace, 0, WIDTHS);
     return { drawing, ...apart(drawing), rows: rowsOf(drawing) };
   }, [trace]);
   const picture = useMemo(() => <Drawn {...rest} />, [rest]);
@@ -100,12 +100,12 @@ export function Chart(view: View): JSX.Element {
 }
 
 /** A part of the drawing, in which all texts are escaped. */
-const Drawn = (picture: Picture): JSX.Element => (
-  <g dangerouslySetInnerHTML={{ __html: drawingOf(picture) }} />
+const Drawn = (picture: Diagram): JSX.Element => (
+  <g dangerouslySetInnerHTML={{ __html: svgElements(picture) }} />
 );
 
 /** The names above the lanes, which stay in view, and the rest. */
-function apart({ boxes, lines }: Picture): { readonly names: Picture; readonly rest: Picture } {
+function apart({ boxes, lines }: Diagram): { readonly names: Diagram; readonly rest: Diagram } {
   const isName = ({ name }: Box) => /^(lane|calls)_\d+$/.test(name);
   return {
     names: { boxes: boxes.filter(isName), lines: [] },
@@ -114,7 +114,7 @@ function apart({ boxes, lines }: Picture): { readonly names: Picture; readonly r
 }
 
 /** The rows of the steps, from the boxes that are named after them. */
-function rowsOf({ boxes }: Picture): readonly Row[] {
+function rowsOf({ boxes }: Diagram): readonly Row[] {
   const rows = new Map<number, Row>();
   for (const { name, centre, width, height } of boxes) {
     const [, text] = /^(?:step|shared|above|below|mark)_(\d+)$/.exec(name) ?? [];

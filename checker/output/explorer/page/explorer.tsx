@@ -6,7 +6,7 @@ import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { variantTexts, verdictLine } from '../../render/heading.ts';
-import { headingOf } from '../../render/storyboard-picture.ts';
+import { frameHeading } from '../../render/storyboard-picture.ts';
 import type { Found, PageData } from '../page-data.ts';
 import type { ReplayedWalk, WalkReplayer } from '../replayed-walk.ts';
 import { traceOfWalk } from '../trace-of-walk.ts';
@@ -165,7 +165,7 @@ function Milestones({ trace, walk, go }: View): JSX.Element {
     <nav class="milestones" aria-label="Milestones">
       {(trace.frames ?? []).map((frame) => (
         <button key={frame.step} type="button" onClick={() => go(stepTo(walk, frame.step))}>
-          {headingOf(frame, story[frame.step - 1]!)}
+          {frameHeading(frame, story[frame.step - 1]!)}
         </button>
       ))}
     </nav>

@@ -30,8 +30,8 @@ export function traceToItf(trace: Trace): string {
     vars: [...names, 'mbt::actionTaken', 'mbt::nondetPicks'],
     states: states.map((state, index) => ({
       '#meta': { index },
-      ...Object.fromEntries(names.map((name) => [name, expressionOf(state[name] ?? null)])),
-      ...cause(trace.steps[index - 1], [...picked]),
+      ...Object.fromEntries(names.map((name) => [name, toItfValue(state[name] ?? null)])),
+      ...actionVariables(trace.steps[index - 1], [...picked]),
     })),
     // The last state of a cycle is its first once more.
     ...(loop === undefined ? {} : { loop }),
@@ -49,10 +49,10 @@ function statesOf(trace: Trace): readonly JsonObject[] {
     inFlight = next.filter(({ end, lostAt = end?.step ?? Infinity }) => lostAt > step);
     return inFlight.map(({ from, to, message }) => ({ from, to, message }));
   };
-  let slots: JsonObject = trace.initial;
+  let fields: JsonObject = trace.initial;
   return [{}, ...trace.steps.map(({ changed }) => changed)].map((changed, step) => {
-    slots = { ...slots, ...changed };
-    return trace.processes.length === 0 ? slots : { ...slots, network: inFlightAfter(step) };
+    fields = { ...fields, ...changed };
+    return trace.processes.length === 0 ? fields : { ...fields, network: inFlightAfter(step) };
   });
 }
 
@@ -71,14 +71,14 @@ const picksOf = ({ transition, choice, sentAt, sent }: TraceStep): JsonObject =>
 };
 
 /** The action that led to a state, and its parameters as option values. @param names the parameter names of all actions */
-function cause(taken: TraceStep | undefined, names: readonly string[]): JsonObject {
-  const picks = taken === undefined ? {} : picksOf(taken);
+function actionVariables(step: TraceStep | undefined, names: readonly string[]): JsonObject {
+  const picks = step === undefined ? {} : picksOf(step);
   return {
-    'mbt::actionTaken': taken === undefined ? 'init' : actionOf(taken.transition),
+    'mbt::actionTaken': step === undefined ? 'init' : actionOf(step.transition),
     'mbt::nondetPicks': Object.fromEntries(
       names.map((name) => {
         const pick = picks[name];
-        return [name, pick === undefined ? NONE : { tag: 'Some', value: expressionOf(pick) }];
+        return [name, pick === undefined ? NONE : { tag: 'Some', value: toItfValue(pick) }];
       }),
     ),
   };
@@ -87,7 +87,7 @@ function cause(taken: TraceStep | undefined, names: readonly string[]): JsonObje
 const NONE: Json = { tag: 'None', value: { '#tup': [] } };
 
 /** Converts a value to an ITF expression. The format has neither null nor fractions. */
-export function expressionOf(form: Json): Json {
+export function toItfValue(form: Json): Json {
   if (form === null) return NONE;
   if (typeof form === 'string' || typeof form === 'boolean') return form;
   if (typeof form === 'number')
@@ -100,17 +100,17 @@ export function expressionOf(form: Json): Json {
       if (isObject(form) && '#bigint' in form) return form;
       return isObject(form) && '#id' in form ? shape.text : { '#unserializable': shape.text };
     case 'list':
-      return shape.items.map(expressionOf);
+      return shape.items.map(toItfValue);
     case 'set':
-      return { '#set': shape.items.map(expressionOf) };
+      return { '#set': shape.items.map(toItfValue) };
     case 'map':
-      return { '#map': shape.entries.map((entry) => entry.map(expressionOf)) };
+      return { '#map': shape.entries.map((entry) => entry.map(toItfValue)) };
     case 'record':
       // Names that start with # are reserved: a process that is down is { down: … }.
       return Object.fromEntries(
         Object.entries(shape.fields).map(([name, value]) => [
           name.replace('#', ''),
-          expressionOf(value),
+          toItfValue(value),
         ]),
       );
   }

@@ -3,7 +3,7 @@ import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { isUntested } from '../../report/outcome.ts';
 import { traceToText } from '../trace-text.ts';
-import type { Case, Suite } from './suite.ts';
+import type { Suite, TestCase } from './suite.ts';
 
 /**
  * Formats results as JUnit XML for CI servers: a suite for each check, a test case for each property, and the counterexample in each
@@ -12,7 +12,7 @@ import type { Case, Suite } from './suite.ts';
 export function toJUnit(checks: readonly Suite[]): string {
   const suites = checks.map(withStrictCases);
   const all = suites.flatMap(({ cases }) => cases);
-  const seconds = suites.reduce((sum, one) => sum + one.seconds, 0);
+  const seconds = suites.reduce((sum, suite) => sum + suite.seconds, 0);
   return `<?xml version="1.0" encoding="UTF-8"?>\n${element(
     'testsuites',
     { name: 'Holds', ...counts(all), time: seconds.toFixed(3) },
@@ -26,12 +26,12 @@ const withStrictCases = ({ warnings = [], ...suite }: Suite): Suite => ({
   cases: [
     ...suite.cases,
     ...warnings
-      .filter((one) => suite.isStrict || isUntested({ diagnostics: [one] }))
+      .filter((warning) => suite.isStrict || isUntested({ diagnostics: [warning] }))
       .map(
-        (one): Case => ({
-          name: acceptKey(one),
+        (warning): TestCase => ({
+          name: acceptKey(warning),
           state: 'failed',
-          message: diagnosticText(one),
+          message: diagnosticText(warning),
           place: undefined,
         }),
       ),
@@ -47,28 +47,30 @@ const suiteElement = ({ name, verdict, states, unit = 'state', seconds, cases }:
         element('property', { name: 'verdict', value: verdict }),
         element('property', { name: `${unit}s`, value: states }),
       ]),
-      ...cases.map((one) => element('testcase', { name: one.name, classname: name }, problem(one))),
+      ...cases.map((testCase) =>
+        element('testcase', { name: testCase.name, classname: name }, problemElements(testCase)),
+      ),
     ],
   );
 
-function problem({ state, message, trace }: Case): readonly string[] {
+function problemElements({ state, message, trace }: TestCase): readonly string[] {
   if (state === 'passed') return [];
   if (state === 'undecided') return [element('skipped', { message })];
-  if (state === 'error') return [element('error', { message, type: 'model' }, escaped(message))];
+  if (state === 'error') return [element('error', { message, type: 'model' }, escapeXml(message))];
   const text = trace === undefined ? message : traceToText(trace);
   return [
-    element('failure', { message, type: trace?.property.kind ?? 'expectation' }, escaped(text)),
+    element('failure', { message, type: trace?.property.kind ?? 'expectation' }, escapeXml(text)),
   ];
 }
 
-const counts = (cases: readonly Case[]) => ({
+const counts = (cases: readonly TestCase[]) => ({
   tests: cases.length,
   failures: countOf(cases, 'failed'),
   errors: countOf(cases, 'error'),
 });
 
-const countOf = (cases: readonly Case[], state: Case['state']): number =>
-  cases.filter((one) => one.state === state).length;
+const countOf = (cases: readonly TestCase[], state: TestCase['state']): number =>
+  cases.filter((testCase) => testCase.state === state).length;
 
 /** An XML element on its own lines. @param content child elements, or text that is already escaped */
 function element(
@@ -78,7 +80,9 @@ function element(
 ): string {
   const start = [
     name,
-    ...Object.entries(attributes).map(([key, value]) => `${key}="${attribute(String(value))}"`),
+    ...Object.entries(attributes).map(
+      ([key, value]) => `${key}="${escapeAttribute(String(value))}"`,
+    ),
   ].join(' ');
   if (content.length === 0) return `<${start}/>\n`;
   return typeof content === 'string'
@@ -87,10 +91,10 @@ function element(
 }
 
 /** Escapes an attribute, in which XML reads a line break as a space unless it is escaped. */
-const attribute = (text: string): string => escaped(text).replaceAll('\n', '&#10;');
+const escapeAttribute = (text: string): string => escapeXml(text).replaceAll('\n', '&#10;');
 
 /** Escapes a string for XML 1.0. */
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   escapeInvisibleInLines(text).replaceAll(
     /[&<>"]/g,
     (character) => `&#${character.charCodeAt(0)};`,

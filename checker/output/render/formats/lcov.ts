@@ -11,7 +11,9 @@ import type { CheckResult } from '../../../search/engine/result.ts';
 export function toLcov(checks: readonly CheckResult[]): string {
   // Variants are left out unless nothing else was checked, since they reach code that the model itself does not.
   const originals = checks.filter(({ variant }) => variant === undefined);
-  const results = (originals.length > 0 ? originals : checks).flatMap((one) => one.scopes ?? one);
+  const results = (originals.length > 0 ? originals : checks).flatMap(
+    (result) => result.scopes ?? result,
+  );
   const { code, sink } = instrumentation() ?? {};
   if (!code || !sink || results.some(({ coverage }) => coverage === undefined))
     throw new Error('branch coverage was not measured');
@@ -27,15 +29,15 @@ export function toLcov(checks: readonly CheckResult[]): string {
   const files = [...new Set(located.map(({ file }) => file))].sort();
   return files
     .flatMap((file) => {
-      const own = located.filter((one) => one.file === file);
-      return recordOf(file, code.linesWithCode(file), own, ran);
+      const fileProbes = located.filter((probe) => probe.file === file);
+      return fileRecord(file, code.linesWithCode(file), fileProbes, ran);
     })
     .map((line) => `${line}\n`)
     .join('');
 }
 
 /** The LCOV record of one file. A line counts as executed unless it lies in a block whose probe never ran. */
-function recordOf(
+function fileRecord(
   file: string,
   linesWithCode: readonly number[],
   probes: readonly (Probe & Span)[],
@@ -43,12 +45,12 @@ function recordOf(
 ): readonly string[] {
   const counts = new Map(linesWithCode.map((line) => [line, 1]));
   for (const { id, line, isFirstInLine, lastLine } of probes)
-    for (let at = isFirstInLine ? line : line + 1; !ran.has(id) && at <= lastLine; at++)
-      if (counts.has(at)) counts.set(at, 0);
+    for (let inner = isFirstInLine ? line : line + 1; !ran.has(id) && inner <= lastLine; inner++)
+      if (counts.has(inner)) counts.set(inner, 0);
   for (const { id, line } of probes) if (ran.has(id)) counts.set(line, 1);
-  const branches = probes.flatMap(({ id, within, kind, guard, line: own }, block) => {
+  const branches = probes.flatMap(({ id, within, kind, guard, line: probeLine }, block) => {
     if (!ran.has(within)) return [];
-    const { line } = guard()?.location ?? { line: kind === 'branch' ? own : 0 };
+    const { line } = guard()?.location ?? { line: kind === 'branch' ? probeLine : 0 };
     if (counts.get(line) !== 1) return [];
     // If the branch never ran, the path around it did. genhtml rejects an executed line without any branch taken.
     return (ran.has(id) ? [1] : [0, 1]).map((taken, arm) => ({ line, block, arm, taken }));

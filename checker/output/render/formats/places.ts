@@ -3,43 +3,44 @@
 import type { Transition } from '../../../search/semantics/transition.ts';
 
 /** A line of a source file, or the file as a whole. */
-export interface Place {
+export interface FileLocation {
   readonly file: string;
   readonly line?: number;
 }
 
 /** Looks up source lines in a spec and its model. */
-export interface Places {
+export interface SourceLocator {
   /** The line that names a property. */
-  ofProperty(name: string): Place;
+  ofProperty(name: string): FileLocation;
   /** The line of the action or handler that a step runs; the file of the spec if there is none, or it is not found. */
-  ofStep(transition: Transition): Place;
+  ofStep(transition: Transition): FileLocation;
 }
 
-interface Line extends Required<Place> {
+interface SourceLine extends Required<FileLocation> {
   readonly text: string;
   /** The part of a role that the line is in: `actions`, `on` or `timers`. */
   readonly part: string | undefined;
 }
 
 /** Returns the contents of a file, or undefined if there is no such file. */
-export type Read = (path: string) => string | undefined;
+export type ReadFile = (path: string) => string | undefined;
 
 /** Creates a locator for a spec's file and the files that it imports. */
-export function placesIn(file: string, read: Read): Places {
+export function createLocator(file: string, read: ReadFile): SourceLocator {
   const lines = linesOf(file, read);
-  const placeOf = ([found, another]: readonly Line[]): Place =>
+  const uniqueLocation = ([found, another]: readonly SourceLine[]): FileLocation =>
     found === undefined || another !== undefined
       ? { file }
       : { file: found.file, line: found.line };
   return {
-    ofProperty: (name) => placeOf(lines.filter(({ text }) => text.includes(name)).slice(0, 1)),
+    ofProperty: (name) =>
+      uniqueLocation(lines.filter(({ text }) => text.includes(name)).slice(0, 1)),
     ofStep(transition) {
       const { part, name } = functionOf(transition);
-      return placeOf(
+      return uniqueLocation(
         lines.filter(
           (line) =>
-            DEFINED.exec(line.text)?.[1] === name && (part === undefined || line.part === part),
+            DEFINITION.exec(line.text)?.[1] === name && (part === undefined || line.part === part),
         ),
       );
     },
@@ -47,14 +48,14 @@ export function placesIn(file: string, read: Read): Places {
 }
 
 /** The start of a function in an object: `ask: (client) =>`, `ask(client) {` or `ask: forEach(`. */
-const DEFINED = /^\s+['"]?([\w-]+)['"]?(?:: .*[(>]|\(.*\{$)/;
+const DEFINITION = /^\s+['"]?([\w-]+)['"]?(?:: .*[(>]|\(.*\{$)/;
 
 const PART = /^\s+(actions|on|timers)\b.*[{(]$/;
 
-const IMPORTED = /from '(\.[^']+)'/g;
+const RELATIVE_IMPORT = /from '(\.[^']+)'/g;
 
 /** The folder of the checker in its own repository, which is not searched. */
-const OWN = 'checker/';
+const CHECKER_FOLDER = 'checker/';
 
 /** The function that a step runs: its name, and the part of a role that has it. */
 function functionOf(transition: Transition): { readonly part?: string; readonly name?: string } {
@@ -67,8 +68,8 @@ function functionOf(transition: Transition): { readonly part?: string; readonly 
 }
 
 /** The lines of a file and of those that it imports. */
-const linesOf = (file: string, read: Read): readonly Line[] =>
-  sourcesOf(file, read).flatMap((source) => {
+const linesOf = (file: string, read: ReadFile): readonly SourceLine[] =>
+  readSources(file, read).flatMap((source) => {
     let part: string | undefined;
     return source.text.split('\n').map((text, index) => {
       part = PART.exec(text)?.[1] ?? part;
@@ -77,16 +78,16 @@ const linesOf = (file: string, read: Read): readonly Line[] =>
   });
 
 /** The contents of a file and of those that it imports, each file once. */
-export function sourcesOf(
+export function readSources(
   file: string,
-  read: Read,
+  read: ReadFile,
   seen: Set<string> = new Set(),
 ): readonly { readonly file: string; readonly text: string }[] {
-  if (seen.has(file) || file.startsWith(OWN)) return [];
+  if (seen.has(file) || file.startsWith(CHECKER_FOLDER)) return [];
   seen.add(file);
   const text = read(file) ?? '';
-  const imported = [...text.matchAll(IMPORTED)].flatMap(([, path = '']) =>
-    sourcesOf(new URL(path, `file:///${file}`).pathname.slice(1), read, seen),
+  const imported = [...text.matchAll(RELATIVE_IMPORT)].flatMap(([, path = '']) =>
+    readSources(new URL(path, `file:///${file}`).pathname.slice(1), read, seen),
   );
   return [{ file, text }, ...imported];
 }

@@ -1,18 +1,18 @@
 import { brokenRules } from '../../../search/trace/phrases.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { type Read, sourcesOf } from './places.ts';
+import { type ReadFile, readSources } from './places.ts';
 
 /**
  * Adds the doc comments of the rules that a variant breaks to its trace, so that the diagram can state the correct behaviour.
  * @param file the file of the spec, if known
  */
-export function withRuleComments(trace: Trace, file: string | undefined, read: Read): Trace {
-  const overruled = new Set(trace.steps.flatMap(brokenRules));
-  if (file === undefined || overruled.size === 0) return trace;
-  const found = sourcesOf(file, read)
+export function withRuleComments(trace: Trace, file: string | undefined, read: ReadFile): Trace {
+  const broken = new Set(trace.steps.flatMap(brokenRules));
+  if (file === undefined || broken.size === 0) return trace;
+  const found = readSources(file, read)
     .flatMap(({ text }) => ruleComments(text))
     // The first of each name.
-    .filter(({ name }) => overruled.delete(name));
+    .filter(({ name }) => broken.delete(name));
   return found.length === 0 ? trace : { ...trace, rules: found.map(({ text }) => text) };
 }
 

@@ -4,11 +4,11 @@ import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { displayStepsOf, effectsOf } from '../../../search/trace/display-steps.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { withKeyedRows } from '../statements/rows.ts';
-import type { Place, Places } from './places.ts';
-import { type Case, hasFailed, placeOf, type Suite } from './suite.ts';
+import type { FileLocation, SourceLocator } from './places.ts';
+import { hasFailed, type Suite, type TestCase, warningLocation } from './suite.ts';
 
 /** GitHub keeps no more locations of a code flow. */
-const MOST_STEPS = 1000;
+const MAX_STEPS = 1000;
 
 /**
  * Formats failures as SARIF, for GitHub code scanning. Each is located at its property, and has a code flow through the handlers that its
@@ -52,9 +52,9 @@ export function toSarif(suites: readonly Suite[]): string {
   return `${JSON.stringify(log, null, 2)}\n`;
 }
 
-const idOf = (suite: Suite, { name }: Case): string => `${suite.name}: ${name}`;
+const idOf = (suite: Suite, { name }: TestCase): string => `${suite.name}: ${name}`;
 
-function ruleOf(suite: Suite, one: Case): object {
+function ruleOf(suite: Suite, one: TestCase): object {
   const text = idOf(suite, one);
   const { command = `npm run check ${suite.name.replace(' ', ' -- --variant ')}` } = suite;
   return {
@@ -65,14 +65,14 @@ function ruleOf(suite: Suite, one: Case): object {
   };
 }
 
-const resultOf = (suite: Suite, one: Case): object => ({
+const resultOf = (suite: Suite, one: TestCase): object => ({
   ruleId: idOf(suite, one),
   level: 'error',
   message: { text: one.message },
   locations: one.place === undefined ? [] : [locationOf(one.place)],
-  ...(suite.places !== undefined &&
+  ...(suite.locator !== undefined &&
     one.trace !== undefined &&
-    one.trace.steps.length > 0 && { codeFlows: [codeFlowOf(one.trace, suite.places)] }),
+    one.trace.steps.length > 0 && { codeFlows: [codeFlowOf(one.trace, suite.locator)] }),
 });
 
 const ruleOfCode = (code: FindingCode): object => ({
@@ -84,33 +84,33 @@ const ruleOfCode = (code: FindingCode): object => ({
 
 const warningResults = ({ name, warnings = [], isStrict }: Suite): readonly object[] =>
   warnings.map((warning) => {
-    const place = placeOf(warning);
+    const location = warningLocation(warning);
     return {
       ruleId: warning.code,
       level: isStrict ? 'error' : 'warning',
       message: { text: escapeInvisible(`${name}: ${warning.message}`) },
-      locations: place === undefined ? [] : [locationOf(place)],
+      locations: location === undefined ? [] : [locationOf(location)],
     };
   });
 
 /** The code flow of a trace, limited to its last steps. */
-const codeFlowOf = (trace: Trace, places: Places): object => ({
+const codeFlowOf = (trace: Trace, locator: SourceLocator): object => ({
   threadFlows: [
     {
       locations: displayStepsOf(withKeyedRows(trace))
-        .slice(-MOST_STEPS)
+        .slice(-MAX_STEPS)
         .map((scene) => {
           const { number } = scene;
           const { transition } = trace.steps[number - 1]!;
           const effects = effectsOf(scene).map((line) => `\n${escapeInvisible(line)}`);
           const text = `${number}. ${escapeInvisible(descriptionOf(transition))}${effects.join('')}`;
-          return { location: { ...locationOf(places.ofStep(transition)), message: { text } } };
+          return { location: { ...locationOf(locator.ofStep(transition)), message: { text } } };
         }),
     },
   ],
 });
 
-const locationOf = ({ file, line }: Place): object => ({
+const locationOf = ({ file, line }: FileLocation): object => ({
   physicalLocation: {
     artifactLocation: { uri: encodeURI(file) },
     region: { startLine: line ?? 1 },

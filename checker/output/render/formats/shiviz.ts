@@ -21,36 +21,36 @@ type Clock = Readonly<Record<string, number>>;
  */
 export function traceToShiViz(trace: Trace): string {
   const clocks: Clock[] = [];
-  const now = new Map<string, Clock>();
+  const hostClocks = new Map<string, Clock>();
   const events = displayStepsOf(trace).map((scene) => {
     const host = hostOf(trace, scene);
     const isShared = trace.processes.length === 0;
     const sent = (isShared ? clocks.at(-1) : clocks[(scene.received?.start ?? 0) - 1]) ?? {};
-    const clock = ticked(merged(now.get(host) ?? {}, sent), host);
+    const clock = tick(mergeClocks(hostClocks.get(host) ?? {}, sent), host);
     clocks.push(clock);
-    now.set(host, clock);
-    return `${textOf(scene)}\n${host} ${JSON.stringify(clock)}\n`;
+    hostClocks.set(host, clock);
+    return `${eventLine(scene)}\n${host} ${JSON.stringify(clock)}\n`;
   });
   return `${EVENT}\n\n${events.join('')}`;
 }
 
 function hostOf({ processes, spec }: Trace, { transition, lane }: DisplayStep): string {
-  const isOnTheWay = transition.kind === 'loss' || transition.kind === 'duplication';
-  const whole = processes.length === 0 ? spec : 'network';
+  const isInNetwork = transition.kind === 'loss' || transition.kind === 'duplication';
+  const globalHost = processes.length === 0 ? spec : 'network';
   // ShiViz ends a host name at whitespace.
-  return escapeInvisible((isOnTheWay ? undefined : lane) ?? whole).replaceAll(/\s/g, '_');
+  return escapeInvisible((isInNetwork ? undefined : lane) ?? globalHost).replaceAll(/\s/g, '_');
 }
 
-const ticked = (clock: Clock, host: string): Clock => ({
+const tick = (clock: Clock, host: string): Clock => ({
   ...clock,
   [host]: (clock[host] ?? 0) + 1,
 });
 
-const merged = (one: Clock, other: Clock): Clock =>
-  mergeWith((old, now) => Math.max(Number(old), Number(now)), one, other);
+const mergeClocks = (a: Clock, b: Clock): Clock =>
+  mergeWith((old, now) => Math.max(Number(old), Number(now)), a, b);
 
 /** A step on one line. */
-function textOf(scene: DisplayStep): string {
+function eventLine(scene: DisplayStep): string {
   const { number, transition } = scene;
   const effects = effectsOf(scene).join(', ');
   return escapeInvisible(

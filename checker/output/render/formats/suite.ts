@@ -16,7 +16,7 @@ import {
   rowStatus,
 } from '../../report/regression.ts';
 import { explainVerdict, failureText, VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
-import type { Place, Places } from './places.ts';
+import type { FileLocation, SourceLocator } from './places.ts';
 
 /** The results of one check. */
 export interface Suite {
@@ -27,7 +27,7 @@ export interface Suite {
   readonly states: number;
   /** What `states` counts, in the singular. The default is `state`. */
   readonly unit?: string;
-  readonly cases: readonly Case[];
+  readonly cases: readonly TestCase[];
   readonly warnings?: readonly Diagnostic[];
   /** Sentences on which configurations `--for` searched exhaustively, and which only partly. */
   readonly notes?: readonly string[];
@@ -36,33 +36,39 @@ export interface Suite {
   /** Whether the warnings fail the check. */
   readonly isStrict?: boolean | undefined;
   /** Finds source lines; undefined if the spec's file is unknown. */
-  readonly places: Places | undefined;
+  readonly locator: SourceLocator | undefined;
 }
 
 /**
  * Rewrites the file paths in suites.
  * @param pathOf returns another path for the same file
  */
-export const placedBy = (
+export const mapPaths = (
   suites: readonly Suite[],
   pathOf: (file: string) => string,
 ): readonly Suite[] => {
-  const moved = (place: Place): Place => ({ ...place, file: pathOf(place.file) });
-  return suites.map(({ places, cases, warnings = [], ...suite }) => ({
+  const relocate = (location: FileLocation): FileLocation => ({
+    ...location,
+    file: pathOf(location.file),
+  });
+  return suites.map(({ locator, cases, warnings = [], ...suite }) => ({
     ...suite,
-    warnings: warnings.map((one) =>
-      one.file === undefined ? one : { ...one, file: pathOf(one.file) },
+    warnings: warnings.map((warning) =>
+      warning.file === undefined ? warning : { ...warning, file: pathOf(warning.file) },
     ),
-    places: places && {
-      ofProperty: (name) => moved(places.ofProperty(name)),
-      ofStep: (transition) => moved(places.ofStep(transition)),
+    places: locator && {
+      ofProperty: (name) => relocate(locator.ofProperty(name)),
+      ofStep: (transition) => relocate(locator.ofStep(transition)),
     },
-    cases: cases.map(({ place, ...one }) => ({ ...one, place: place && moved(place) })),
+    cases: cases.map(({ place: location, ...testCase }) => ({
+      ...testCase,
+      place: location && relocate(location),
+    })),
   }));
 };
 
 /** One part of a check that passes or fails, such as a property. */
-export interface Case {
+export interface TestCase {
   readonly name: string;
   /** `error`: it could not be checked. */
   readonly state: 'passed' | 'failed' | 'undecided' | 'error';
@@ -70,55 +76,58 @@ export interface Case {
   readonly message: string;
   readonly trace?: Trace | undefined;
   /** The line of the property. */
-  readonly place: Place | undefined;
+  readonly place: FileLocation | undefined;
 }
 
-export const hasFailed = ({ state }: Case): boolean => state === 'failed' || state === 'error';
+export const hasFailed = ({ state }: TestCase): boolean => state === 'failed' || state === 'error';
 
 /** The line that a warning points to. */
-export const placeOf = ({ file, line }: Diagnostic): Place | undefined =>
+export const warningLocation = ({ file, line }: Diagnostic): FileLocation | undefined =>
   file === undefined ? undefined : { file, ...(line !== undefined && { line }) };
 
 /** The result of a check, with a case for each property. */
-export const suiteOfCheck = (answer: CheckReport, places: Places | undefined): Suite => ({
-  ...suiteOf(answer, places),
-  cases: answer.result.properties.map((property) => {
-    const [state, message = ''] = judged(property, answer);
+export const suiteOfCheck = (report: CheckReport, locator: SourceLocator | undefined): Suite => ({
+  ...suiteHeader(report, locator),
+  cases: report.result.properties.map((property) => {
+    const [state, message = ''] = caseStatus(property, report);
     const { name } = property;
     return {
       name: escapeInvisible(name),
       state,
       message: escapeInvisibleInLines(message),
-      trace: state === 'failed' ? answer.traceOf(property) : undefined,
-      place: places?.ofProperty(name),
+      trace: state === 'failed' ? report.traceOf(property) : undefined,
+      place: locator?.ofProperty(name),
     };
   }),
 });
 
 /** A check of a regression run, with one case: whether everything is as the spec declares it. */
-export function suiteOfRegression(regression: Regression, places: Places | undefined): Suite {
-  const { answer } = regression;
-  const property = answer.violates ?? failureToShow(answer)?.name ?? '';
+export function suiteOfRegression(
+  regression: Regression,
+  locator: SourceLocator | undefined,
+): Suite {
+  const { report } = regression;
+  const property = report.violates ?? failureToShow(report)?.name ?? '';
   return {
-    ...suiteOf(answer, places),
+    ...suiteHeader(report, locator),
     cases: [
       {
         name: 'is as declared',
         state: rowStatus(regression),
         message: escapeInvisibleInLines(problemsOf(regression).join('\n')),
-        place: places?.ofProperty(property),
+        place: locator?.ofProperty(property),
       },
     ],
   };
 }
 
 /** The suite of a spec that could not be checked, with the error as its only case. */
-export const suiteOfFault = ({ file, message, ...subject }: CheckError): Suite => ({
+export const suiteOfError = ({ file, message, ...subject }: CheckError): Suite => ({
   name: escapeInvisible(checkName(subject)),
   verdict: 'NOT CHECKED',
   seconds: 0,
   states: 0,
-  places: undefined,
+  locator: undefined,
   cases: [
     {
       name: 'can be checked',
@@ -135,7 +144,7 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   verdict: files.every(isCurrent) ? 'CURRENT' : 'OUTDATED',
   seconds: 0,
   states: 0,
-  places: undefined,
+  locator: undefined,
   cases: files.map((file) => ({
     name: file.path,
     state: isCurrent(file) ? 'passed' : 'failed',
@@ -144,32 +153,35 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   })),
 });
 
-function suiteOf(answer: CheckReport, places: Places | undefined): Omit<Suite, 'cases'> {
-  const { seconds, states } = answer.result;
-  const name = escapeInvisible(checkName(answer.result));
+function suiteHeader(
+  report: CheckReport,
+  locator: SourceLocator | undefined,
+): Omit<Suite, 'cases'> {
+  const { seconds, states } = report.result;
+  const name = escapeInvisible(checkName(report.result));
   return {
     name,
-    verdict: VERDICT_LABELS[verdictOf(answer)],
+    verdict: VERDICT_LABELS[verdictOf(report)],
     seconds,
     states,
-    unit: unitOf(answer.result),
-    places,
-    warnings: warningsOf(answer.result),
-    isStrict: answer.isStrict,
+    unit: unitOf(report.result),
+    locator,
+    warnings: warningsOf(report.result),
+    isStrict: report.isStrict,
   };
 }
 
 /** The state of a property's case, and its message. Agrees with the exit code. */
-function judged(
+function caseStatus(
   property: PropertyResult,
-  answer: CheckReport,
-): readonly [state: Case['state'], message?: string | undefined] {
+  report: CheckReport,
+): readonly [state: TestCase['state'], message?: string | undefined] {
   const { name, status, reason } = property;
-  const { result, violates } = answer;
-  if (status === 'unreachable' && !answer.hasDeclaredSettings)
+  const { result, violates } = report;
+  if (status === 'unreachable' && !report.hasDeclaredSettings)
     return ['undecided', 'This witness is not reached with these settings.'];
-  if (isFailed(property)) return ['failed', failureText(property, answer)];
-  const [why] = result.outcome === 'inconclusive' ? explainVerdict(answer) : [ENDED];
+  if (isFailed(property)) return ['failed', failureText(property, report)];
+  const [why] = result.outcome === 'inconclusive' ? explainVerdict(report) : [OTHER_VIOLATION];
   if (status === 'undecided') return ['undecided', reason ?? why];
   return name === violates && result.outcome !== 'inconclusive'
     ? [
@@ -179,4 +191,4 @@ function judged(
     : ['passed'];
 }
 
-const ENDED = 'The search stopped at a violation of another property.';
+const OTHER_VIOLATION = 'The search stopped at a violation of another property.';

@@ -5,30 +5,30 @@ import { CHANGE, DECISION, SHARED, SMALL, TITLE } from '../chart-style.ts';
 import { boxAt, INSET, outerHeight, PADDING } from '../picture.ts';
 import type { Drawing } from '../space-time.ts';
 import { heightOf, paragraph, widthOfAll } from '../text.ts';
-import { entriesOf } from './folding.ts';
+import { foldStatements } from './folding.ts';
 
 /** The widths of the statements, of all indentations together, and of the changes. The sum fits a laptop's screen. */
 const [STATEMENT, INDENTS, CHANGES] = [540, 110, 280];
 const GAP = 5;
 
-const TASK_LOOKS = [
+const TASK_STYLES = [
   { fill: '#E3F0FA', border: '#0060A0' },
   { fill: '#F3EAF7', border: '#6A3D8F' },
   { fill: '#DDF2EA', border: '#00785A' },
 ];
 
 /** Statements are long, so the tasks have overlapping columns instead of lanes. */
-export function statementChart(trace: Trace, start: number): Drawing {
-  const entries = entriesOf(trace);
+export function drawStatements(trace: Trace, start: number): Drawing {
+  const entries = foldStatements(trace);
   const tasks = [...new Set(entries.map(({ task }) => task))];
   const rows = entries.map(({ number, task, text, changes, note }) => {
-    const style = number === undefined ? SMALL : { ...TITLE, bold: note !== undefined };
+    const font = number === undefined ? SMALL : { ...TITLE, bold: note !== undefined };
     const title = `${number === undefined ? '' : `${number}. `}${task && `${task}: `}${text}`;
     const notes = note ? [paragraph(note, { ...DECISION, bold: false }, STATEMENT)] : [];
     return {
       lane: tasks.indexOf(task),
       thickness: number === undefined ? undefined : note ? 2 : 0.5,
-      text: [paragraph(title, style, STATEMENT), ...notes],
+      text: [paragraph(title, font, STATEMENT), ...notes],
       changes: changes.map((line) => paragraph(line, CHANGE, CHANGES)),
     };
   });
@@ -38,16 +38,16 @@ export function statementChart(trace: Trace, start: number): Drawing {
     width: widthOfAll(rows.flatMap(({ changes }) => changes)) + 2 * PADDING,
   };
   let bottom = start;
-  const boxes = rows.flatMap(({ lane, thickness, text, changes }, at) => {
+  const boxes = rows.flatMap(({ lane, thickness, text, changes }, index) => {
     const [top, left] = [bottom, (lane * INDENTS) / Math.max(1, tasks.length - 1)];
-    const colours = TASK_LOOKS[lane % TASK_LOOKS.length];
-    const look = colours && thickness ? { ...colours, thickness } : undefined;
-    const height = heightOf(text) + (look ? INSET + 2 : 0);
+    const colours = TASK_STYLES[lane % TASK_STYLES.length];
+    const style = colours && thickness ? { ...colours, thickness } : undefined;
+    const height = heightOf(text) + (style ? INSET + 2 : 0);
     const changed = { ...data, top, height: Math.max(0, outerHeight(changes) - 4) };
     bottom += Math.max(height, changed.height) + GAP;
     return [
-      boxAt(`step_${at + 1}`, { left, top, width, height }, text, look),
-      ...(changes.length === 0 ? [] : [boxAt(`shared_${at + 1}`, changed, changes, SHARED)]),
+      boxAt(`step_${index + 1}`, { left, top, width, height }, text, style),
+      ...(changes.length === 0 ? [] : [boxAt(`shared_${index + 1}`, changed, changes, SHARED)]),
     ];
   });
   return { boxes, lines: [], right: data.left + data.width, bottom };

@@ -7,10 +7,10 @@ import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { describeEvent } from '../../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
-import { atMost, rowChanges, tableOf, withKeyedRows } from './rows.ts';
+import { limitChanges, rowChanges, tableOf, withKeyedRows } from './rows.ts';
 
 /** One step, or consecutive steps of one task that are folded into one line. */
-export interface Entry {
+export interface StatementEntry {
   /** Undefined if it is folded. */
   readonly number: number | undefined;
   /** Empty for the clock. */
@@ -22,42 +22,44 @@ export interface Entry {
 }
 
 /** A trace of up to this many steps fits on a screen. */
-const MOST_UNFOLDED = 12;
+const MAX_UNFOLDED = 12;
 
 const taskOf = ({ transition }: TraceStep): string =>
   transition.kind === 'action' ? String(transition.member ?? '') : '';
 
 /** The entries to display. Unless `isWhole`, a long trace keeps only its marked steps. */
-export function entriesOf(trace: Trace, isWhole = false): readonly Entry[] {
+export function foldStatements(trace: Trace, isWhole = false): readonly StatementEntry[] {
   const { initial, steps, focus = [] } = withKeyedRows(trace);
   const tasks = steps.map(taskOf);
-  const isFolded = !isWhole && steps.length > MOST_UNFOLDED && steps.some(({ mark }) => mark);
-  const runs: (Entry & { readonly step: TraceStep })[][] = [];
+  const isFolded = !isWhole && steps.length > MAX_UNFOLDED && steps.some(({ mark }) => mark);
+  const groups: (StatementEntry & { readonly step: TraceStep })[][] = [];
   let state = initial;
-  for (const [at, step] of steps.entries()) {
+  for (const [index, step] of steps.entries()) {
     const { transition, changed, mark, source } = step;
     const changes = rowChanges(state, changed, tasks);
     state = { ...state, ...changed };
     const note = mark && source ? `${mark} (${formatLocation(source)})` : mark;
     const [task, text] = [taskOf(step), describeEvent(transition)];
-    const last = runs.at(-1)?.[0];
-    if (!isFolded || note || last?.note || last?.task !== task) runs.push([]);
-    runs.at(-1)?.push({ number: at + 1, task, text, changes, note, step });
+    const last = groups.at(-1)?.[0];
+    if (!isFolded || note || last?.note || last?.task !== task) groups.push([]);
+    groups.at(-1)?.push({ number: index + 1, task, text, changes, note, step });
   }
-  return runs.flatMap((run) => {
-    const [first, last] = [run[0], run.at(-1)];
+  return groups.flatMap((group) => {
+    const [first, last] = [group[0], group.at(-1)];
     if (first === undefined || last === undefined) return [];
     if (!isFolded || first.note)
-      return { ...first, changes: atMost(isWhole ? Infinity : 6, first.changes) };
+      return { ...first, changes: limitChanges(isWhole ? Infinity : 6, first.changes) };
     const { result } = Object(last.step.changed[last.task]);
     const end = result === undefined ? '' : `, returns ${formatAbbreviated(result, 40)}`;
     const text =
       first === last
         ? `step ${first.number}: ${clip(first.text, 70)}`
         : `steps ${first.number}–${last.number}${end}`;
-    const changes = run.flatMap(({ number, changes }) =>
-      changes.filter((one) => focus.includes(tableOf(one))).map((one) => `${one} (step ${number})`),
+    const changes = group.flatMap(({ number, changes }) =>
+      changes
+        .filter((change) => focus.includes(tableOf(change)))
+        .map((one) => `${one} (step ${number})`),
     );
-    return { ...first, number: undefined, text: `… ${text}`, changes: atMost(3, changes) };
+    return { ...first, number: undefined, text: `… ${text}`, changes: limitChanges(3, changes) };
   });
 }

@@ -15,7 +15,7 @@ type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
 
 /** Replaces each table that has a primary key by one field for each row, such as `accounts[1]`. */
 export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm {
-  const partsOf = (server: string, [table, form]: [string, Json]): [string, Json][] => {
+  const tableFields = (server: string, [table, form]: [string, Json]): [string, Json][] => {
     const [key, shape] = [primaryKeys[`${server}.${table}`], shapeOf(form)];
     if (key === undefined || shape.is !== 'set') return [[table, form]];
     const nameOf = (row: Json) => key.map((column) => formatForm(Object(row)[column] ?? null));
@@ -28,7 +28,7 @@ export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm
   };
   const keyed = (server: string, form: Json) =>
     isObject(form)
-      ? Object.fromEntries(Object.entries(form).flatMap((part) => partsOf(server, part)))
+      ? Object.fromEntries(Object.entries(form).flatMap((part) => tableFields(server, part)))
       : form;
   return Object.fromEntries(Object.entries(state).map(([name, form]) => [name, keyed(name, form)]));
 }
@@ -59,11 +59,11 @@ export const rowChanges = (
     .map((line) =>
       line
         .split(' → ')
-        .map((side, at) => clip(side, at === 0 ? 120 : 60))
+        .map((side, index) => clip(side, index === 0 ? 120 : 60))
         .join(' → '),
     );
 
-export const atMost = (most: number, changes: readonly string[]): readonly string[] =>
-  changes.length <= most
+export const limitChanges = (max: number, changes: readonly string[]): readonly string[] =>
+  changes.length <= max
     ? changes
-    : [...changes.slice(0, most - 1), `and ${changes.length - most + 1} more changes`];
+    : [...changes.slice(0, max - 1), `and ${changes.length - max + 1} more changes`];

@@ -1,10 +1,10 @@
 import type { Trace } from '../../../search/trace/trace.ts';
 import { maxLength, WIDTH } from '../../report/layout.ts';
-import { entriesOf } from './folding.ts';
+import { foldStatements } from './folding.ts';
 
 /** Formats the statements of a trace against a real database for the terminal. A star marks those that are relevant to the violation. */
 export function statementLines(trace: Trace, isWhole: boolean): readonly string[] {
-  const entries = entriesOf(trace, isWhole);
+  const entries = foldStatements(trace, isWhole);
   const width = maxLength(entries.map(({ task }) => task)) + 2;
   const lines = entries.flatMap(({ number = '', task, text, changes, note }) => {
     const line = `${note ? '*' : ' '}${String(number).padStart(3)}  ${task.padEnd(width)}${text}`;
@@ -14,9 +14,9 @@ export function statementLines(trace: Trace, isWhole: boolean): readonly string[
       ...(joined.length <= WIDTH ? [joined] : [...parts, ...changes]),
       ...(note ? [`^ ${note}`] : []),
     ];
-    return all.map((one, at) => (at === 0 ? one : ' '.repeat(6 + width) + one));
+    return all.map((part, index) => (index === 0 ? part : ' '.repeat(6 + width) + part));
   });
-  return entries.some(({ number }) => number === undefined) ? [...lines, '', FOLDED] : lines;
+  return entries.some(({ number }) => number === undefined) ? [...lines, '', FOLDING_HINT] : lines;
 }
 
-const FOLDED = '      To see every step, replay the trace or check with --details.';
+const FOLDING_HINT = '      To see every step, replay the trace or check with --details.';

@@ -9,7 +9,7 @@ const exclusion = golden('lock-server');
 const suite: Suite = {
   name: 'lock-server',
   verdict: 'VIOLATED',
-  ...{ seconds: 0.5, states: 1234, places: undefined },
+  ...{ seconds: 0.5, states: 1234, locator: undefined },
   cases: [
     {
       name: 'two, never: 100 %',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/language/values/canonical.ts';
 import { formatForm } from '../../../../checker/language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../../../checker/language/values/shape.ts';
-import { expressionOf, traceToItf } from '../../../../checker/output/render/formats/itf.ts';
+import { toItfValue, traceToItf } from '../../../../checker/output/render/formats/itf.ts';
 import { committed, golden } from './committed.ts';
 
 const everyFault = golden('every-fault');
@@ -120,6 +120,6 @@ describe('values', () => {
     [{ '#map': [[{ '#id': 'a' }, 1]] }, { '#map': [['a', { '#bigint': '1' }]] }],
     [{ '#record': 'Server', '#down': [] }, { down: [] }],
   ])('%j', (form, expression) => {
-    expect(expressionOf(form)).toEqual(expression);
+    expect(toItfValue(form)).toEqual(expression);
   });
 });

@@ -47,7 +47,7 @@ test('every committed counterexample is valid', async () => {
 test('every state of a case, and text that XML cannot contain', async () => {
   const suite: Suite = {
     name: 'room "a" & <b>',
-    ...{ verdict: 'VIOLATED', seconds: 0.1234, states: 5, places: undefined },
+    ...{ verdict: 'VIOLATED', seconds: 0.1234, states: 5, locator: undefined },
     cases: [
       { name: 'holds', state: 'passed', message: '', place: undefined },
       { name: 'is open', state: 'undecided', message: 'too large,\nby far', place: undefined },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placesIn } from '../../../../checker/output/render/formats/places.ts';
+import { createLocator } from '../../../../checker/output/render/formats/places.ts';
 
 const files = new Map([
   [
@@ -30,7 +30,7 @@ const client = role({
   ],
 ]);
 
-const { ofProperty, ofStep } = placesIn('specs/lock.ts', (path) => files.get(path));
+const { ofProperty, ofStep } = createLocator('specs/lock.ts', (path) => files.get(path));
 const unknown = { file: 'specs/lock.ts' };
 
 test('the place of a property is the line with its name', () => {
@@ -52,5 +52,7 @@ test('if two roles have the same handler, or no function runs, the place is the 
 });
 
 test('a spec whose file cannot be read', () => {
-  expect(placesIn('a.ts', () => undefined).ofProperty('one is inside')).toEqual({ file: 'a.ts' });
+  expect(createLocator('a.ts', () => undefined).ofProperty('one is inside')).toEqual({
+    file: 'a.ts',
+  });
 });

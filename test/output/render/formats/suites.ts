@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { placesIn } from '../../../../checker/output/render/formats/places.ts';
+import { createLocator } from '../../../../checker/output/render/formats/places.ts';
 import type { Suite } from '../../../../checker/output/render/formats/suite.ts';
 import { committed } from './committed.ts';
 
@@ -8,7 +8,7 @@ const read = (path: string): string | undefined =>
 
 /** Every committed counterexample as the failure of a check. */
 export const suites: readonly Suite[] = committed.map(([path, trace]) => {
-  const places = placesIn(`specs/${trace.spec}.ts`, read);
+  const places = createLocator(`specs/${trace.spec}.ts`, read);
   const { name, reason } = trace.property;
   const place = places.ofProperty(name);
   return {
