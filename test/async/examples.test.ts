@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import '../../checker/commands/library/vitest.ts';
 import { check } from '../../checker/commands/library/check.ts';
 import type { Spec } from '../../checker/index.ts';
-import { traceToDiagram } from '../../checker/output/render/trace-picture.ts';
+import { traceToDiagram } from '../../checker/output/render/trace-diagram.ts';
 import { run } from '../commands/cli/fake-io.ts';
 import { bookingSpec } from './examples/booking.ts';
 import { paymentsSpec } from './examples/payments.ts';

@@ -1,6 +1,6 @@
 import type { Bundle } from '../../output/explorer/html.ts';
 import type { Respond } from '../../output/explorer/server.ts';
-import type { Graphviz } from '../../output/render/svg.ts';
+import type { Graphviz } from '../../output/render/graphviz-svg.ts';
 import type { SearchOptions } from '../../search/engine/result.ts';
 import type { Files } from './files.ts';
 

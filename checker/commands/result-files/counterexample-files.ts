@@ -22,7 +22,7 @@ export const COUNTEREXAMPLES = 'counterexamples';
 export function filesOf(trace: Trace, path: string = ownPath(trace)): readonly TextFile[] {
   // Loaded only when needed, because the renderer delays the start of every command.
   const picture = async () =>
-    (await import('../../output/render/trace-picture.ts')).traceToDiagram(trace);
+    (await import('../../output/render/trace-diagram.ts')).traceToDiagram(trace);
   const all = [
     {
       path: `${path}.json`,
@@ -31,12 +31,12 @@ export function filesOf(trace: Trace, path: string = ownPath(trace)): readonly T
     {
       path: `${path}.dot`,
       text: async () =>
-        (await import('../../output/render/picture-dot.ts')).diagramToDot(await picture()),
+        (await import('../../output/render/diagram-dot.ts')).diagramToDot(await picture()),
     },
     {
       path: `${path}.svg`,
       text: async () =>
-        (await import('../../output/render/picture-svg.ts')).diagramToSvg(await picture()),
+        (await import('../../output/render/diagram-svg.ts')).diagramToSvg(await picture()),
     },
   ];
   return trace.steps.length > MAX_DRAWN_STEPS ? all.slice(0, 1) : all;

@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { functionLocation } from '../../search/diagnostics/function-location.ts';
-import type { ReadFile } from '../render/formats/places.ts';
+import type { ReadFile } from '../render/formats/source-locator.ts';
 import type { Sources } from './page-data.ts';
 import { unlessThrown } from './position.ts';
 

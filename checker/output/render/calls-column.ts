@@ -13,7 +13,7 @@ import {
   TITLE,
   UNLINEARIZABLE,
 } from './chart-style.ts';
-import { type Box, boxAt, type Diagram, INSET, PADDING, type Polyline } from './picture.ts';
+import { type Box, boxAt, type Diagram, INSET, PADDING, type Polyline } from './diagram.ts';
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 
 /** The coordinates of the sequence diagram, with which the calls are aligned. */

@@ -3,8 +3,8 @@
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { ChartRow, IncomingArrow } from './chart-rows.ts';
 import { CROSS, TITLE } from './chart-style.ts';
-import { type Arrow, isToSelf } from './flight.ts';
-import { type Box, boxAt, PADDING, type Point, type Polyline } from './picture.ts';
+import { type Box, boxAt, PADDING, type Point, type Polyline } from './diagram.ts';
+import { type Arrow, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
 
 /** Half the height of the mark of a loss or a duplication. */

@@ -1,8 +1,8 @@
 /** Computes the coordinates of a sequence diagram's lanes and rows from the sizes of their labels. */
 
 import type { ChartRow } from './chart-rows.ts';
-import { isToSelf, type Side } from './flight.ts';
-import { PADDING } from './picture.ts';
+import { PADDING } from './diagram.ts';
+import { isToSelf, type Side } from './message-arrows.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
 
 /** The horizontal extent of a lane. */

@@ -2,8 +2,8 @@
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
 import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
-import { type Arrow, type Side, sideIn, sideOut } from './flight.ts';
-import { type BoxStyle, INSET, outerHeight } from './picture.ts';
+import { type BoxStyle, INSET, outerHeight } from './diagram.ts';
+import { type Arrow, type Side, sideIn, sideOut } from './message-arrows.ts';
 import { type ArrowText, arrowText, stepText } from './step-text.ts';
 import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 

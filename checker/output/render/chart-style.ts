@@ -4,7 +4,7 @@ import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { AbstractDisplayStep } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { BoxStyle, Polyline } from './picture.ts';
+import type { BoxStyle, Polyline } from './diagram.ts';
 import type { TextStyle } from './text.ts';
 
 // The colours are distinguishable with any kind of colour vision (Okabe and Ito). No information is conveyed by colour alone: a label or a

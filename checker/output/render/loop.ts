@@ -3,7 +3,7 @@
 import { describeEnding } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { LOOP_LABEL, LOOP_TEXT, REGION } from './chart-style.ts';
-import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './picture.ts';
+import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
 import { heightOf, paragraph, widthOfAll } from './text.ts';
 
 /** Space above the first step of a cycle, for its heading. */

@@ -6,7 +6,7 @@ import { isList } from '../../language/values/shape.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
-import { escapeDot } from './picture-dot.ts';
+import { escapeDot } from './diagram-dot.ts';
 
 /** The maximum length of a line in a node. The tooltip has the whole state. */
 const MAX_LINE_LENGTH = 48;

@@ -8,7 +8,7 @@ import {
 } from '../../search/trace/display-steps.ts';
 import { briefFields } from '../../search/trace/phrases.ts';
 import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-style.ts';
-import type { Arrow } from './flight.ts';
+import type { Arrow } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
 /** The text of a step's box: its number and transition, the changes, and the sent messages that never arrive. */

@@ -34,8 +34,8 @@ import {
   TABLE_NAME,
   UNCHANGED,
 } from './chart-style.ts';
-import { type BoxStyle, boxAt, PADDING } from './picture.ts';
-import type { Drawing } from './space-time.ts';
+import { type BoxStyle, boxAt, PADDING } from './diagram.ts';
+import type { Drawing } from './sequence-diagram.ts';
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 import { transitionText } from './trace-text.ts';
 

@@ -8,8 +8,8 @@ import {
   TITLE,
   UNLINEARIZABLE,
 } from '../../output/render/chart-style.ts';
-import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/picture.ts';
-import { diagramToSvg } from '../../output/render/picture-svg.ts';
+import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/diagram.ts';
+import { diagramToSvg } from '../../output/render/diagram-svg.ts';
 import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
 import { formatCall, formatCompletedCall } from '../../search/linearizability/format-call.ts';

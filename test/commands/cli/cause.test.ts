@@ -17,8 +17,8 @@ import {
   vocabulary,
   weak,
 } from '../../../checker/index.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { type Outside, run } from './fake-io.ts';
 
 type Term = Rising<'term'>;

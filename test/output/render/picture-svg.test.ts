@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { validateXML } from 'xmllint-wasm';
-import { diagramToSvg } from '../../../checker/output/render/picture-svg.ts';
-import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
+import { diagramToSvg } from '../../../checker/output/render/diagram-svg.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import { exclusion } from './traces.ts';
 
 test('a picture is an XML document with the texts of the trace', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dotToSvg } from '../../../checker/output/render/svg.ts';
+import { dotToSvg } from '../../../checker/output/render/graphviz-svg.ts';
 import { graphviz } from './graphviz.ts';
 
 const svgOf = (dot: string) => dotToSvg(dot, graphviz);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Box, Point, Polyline } from '../../../checker/output/render/picture.ts';
-import { drawSequenceDiagram } from '../../../checker/output/render/space-time.ts';
-import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
+import type { Box, Point, Polyline } from '../../../checker/output/render/diagram.ts';
+import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { traceToDot } from './trace-to-dot.ts';

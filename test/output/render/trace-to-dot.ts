@@ -1,5 +1,5 @@
-import { diagramToDot } from '../../../checker/output/render/picture-dot.ts';
-import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
+import { diagramToDot } from '../../../checker/output/render/diagram-dot.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 
 /** The picture of a trace as Graphviz text. */

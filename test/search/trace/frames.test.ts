@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { bar, cells, each, eachStep, invariant, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
-import { traceToDiagram } from '../../../checker/output/render/trace-picture.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { findTrace } from './search.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { drawSequenceDiagram } from '../../../checker/output/render/space-time.ts';
+import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import type { AbstractStep } from '../../../checker/search/semantics/abstract-step.ts';

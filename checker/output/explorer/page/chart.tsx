@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Box, Diagram } from '../../render/picture.ts';
-import { svgElements } from '../../render/picture-svg.ts';
-import { drawSequenceDiagram } from '../../render/space-time.ts';
+import type { Box, Diagram } from '../../render/diagram.ts';
+import { svgElements } from '../../render/diagram-svg.ts';
+import { drawSequenceDiagram } from '../../render/sequence-diagram.ts';
 import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';

@@ -6,7 +6,7 @@ import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { variantTexts, verdictLine } from '../../render/heading.ts';
-import { frameHeading } from '../../render/storyboard-picture.ts';
+import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { Found, PageData } from '../page-data.ts';
 import type { ReplayedWalk, WalkReplayer } from '../replayed-walk.ts';
 import { traceOfWalk } from '../trace-of-walk.ts';

@@ -1,6 +1,6 @@
 import { brokenRules } from '../../../search/trace/phrases.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { type ReadFile, readSources } from './places.ts';
+import { type ReadFile, readSources } from './source-locator.ts';
 
 /**
  * Adds the doc comments of the rules that a variant breaks to its trace, so that the diagram can state the correct behaviour.

@@ -4,7 +4,7 @@ import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { displayStepsOf, effectsOf } from '../../../search/trace/display-steps.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { withKeyedRows } from '../statements/rows.ts';
-import type { FileLocation, SourceLocator } from './places.ts';
+import type { FileLocation, SourceLocator } from './source-locator.ts';
 import { hasFailed, type Suite, type TestCase, warningLocation } from './suite.ts';
 
 /** GitHub keeps no more locations of a code flow. */

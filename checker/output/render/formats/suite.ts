@@ -16,7 +16,7 @@ import {
   rowStatus,
 } from '../../report/regression.ts';
 import { explainVerdict, failureText, VERDICT_LABELS, verdictOf } from '../../report/verdict.ts';
-import type { FileLocation, SourceLocator } from './places.ts';
+import type { FileLocation, SourceLocator } from './source-locator.ts';
 
 /** The results of one check. */
 export interface Suite {

@@ -2,8 +2,8 @@
 
 import type { Trace } from '../../../search/trace/trace.ts';
 import { CHANGE, DECISION, SHARED, SMALL, TITLE } from '../chart-style.ts';
-import { boxAt, INSET, outerHeight, PADDING } from '../picture.ts';
-import type { Drawing } from '../space-time.ts';
+import { boxAt, INSET, outerHeight, PADDING } from '../diagram.ts';
+import type { Drawing } from '../sequence-diagram.ts';
 import { heightOf, paragraph, widthOfAll } from '../text.ts';
 import { foldStatements } from './folding.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createLocator } from '../../../../checker/output/render/formats/places.ts';
+import { createLocator } from '../../../../checker/output/render/formats/source-locator.ts';
 
 const files = new Map([
   [

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { createLocator } from '../../../../checker/output/render/formats/places.ts';
+import { createLocator } from '../../../../checker/output/render/formats/source-locator.ts';
 import type { Suite } from '../../../../checker/output/render/formats/suite.ts';
 import { committed } from './committed.ts';
 

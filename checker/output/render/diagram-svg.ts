@@ -1,6 +1,6 @@
 /** Serialises a laid-out diagram as SVG, for counterexample files and the explorer, without needing Graphviz. */
 
-import { type Box, type Diagram, INSET, PADDING, type Point, type Polyline } from './picture.ts';
+import { type Box, type Diagram, INSET, PADDING, type Point, type Polyline } from './diagram.ts';
 import { heightOf, LINE_HEIGHT, type Paragraph } from './text.ts';
 
 /** Space around a diagram, in points. */

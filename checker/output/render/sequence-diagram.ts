@@ -15,9 +15,9 @@ import {
   messageColours,
   stepStyle,
 } from './chart-style.ts';
-import { type Arrow, collectArrows } from './flight.ts';
+import { type Box, boxAt, type Diagram, outerHeight, type Polyline } from './diagram.ts';
 import { drawLoop, LOOP_GAP } from './loop.ts';
-import { type Box, boxAt, type Diagram, outerHeight, type Polyline } from './picture.ts';
+import { type Arrow, collectArrows } from './message-arrows.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
 
 /** A diagram with its right and bottom edges. */

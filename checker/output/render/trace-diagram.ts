@@ -14,6 +14,7 @@ import {
   verdictColour,
   verdictStyle,
 } from './chart-style.ts';
+import { boxAt, type Diagram, INSET, PADDING } from './diagram.ts';
 import {
   correctRules,
   diagramTitle,
@@ -23,10 +24,9 @@ import {
   variantChanges,
   verdictLine,
 } from './heading.ts';
-import { boxAt, type Diagram, INSET, PADDING } from './picture.ts';
-import { drawSequenceDiagram } from './space-time.ts';
+import { drawSequenceDiagram } from './sequence-diagram.ts';
 import { drawStatements } from './statements/chart.ts';
-import { drawStoryboard } from './storyboard-picture.ts';
+import { drawStoryboard } from './storyboard-frames.ts';
 import { drawStoryboardTable } from './storyboard-table.ts';
 import { heightOf, type Paragraph, paragraph, scaleFont, widthOfAll } from './text.ts';
 

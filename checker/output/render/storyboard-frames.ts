@@ -22,8 +22,8 @@ import {
   PROCESS_NAME,
   TICK,
 } from './chart-style.ts';
-import { type Box, type BoxStyle, boxAt, INSET, PADDING } from './picture.ts';
-import type { Drawing } from './space-time.ts';
+import { type Box, type BoxStyle, boxAt, INSET, PADDING } from './diagram.ts';
+import type { Drawing } from './sequence-diagram.ts';
 import { stepTitle } from './step-text.ts';
 import { heightOf, type Paragraph, paragraph, scaleFont, widthOf } from './text.ts';
 

@@ -1,4 +1,4 @@
-import { type Box, type Diagram, INSET, PADDING, type Point, type Polyline } from './picture.ts';
+import { type Box, type Diagram, INSET, PADDING, type Point, type Polyline } from './diagram.ts';
 import { heightOf, type Paragraph, type TextStyle } from './text.ts';
 
 /**
