@@ -1,3 +1,5 @@
+/** The results of a protocol's handlers: steps, with the messages that they send and the timers that they change. */
+
 import type { ProcessId } from '../values/process-id.ts';
 
 /** A message: readonly data with a `kind`. The messages of a protocol are a union of such types. */
@@ -23,7 +25,7 @@ export class Step<Local, M extends Message = Message> {
   readonly next: Local;
   readonly sends: readonly Send<M>[];
   readonly timers: readonly TimerChange[];
-  /** What distinguishes it from the other steps that are possible; see `withChoice`. */
+  /** The value that distinguishes it from the other possible steps; see `withChoice`. */
   readonly choice: unknown;
 
   constructor(
@@ -39,8 +41,8 @@ export class Step<Local, M extends Message = Message> {
   }
 
   /**
-   * The same step with what it chooses, where a function returns several: `elements.map((one) => step(…).withChoice(one))`. Traces show
-   * it, and drivers of an implementation get it. The model itself cannot read it.
+   * Labels the step with the value that it chooses, when a function returns several steps: `items.map((item) => step(…).withChoice(item))`.
+   * Traces show the value, and drivers of an implementation receive it. The model itself cannot read it.
    */
   withChoice(choice: unknown): Step<Local, M> {
     const chosen = new Step(this.next, this.sends, this.timers, choice);
@@ -49,14 +51,14 @@ export class Step<Local, M extends Message = Message> {
   }
 }
 
-/** The steps and messages that the functions of models make. */
+/** Tracks the steps and messages that model functions create, so that those which are never returned can be reported. */
 export const createdEffects: {
   count: number;
-  /** Called with each step and message that a function makes. @param by the function of the vocabulary that made it, such as `step` */
+  /** Called with each new step or message. @param by the vocabulary function that created it, such as `step` */
   note: ((one: Step<unknown> | Send, by: object) => void) | undefined;
 } = { count: 0, note: undefined };
 
-/** Notes a step or message that a function of a model makes. */
+/** Registers a new step or message with `createdEffects`, and returns it. */
 export function recordEffect<Made extends Step<unknown> | Send>(one: Made, by: object): Made {
   createdEffects.count++;
   createdEffects.note?.(one, by);
@@ -78,8 +80,8 @@ export type Outcome<Local, M extends Message = Message> =
   | null
   | undefined;
 
-/** The alternatives that a function of a model returned: none, one, or those of an array. What is no alternative alone is none there, either. */
+/** Normalises the result of a model function to an array of alternatives, without `undefined`, `null` and `false`. */
 export const toAlternatives = (returned: unknown): readonly unknown[] => {
   const all: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
-  return all.filter((one) => one !== undefined && one !== null && one !== false);
+  return one !== undefined && one !== null && one !== false) => all.filter((item) => item !== undefined && item !== null && item !== false) => one !== undefined && one !== null && one !== false);
 };

@@ -1,3 +1,5 @@
+/** Implements `remember`, a history variable that consists of growing sets of facts. */
+
 import { isRecord, Set } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { unknownName } from '../suggestions.ts';
@@ -11,13 +13,15 @@ import { aModel } from './model.ts';
 import type { Protocol } from './protocol.ts';
 import type { Rules } from './rules.ts';
 
-/** Sets of facts, by what they are about. */
+/** Sets of facts, by kind. */
 type Facts = { readonly [kind: string]: Set<unknown> };
 
 interface FactsDefinition<Locals, F extends Facts> {
   /** Each kind of fact with those that are true at the start: `{ elected: Set<Elected>() }`. */
   readonly facts: F;
-  /** By role: what one step of a process establishes, one fact, several, or nothing (falsy). */
+  /**
+   * For each role, a function that returns the facts that a step establishes. Each kind has one fact, several, or a falsy value for none.
+   */
   readonly by: {
     readonly [Role in keyof Locals]?: (
       before: Locals[Role],
@@ -101,7 +105,7 @@ const REMEMBERED = {
   }),
 };
 
-/** The facts in a result: several if it is iterable and no record, one, or none. */
+/** Normalises a result to an array of facts. An iterable other than a Record stands for several. */
 function factsIn(given: unknown): readonly unknown[] {
   if (given === undefined || given === null || given === false) return [];
   const isOne = typeof given !== 'object' || isRecord(given) || !(Symbol.iterator in given);

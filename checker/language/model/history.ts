@@ -1,3 +1,5 @@
+/** Implements `observe`, which adds a history (ghost) variable to a protocol. */
+
 import { Map } from 'immutable';
 import { ModelError } from '../errors.ts';
 import {
@@ -18,13 +20,13 @@ import type { Rules } from './rules.ts';
 export type Start<Locals> = { readonly [Name in keyof Locals]: Map<ProcessId, Locals[Name]> };
 
 /**
- * A history variable: information about the run so far that no process stores (Abadi and Lamport, "The
+ * A history variable: information about the execution so far that no process stores (Abadi and Lamport, "The
  * Existence of Refinement Mappings", section 5). Properties can read it; the protocol cannot.
  */
 export interface HistoryDefinition<Locals, History, Event> {
   /** The initial history, or a function that computes it from the initial local states. */
   readonly initial: History | ((start: Start<Locals>) => History);
-  /** By role: the event that one step of a process stands for; undefined if the history does not change. */
+  /** For each role, a function that returns the event that a step stands for, or undefined if the history does not change. */
   readonly note: {
     readonly [Name in keyof Locals]?: (
       before: Locals[Name],

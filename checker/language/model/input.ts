@@ -1,21 +1,23 @@
-/** Gives the value that comes from outside; undefined in a search. */
+/** Implements `input`, by which an action receives a value from outside the model. */
+
+/** Supplies the external value. It is undefined during a search. */
 export type InputProvider = (() => unknown) | undefined;
 
 let given: InputProvider;
 
 /**
- * What an action gets from outside, such as the command of a client. A search tries each of these values; a service gives any value of its
- * application, and a log the one that it shows:
+ * The values that an action may receive from outside, such as a client's command. A search tries each of them. In a service the
+ * application supplies the value instead, and in log validation the log does:
  *
  * ```ts
  * clientRequest: (server) => input(['x', 'y']).map((command) => step(server.push(command)))
  * ```
  */
 export const input = <Value>(values: readonly Value[]): readonly Value[] =>
-  // The application and the log answer for the type, as they do for the fields of messages.
+  // The application or the log is responsible for the type, as it is for the fields of messages.
   given === undefined ? values : [given() as Value];
 
-/** Runs a function of a model, in which `input` returns only the given value. */
+/** Runs a model function, in which `input` returns only the provider's value. */
 export function withInput<Result>(one: InputProvider, run: () => Result): Result {
   const before = given;
   given = one;

@@ -1,11 +1,13 @@
+/** Looks up roles and timers by name for a handler's context, and rejects names that look misspelt. */
+
 import { ModelError } from '../errors.ts';
 import { intendedName } from '../suggestions.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { ProtocolInstance } from './instance.ts';
 
 /**
- * The processes of a role. There are none if no role has the name: perhaps one has it with other parameters.
- * @throws ModelError if the name is a misspelt one. A message to `all('sever')` would otherwise go to nobody.
+ * The processes of a role. An unknown role has none, because it may exist with other parameters.
+ * @throws ModelError if the name looks misspelt. A message to `all('sever')` would otherwise go to nobody.
  */
 export function idsOfRole(
   { roles, processes }: Pick<ProtocolInstance, 'roles' | 'processes'>,
@@ -20,7 +22,7 @@ export function idsOfRole(
 /**
  * The ticks until a timer is due; undefined if it is not running.
  * @param running the timers of a process that are running
- * @throws ModelError if the name is a misspelt one. Other unknown timers may exist with other parameters.
+ * @throws ModelError if the name looks misspelt. Other unknown timers may exist with other parameters.
  */
 export function ticksOf(
   { roles }: Pick<ProtocolInstance, 'roles'>,

@@ -1,3 +1,5 @@
+/** The type of a model as the user declares it, which `spec` takes and instantiates for each choice of parameters. */
+
 import { a, isObject, type Validator } from '../validators.ts';
 import { type Capabilities } from './capabilities.ts';
 import type { ModelInstance } from './instance.ts';
@@ -13,7 +15,7 @@ export type SubjectOf<M extends { readonly types?: { readonly subject: Subject }
   M['types']
 >['subject'];
 
-/** A bound that a model brings. Reports name it only if it cut something. */
+/** A bound that is part of the model itself. Reports name it only if it has pruned a transition. */
 export interface BuiltInBound {
   readonly limit: number;
   /** The measure of a state. */
@@ -22,7 +24,7 @@ export interface BuiltInBound {
   readonly words: (limit: number) => string;
 }
 
-/** A protocol or a plain system, before its parameters are chosen. */
+/** A protocol or a state-machine model, before its parameters are chosen. */
 export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly name: string;
   readonly kind: ModelInstance['kind'];
@@ -39,12 +41,12 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly capabilities?: Capabilities;
   /** The names of the properties that it checks without being asked. */
   readonly builtInProperties?: readonly string[];
-  /** Never set: it only carries types, of what properties see and of the parameters. */
+  /** Never set. It only carries the types of the parameters and of the state that properties see. */
   readonly types?: { readonly subject: S; readonly parameters: Parameters };
   instantiate(values: ParameterValues): ModelInstance;
 }
 
-/** What an argument that is a model must be. @param kind the only kind; default: any */
+/** Validates an argument that must be a model. @param kind the required kind; default: any */
 export const aModel = (kind?: ModelInstance['kind']): Validator =>
   a(
     `a model created with ${kind ?? 'protocol or system'}`,

@@ -1,3 +1,5 @@
+/** The interface by which a model of async code watches its own search, to add built-in properties and warnings to those of the spec. */
+
 import type { Finding } from '../findings/finding.ts';
 
 /** The name of the property that async code is always checked for. Results list it only if it is violated. */
@@ -15,7 +17,7 @@ export interface PropertyTest {
   readonly holds: (state: object, before: object) => boolean;
 }
 
-/** What a monitor learns about the search that it has watched. */
+/** The outcome of the search that a monitor has watched. */
 export interface SearchSummary {
   /** Whether the monitor has observed every state. */
   readonly isComplete: boolean;
@@ -27,8 +29,8 @@ export interface SearchSummary {
 /** Watches one search of a model that has its own rules for a verdict. */
 export interface Monitor {
   /**
-   * Takes notes on a reachable state in which the search computes an action. The call is memoised with the action, so what it notes and
-   * what it reads next must depend only on what it has read of the state.
+   * Observes a reachable state in which the search computes an action. The call is memoised with the action, so what it records and reads
+   * next must depend only on what it has read of the state.
    */
   observe(action: { readonly name: string; readonly member: unknown }, state: never): void;
   /** Pure predicates, each of which marks possible violations. The search finds the first state that each of them marks. */

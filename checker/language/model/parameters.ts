@@ -1,14 +1,16 @@
+/** The parameters of a model: how they are declared, and how their values are parsed from `--set`, scopes and variants. */
+
 import { describeValue, UsageError } from '../errors.ts';
 import { nearestName } from '../suggestions.ts';
 import { aNumber, aString, fields, listOf, validateArguments } from '../validators.ts';
 
 export type ParameterValue = number | boolean | string;
 
-/** The word for a number without a limit. */
+/** The value of a number without a limit. */
 export const UNLIMITED = 'unlimited';
 export type Unlimited = typeof UNLIMITED;
 
-/** A whole number from `from` to `to`, both included. */
+/** An integer from `from` to `to`, both included. */
 export interface IntegerParameter {
   readonly type: 'integer';
   readonly default: number | Unlimited;
@@ -18,7 +20,7 @@ export interface IntegerParameter {
   readonly orUnlimited?: boolean;
 }
 
-/** One word of a fixed list. */
+/** One string from a fixed list. */
 export interface ChoiceParameter<Word extends string> {
   readonly type: 'choice';
   readonly default: Word;
@@ -48,7 +50,7 @@ export type ValuesOf<D extends ParameterDeclarations> = {
 
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
 
-/** Declares a parameter that is a whole number: `clients: integer(3, { from: 1, to: 5 })`, with 3 as its default. */
+/** Declares a parameter that is an integer: `clients: integer(3, { from: 1, to: 5 })`, with 3 as its default. */
 export const integer = (
   byDefault: number,
   range: { readonly from: number; readonly to: number },
@@ -58,7 +60,7 @@ export const integer = (
   return { type: 'integer', default: byDefault, ...range };
 };
 
-/** Declares a parameter that is one of several words: `mode: choice('safe', 'fast')`. The first is the default. */
+/** Declares a parameter that is one of several strings: `mode: choice('safe', 'fast')`. The first is the default. */
 export const choice = <const Words extends readonly [string, ...string[]]>(
   ...words: Words
 ): ChoiceParameter<Words[number]> => {
@@ -74,7 +76,7 @@ export const parameterOf = (declaration: ParameterDeclaration): Parameter =>
 export const choicesOf = (parameter: Parameter): readonly string[] =>
   parameter.type === 'flag' ? ['false', 'true'] : 'words' in parameter ? parameter.words : [];
 
-/** The values that a parameter accepts, in words. */
+/** Describes the values that a parameter accepts. */
 export function describeRange(parameter: Parameter): string {
   switch (parameter.type) {
     case 'integer':
@@ -87,7 +89,7 @@ export function describeRange(parameter: Parameter): string {
 }
 
 /**
- * Reads a parameter's value from the text after `--set name=`, or from the setting of a variant.
+ * Parses a parameter's value from the string after `--set name=`, or from the setting of a variant.
  * @throws UsageError with the range and the nearest valid value, if the value is not valid.
  */
 export function parseParameter(
@@ -104,7 +106,7 @@ export function parseParameter(
   );
 }
 
-/** The value that a text stands for; undefined if the parameter does not accept it. */
+/** Returns undefined if the parameter does not accept the string. */
 export function tryParseParameter(parameter: Parameter, text: string): ParameterValue | undefined {
   switch (parameter.type) {
     case 'flag':
@@ -137,7 +139,7 @@ function nearestIn(parameter: Parameter, text: string): string | undefined {
   }
 }
 
-/** The whole number that a text stands for, as people write it: `1000`, `1_000`, `1e3`, or with wide digits; else NaN. */
+/** Parses an integer as people write it: `1000`, `1_000`, `1e3`, or with full-width digits. Returns NaN for anything else. */
 export function parseInteger(text: string): number {
   const digits = text.normalize('NFKC').replaceAll(/(?<=\d)_(?=\d)/g, '');
   return /^[+-]?\d+(e\+?\d+)?$/i.test(digits) ? Number(digits) : Number.NaN;

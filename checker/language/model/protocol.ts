@@ -1,3 +1,5 @@
+/** Implements `vocabulary`, the typed functions with which a message-passing protocol is written, and validates the protocol's roles. */
+
 import { describeValue, ModelError } from '../errors.ts';
 import { unknownName } from '../suggestions.ts';
 import {
@@ -105,13 +107,13 @@ export interface Vocabulary<
   role<Local>(
     role: Role<Local, M, RoleName, TimerName, ClockOf<Time>>,
   ): Role<Local, M, RoleName, TimerName, ClockOf<Time>>;
-  /** Declares a role whose functions change an ordinary object, and act through their context. Properties see its `view`. */
+  /** Declares a role whose handlers mutate an ordinary object, and send messages through their context. Properties see its `view`. */
   mutableRole<Live extends object, View extends object>(
     role: MutableRole<Live, View, M, TimerName, MutableContext<M, RoleName, TimerName, Time>> & {
       readonly view: unknown;
     },
   ): Role<Data<View>, M, RoleName, TimerName, ClockOf<Time>>;
-  /** Declares a role whose functions change an ordinary object, and act through their context. Properties see its fields. */
+  /** Declares a role whose handlers mutate an ordinary object, and send messages through their context. Properties see its fields. */
   mutableRole<Live extends object>(
     role: MutableRole<Live, Live, M, TimerName, MutableContext<M, RoleName, TimerName, Time>>,
   ): Role<Data<Live>, M, RoleName, TimerName, ClockOf<Time>>;
@@ -151,7 +153,7 @@ export function vocabulary<
       return recordEffect(new Step(next, sends, timers), making.step);
     },
     sendAll: (to, message) => {
-      // Array.from takes what cannot be iterated, such as a single id, as empty.
+      // `Array.from` would treat a value that is not iterable, such as a single id, as empty.
       if (typeof to?.[Symbol.iterator] !== 'function') throw noReceivers(to);
       return Array.from(to, (one) => sendTo(one, message, making.sendAll));
     },
@@ -204,7 +206,7 @@ const PROTOCOL = fields({
 });
 
 /**
- * Models call this in every step, so it only looks at what would otherwise be lost without an error.
+ * Models call this in every step, so it validates only the receiver, without which the message would be silently lost.
  * @param by the function that the model called
  */
 function sendTo<M extends Message>(to: ProcessId, message: M, by: object = sendTo): Send<M> {

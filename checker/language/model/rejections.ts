@@ -1,3 +1,8 @@
+/**
+ * Error messages for roles that are written like ordinary application code, with async handlers or mutable objects. They point to
+ * `mutableRole` and `inEveryOrder`.
+ */
+
 import { ModelError, NotImmutable } from '../errors.ts';
 import { formatLocation } from '../findings/source-location.ts';
 import { currentInspector } from '../inspector.ts';
@@ -12,7 +17,7 @@ export function definedAt(run: object): string {
   return location === undefined ? '' : `\n  at ${formatLocation(location)}`;
 }
 
-/** @param result the promise that it has returned, whose failure no longer matters */
+/** The error for an async handler. @param result the promise that it has returned, whose rejection no longer matters */
 export function asyncRejection(
   subject: string,
   run: object,

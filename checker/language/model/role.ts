@@ -1,10 +1,12 @@
+/** The type of a role, which defines the behaviour of one kind of process in a protocol, and the context that its handlers receive. */
+
 import { ModelError } from '../errors.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
 import { type Message, type Outcome, Step } from './effects.ts';
 import { definedAt, mutablePartOf, USE_MUTABLE_ROLE } from './rejections.ts';
 
-/** What a process can read besides its local state: its own id, the other processes, and its timers and its clock if it has any. */
+/** The last argument of a handler: the process's own id, the other processes, and its timers and its clock if it has any. */
 export type Context<
   RoleName extends string = string,
   TimerName extends string = never,
@@ -31,7 +33,7 @@ export interface TimerContext<TimerName extends string = string> {
 
 /** Read access of a process to its own clock. */
 export interface Clock<Time extends Rising> {
-  /** What the clock shows. */
+  /** The current time on this clock. */
   readonly now: Time;
 }
 
@@ -40,7 +42,10 @@ export type ClockOf<Time extends Rising> = [Time] extends [never] ? unknown : Cl
 /** The context of any role, as the checker makes it. A role knows the family of its own clock; the checker does not. */
 export type AnyContext = Context<string, string> & Clock<never>;
 
-/** Adds what the clock of a process shows. Without a clock, reading it is an error: undefined would be neither before nor after any time. */
+/**
+ * Adds the current time of a process. Without a clock, reading it is an error, because undefined would be neither before nor after any
+ * time.
+ */
 export function withClock<Known extends object>(
   context: Known,
   now: Rising | undefined,
@@ -90,7 +95,7 @@ export interface Role<
   readonly initial: (
     context: Context<RoleName, TimerName> & Reads,
   ) => Local | Step<Local, M> | readonly Step<Local, M>[];
-  /** What a restart recovers; the rest is initial again. Default: nothing. */
+  /** The part of the local state that survives a crash. The rest is reset to its initial value. Default: nothing. */
   readonly durable?: Durable<Local>;
   /** Message handlers, by kind of message. A message without a handler is ignored. */
   readonly on?: {
@@ -124,8 +129,8 @@ export interface Role<
     context: Context<RoleName, TimerName> & Reads,
   ) => Outcome<Local, M>;
   /**
-   * Gives each process a clock, which shows a number of this family as `now` in all functions but `initial` and `alphabet`. It goes on
-   * while the process is down. The spec limits it with `rising`, and says by `drift` how exact the clocks are.
+   * Gives each process a clock, whose time is a number of this family. All functions but `initial` and `alphabet` read it as `now`. It
+   * keeps running while the process is down. The spec bounds it with `rising`, and sets its accuracy with `drift`.
    */
   readonly clock?: { readonly first: Rising };
   /** Every message that a Byzantine process of this role may send. Without it, none becomes Byzantine. */

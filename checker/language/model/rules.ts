@@ -1,3 +1,8 @@
+/**
+ * Rules are the named decisions of a model (`rulebook`). This file lets variants and mutation testing replace them, and records their
+ * results for coverage warnings and for choosing mutants.
+ */
+
 import { is, mergeDeep } from 'immutable';
 import { aFunctionThatReturns, recordOf, validateArguments } from '../validators.ts';
 import { exactForm, formOfAnything, type Json, stringifyForm } from '../values/canonical.ts';
@@ -12,7 +17,7 @@ export type Rule = (...input: never[]) => unknown;
 
 export type Rules = Readonly<Record<string, Rule>>;
 
-/** Replacements for rules: each another function, or a constant answer. */
+/** Replacements for rules. Each is another function or a constant result. */
 export type RuleReplacements<R extends Rules> = {
   readonly [Name in keyof R]?: R[Name] | ReturnType<R[Name]>;
 };
@@ -20,7 +25,7 @@ export type RuleReplacements<R extends Rules> = {
 /** The replacements and the recorder for rules, while a function of the model runs. */
 interface RuleContext {
   readonly replaced: ReadonlyMap<Rule, Rule>;
-  /** Called with each answer, and the arguments of the rule. */
+  /** Called with the result and the arguments of each call. */
   readonly note?: ((rule: Rule, answer: unknown, input: readonly unknown[]) => void) | undefined;
 }
 
@@ -99,27 +104,33 @@ function during<Result>(next: RuleContext | undefined, run: () => Result): Resul
   }
 }
 
-/** Makes a function that later runs with the replacements that apply now. */
-export function bindCurrentRules<Given, Result>(
-  run: (given: Given) => Result,
+/** Binds a function to the replacements that apply now. */
+export function bindCurrentRulesResult,
+): (given: Given) => Result {
+  const present = context;
+  return (given) => during(present, () => run(given)); => <Argument, Result>(
+  run: (argument: Argument) => Result,
+): (argument: Argument) => Result {
+  const bound = context;
+  return (argument) => during(bound, () => run(argument)); => Result,
 ): (given: Given) => Result {
   const present = context;
   return (given) => during(present, () => run(given));
 }
 
-/** A call of a replaced rule in which the original gives another answer. */
+/** A call of a replaced rule for which the original has a different result. */
 export interface OverriddenCall {
   readonly rule: string;
   readonly input: readonly unknown[];
   readonly answer: unknown;
-  /** The answer of the replacement. */
+  /** The result of the replacement. */
   readonly replacement: unknown;
 }
 
-/** Collects overruled answers while a function of the model runs; undefined outside `collectOverriddenCalls`. */
+/** Undefined outside `collectOverriddenCalls`. */
 let overruled: OverriddenCall[] | undefined;
 
-/** Runs a function of the model. Returns its result and the overruled answers. */
+/** Runs a model function, and also returns the rule calls whose results a replacement has changed. */
 export function collectOverriddenCalls<Result>(
   run: () => Result,
 ): readonly [Result, readonly OverriddenCall[]] {
@@ -143,30 +154,32 @@ function compare(rule: string, own: Rule, input: never[], replacement: unknown):
   }
 }
 
-/** The answers of a rule to one function of the model. */
+/** The results that a rule has returned to one model function. */
 export interface RuleResults {
-  /** The exact forms of the first few different answers. */
+  /** The exact forms of the first few distinct results. */
   readonly answers: readonly Json[];
-  /** The positions of the arguments that have the type of the answer, but did not always equal it. */
+  /** The indices of the arguments that have the type of the result, but did not always equal it. */
   readonly alike: readonly number[];
 }
 
 /**
- * The answers of each rule, by the name of the rule and of the function that called it. A rule that was never called has no function.
- * Plain data, so that other processes can send it.
+ * The results of each rule, by the name of the rule and of its caller. A rule that was never called has no callers. It is plain data, so
+ * that other processes can send it.
  */
 export type RuleCoverage = Readonly<Record<string, Readonly<Record<string, RuleResults>>>>;
 
-/** `RuleResults` while it is recorded. An object is stored by its form at once, since it may read a state only during the call. */
+/**
+ * `RuleResults` during recording. An object is converted to its form at once, because it may be a proxy that is valid only during the call.
+ */
 interface Recorded extends RuleResults {
-  /** For each answer the value itself, or the canonical key of an object. */
+  /** For each result, the value itself, or the canonical key of an object. */
   readonly keys: readonly unknown[];
 }
 
-/** The most different answers that are kept of a rule. */
+/** The maximum number of distinct results that are recorded for a rule. */
 const MOST_ANSWERS = 4;
 
-/** Records the answers of a model's rules. Leaves out rules without parameters, whose answer is constant. */
+/** Records the results of a model's rules. It omits rules without parameters, whose result is constant. */
 export class RuleRecorder {
   readonly #names: ReadonlyMap<Rule, string>;
   readonly #answered = new Map<string, Map<string, Recorded>>();
@@ -191,8 +204,8 @@ export class RuleRecorder {
     const isOpen = answers.length < MOST_ANSWERS;
     const key = isOpen && typeof answer === 'object' ? keyOfAnything(answer) : answer;
     const isNew = isOpen && !keys.some((one) => is(one, key));
-    const others = input.flatMap((one, at) =>
-      !alike.includes(at) && typeOf(one) === typeOf(answer) && !is(one, answer) ? [at] : [],
+    const others = input.flatMap((argument, index) =>
+      !alike.includes(index) && typeOf(argument) === typeOf(answer) && !is(argument, answer) ? [index] : [],
     );
     if (isNew || others.length > 0)
       callers.set(caller, {
@@ -230,13 +243,13 @@ function keyOfAnything(value: unknown): string {
 const typeOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? value.constructor : typeof value;
 
-/** The answers of rules in several runs. Those that are equal are repeated. */
+/** Merges the coverage of several searches, without removing duplicates. */
 export const mergeRuleCoverage = (runs: readonly RuleCoverage[]): RuleCoverage =>
   mergeDeep<RuleCoverage>({}, ...runs);
 
-/** The answers without repetitions. */
-export const uniqueForms = <Answer extends Json>(answers: readonly Answer[]): readonly Answer[] =>
-  uniqueBy(answers, stringifyForm);
+/** Removes duplicates from a list of canonical forms. */
+export const uniqueForms = <Form extends Json>(forms: readonly Form[]): readonly Form[] =>
+  uniqueBy(forms, stringifyForm);
 
 /** Replacements for rules of a model: everywhere, or only in calls from the function `within`. */
 interface Replaced {
@@ -255,24 +268,24 @@ export const withRules = (instance: ModelInstance, all: readonly Replaced[]): Mo
   }),
 });
 
-/** The model with every answer of its rules recorded in `answers`. */
-export const withRuleRecorder = (instance: ModelInstance, answers: RuleRecorder): ModelInstance =>
-  answers.hasRules
+/** The model with every result of its rules recorded. */
+export const withRuleRecorder = (instance: ModelInstance, recorder: RuleRecorder): ModelInstance =>
+  recorder.hasRules
     ? inContext(instance, (caller) => ({
         replaced: new Map(),
-        note: (rule, answer, input) => answers.note(caller, rule, answer, input),
+        note: (rule, answer, input) => recorder.note(caller, rule, answer, input),
       }))
     : instance;
 
-/** The model with the rules of each function in a context of its own, in addition to the recorder around it. */
+/** Wraps each model function so that it runs in its own rule context, which inherits the enclosing recorder. */
 function inContext(
   instance: ModelInstance,
   contextOf: (caller: string) => RuleContext,
 ): ModelInstance {
   const under: Wrap = (caller, run) => {
-    const own = contextOf(caller);
+    const callerContext = contextOf(caller);
     const inside = (...given: never[]) =>
-      during({ note: context?.note, ...own }, () => run(...given));
+      during({ note: context?.note, ...callerContext }, () => run(...given));
     // The wrapper has the type of `run`.
     return markAsWrapper(inside, run) as unknown as typeof run;
   };

@@ -1,9 +1,11 @@
+/** The types of the arguments that properties and bounds receive, for protocols and for state-machine models. */
+
 import type { List, Map } from 'immutable';
 import type { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
 import type { Message } from './effects.ts';
 
-/** The types of what the properties of a model can read. */
+/** The types that the properties of a model can read. */
 export interface Subject {
   /** The first argument of a predicate over the whole state. */
   readonly view: unknown;
@@ -51,7 +53,7 @@ export interface World<History> {
   isCut(from: ProcessId, to: ProcessId): boolean;
   /** The ticks until a process's timer is due: 0 if it is due, undefined if it is not running. */
   remaining(process: ProcessId, timer: string): number | undefined;
-  /** What the clock of a process shows; undefined if it cannot read one. */
+  /** The time on the clock of a process; undefined if it has none. */
   now(process: ProcessId): Rising | undefined;
 }
 
@@ -62,7 +64,7 @@ export interface ProtocolSubject<Locals, History> {
   readonly locals: Locals;
 }
 
-/** Properties of a plain system read its state. */
+/** Properties of a state-machine model read its state. */
 export interface SystemSubject<State> {
   readonly view: State;
   readonly world: undefined;

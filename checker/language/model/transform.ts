@@ -1,3 +1,8 @@
+/**
+ * Derives modified models: without some actions or durable fields for specs and variants, or with every function wrapped for
+ * instrumentation.
+ */
+
 import { isImmutable, isRecord, Seq } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { isHiddenField } from '../values/shape.ts';
@@ -28,7 +33,7 @@ export function withoutActions(instance: ModelInstance, names: readonly string[]
   }));
 }
 
-/** A model in which crashes also take some of the durable fields. @throws ModelError if a field is not durable */
+/** A model in which a crash also erases some of the durable fields. @throws ModelError if a field is not durable */
 export function withoutDurableFields(
   instance: ModelInstance,
   forgotten: LostFields,
@@ -46,7 +51,7 @@ export function withoutDurableFields(
         `forgets: ${name}.${other} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
     const lost = [...fields, ...fields.map(formField)];
-    const kept = allDurableFields(instance, role, name).filter((one) => !lost.includes(one));
+    const kept = allDurableFields(instance, role, name)!lost.includes(one)) => .filter((field) => !lost.includes(field)) => !lost.includes(one));
     // The names are those of fields of the role's local state.
     return { ...role, durable: kept as never };
   });
@@ -60,7 +65,7 @@ export const durableFields = (
 ): readonly string[] =>
   allDurableFields(model, role, name).filter((field) => !isHiddenField(field));
 
-/** The same with the hidden fields of a mutable role. */
+/** Like `durableFields`, but includes the hidden fields of a mutable role. */
 function allDurableFields(
   model: ModelInstance,
   role: Role<unknown>,
@@ -79,7 +84,6 @@ function allDurableFields(
     : [];
 }
 
-/** A model with each role changed. */
 function inRoles(
   instance: ModelInstance,
   change: (role: Role<unknown>, name: string) => Role<unknown>,
@@ -88,11 +92,11 @@ function inRoles(
   return {
     ...instance,
     roles,
-    processes: instance.processes.map((one) => ({ ...one, role: roles[one.roleName] ?? one.role })),
+    processes: instance.({ ...one, role: roles[one.roleName] ?? one.role })) => processes.map((process) => ({ ...process, role: roles[process.roleName] ?? process.role })) => ({ ...one, role: roles[one.roleName] ?? one.role })),
   };
 }
 
-/** Makes a function that calls another. @param name such as `server vote`, or of an action of a plain system `vote` */
+/** Wraps a model function. @param name such as `server vote`, or just `vote` for an action of a state-machine model */
 export type Wrap = <F extends (...given: never[]) => unknown>(
   name: string,
   run: F,
@@ -118,7 +122,6 @@ export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelIn
   return inRoles({ ...instance, actions }, (role, name) => inRole(role, name, wrap));
 }
 
-/** A role with each of its functions wrapped by `wrap`. */
 function inRole(role: Role<unknown>, name: string, wrap: Wrap): Role<unknown> {
   const all = <F extends (...given: never[]) => unknown>(
     functions: Readonly<Record<string, F | undefined>>,

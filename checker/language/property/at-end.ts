@@ -4,7 +4,7 @@ import { aFunction, aString, noExtraArguments, validateArguments } from '../vali
 import type { Property } from './property.ts';
 
 /**
- * The function passes at the end of every execution of async code with real servers or live fakes. It may be async and use the
+ * Declares a test that must pass at the end of every execution of async code with real servers or live fakes. It may be async and use the
  * application's own client. It fails by throwing, or by returning `false` or `because(…)`:
  * `atEnd('one booking', async () => expect(await db.$count(bookings)).toBe(1))`.
  */

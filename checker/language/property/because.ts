@@ -1,3 +1,5 @@
+/** Implements `because`, by which a predicate explains its failure in a counterexample, and validates the results of predicates. */
+
 import { describeValue, ModelError } from '../errors.ts';
 import { markAsWrapper } from '../values/wrappers.ts';
 
@@ -33,7 +35,7 @@ export function because(reason: string): Because {
 }
 
 /**
- * Wraps a predicate so that it throws if its result is no verdict, such as a promise, or is true although `because` was called. In
+ * Wraps a predicate so that it throws if its result is not a verdict, such as a promise, or is true although `because` was called. In
  * `every`, `some`, `&&` and `!` a reason counts as true, because it is an object, and the property would wrongly hold.
  * @throws ModelError when the wrapped predicate is called
  */
@@ -52,7 +54,7 @@ export const withVerdictCheck = <Arguments extends readonly unknown[]>(
     return verdict;
   }, holds);
 
-/** What to do about an answer that is no verdict. */
+/** The error message for a result that is not a verdict. */
 function noVerdict(answer: unknown): string {
   if (answer === undefined)
     return 'the predicate returned undefined. Return true, false or because(…); a function body in braces needs a return statement.';

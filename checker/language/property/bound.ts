@@ -1,32 +1,37 @@
+/** Bounds (state constraints), which keep the state space of a model finite. */
+
 import { describeValue } from '../errors.ts';
 import type { Subject } from '../model/subject.ts';
 import { aFunction, aNumber, aString, validateArguments } from '../validators.ts';
 import { isRising, Rising } from '../values/rising.ts';
 
 /**
- * A state constraint: transitions into states beyond its limit are cut, and counted in the report. The limit is a
+ * A state constraint: transitions into states beyond its limit are pruned, and counted in the report. The limit is a
  * parameter of the spec, so `--set maxTerm=3` changes it.
  */
 export interface Bound<S extends Subject> {
   readonly subject?: (subject: S) => void;
   readonly limit: number;
   readonly measure: Measure;
-  /** Of a bound that the model brings: see `BuiltInBound`. */
+  /** For a `BuiltInBound`, its description. */
   readonly words?: (limit: number) => string;
 }
 
-/** What a bound measures: each local state of a role, the whole state, the messages in flight, or rising numbers. */
+/**
+ * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the spread of
+ * rising numbers.
+ */
 export type Measure =
   | { readonly over: 'each'; readonly role: string; readonly of: (local: unknown) => number }
   | { readonly over: 'state'; readonly of: (view: unknown, world: unknown) => number }
   | { readonly over: 'in-flight' }
-  /** The window of a family: its greatest number in the state minus its least one; or minus 0 if `fromFirst`. */
+  /** The greatest number of a family in the state minus its smallest one, or minus 0 if `fromFirst`. */
   | { readonly over: 'spread'; readonly family: string; readonly fromFirst: boolean };
 
 /** A number; a rising one is measured by its distance from 0. */
 type Size = number | Rising;
 
-/** @throws TypeError if the size is not a number: the bound would never cut a transition */
+/** @throws TypeError if the size is not a number: the bound would never prune a transition */
 function toNumber(size: Size): number {
   const number = isRising(size) ? Rising.numberOf(size) : size;
   if (typeof number === 'number' && !Number.isNaN(number)) return number;

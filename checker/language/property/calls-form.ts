@@ -1,6 +1,9 @@
-/** The calls of a shared object in a run, with an order that explains as many of them as possible. */
+/**
+ * The history of calls on a shared object in a trace, with the longest valid linearization. Counterexamples to `linearizable` and
+ * `sequentiallyConsistent` save and draw it.
+ */
 export interface CallsForm {
-  /** What the order preserves: real time, or only the program order of each client. */
+  /** The order that the linearization preserves: real time, or only the program order of each client. */
   readonly keeps: 'real-time' | 'program';
   readonly calls: readonly CallForm[];
 }
@@ -8,15 +11,15 @@ export interface CallsForm {
 /** One call of a client. */
 export interface CallForm {
   readonly client: string;
-  /** The call with its answer: `read: A`. */
+  /** The call with its result: `read: A`. */
   readonly text: string;
   /** The number of the step that invokes the call; 0 if it is invoked initially. */
   readonly from: number;
   /** The number of the step that ends the call, if one does. */
   readonly to?: number;
   readonly end: 'answered' | 'cut off' | 'pending';
-  /** The position in the order, from 1. An answered call without one fits nowhere. */
+  /** The position in the linearization, from 1. A completed call without one fits nowhere. */
   readonly place?: number;
-  /** The answer that is correct at this position, if the call had another answer or none. */
+  /** The correct result at this position, if the call had a different result or none. */
   readonly instead?: string;
 }

@@ -1,3 +1,5 @@
+/** The API for the fairness assumptions of liveness properties, and for the terms that select their transitions. */
+
 import { ModelError } from '../errors.ts';
 import {
   a,
@@ -48,7 +50,7 @@ export interface AnyStepTerm {
  * - the name of a fault; `heal` and `resume`: the end of a partition and of a pause
  * - `stepsOf(role)`: all steps of each process of a role
  * - `action(name, member)`: an action for one member, process or role only
- * - `oneOf(…)`: any of several terms; `anyStep`: any transition that is no fault
+ * - `oneOf(…)`: any of several terms; `anyStep`: any transition that is not a fault
  *
  * If an action has one of the other names, the name means the action; `environment('deliver')` means the other.
  */
@@ -64,8 +66,8 @@ export interface Fairness {
 }
 
 /**
- * Assumes weak fairness: a transition that stays enabled for ever is taken eventually. It applies to each process
- * and each message separately: with `weak('timeout')` every process that can always time out does so some time.
+ * Assumes weak fairness: a transition that stays enabled forever is taken eventually. It applies to each process
+ * and each message separately: with `weak('timeout')` every process that can always time out eventually does so.
  */
 export const weak = (...terms: readonly FairTerm[]): Fairness => assumed('weak', terms);
 
@@ -115,7 +117,7 @@ export const action = (name: string, ...of: [of?: unknown]): ActionTerm => {
 };
 
 /**
- * For `weak` and `strong`: what happens without an action of the model, such as `environment('deliver')` or `environment('restart')`.
+ * For `weak` and `strong`: a transition that is not an action of the model, such as `environment('deliver')` or `environment('restart')`.
  * Only needed where an action has the same name.
  */
 export const environment = (name: string): EnvironmentTerm => {
@@ -132,7 +134,7 @@ export const oneOf = (...terms: readonly FairTerm[]): OneOfTerm => {
   return { oneOf: terms };
 };
 
-/** For `weak` and `strong`: any transition that is no fault. `weak(anyStep)` is `WF_vars(Next)` of TLA+. */
+/** For `weak` and `strong`: any transition that is not a fault. `weak(anyStep)` is `WF_vars(Next)` of TLA+. */
 export const anyStep: AnyStepTerm = Object.freeze({ anyStep: true });
 
 /** The name of a fair term, for reports. */

@@ -1,9 +1,11 @@
+/** The syntax tree of linear temporal logic formulas, which `temporal.ts` builds and the liveness search translates to an automaton. */
+
 import type { Verdict } from './because.ts';
 
 /** A predicate over a state, as part of a formula. */
 export interface StateAtom {
   readonly over: 'state';
-  /** The name of the function that the author wrote; empty if it has none. */
+  /** The name of the function that the user wrote; empty if it has none. */
   readonly name: string;
   readonly holds: (view: unknown, world: unknown) => Verdict;
 }
@@ -21,14 +23,14 @@ export interface StepAtom {
 }
 
 /**
- * A temporal formula, true or false from each state of an infinite run on. Only predicates are negated (negation normal form). No formula
- * can tell whether a run stays in a state for a while, since its parts about steps ignore those that change nothing.
+ * A temporal formula in negation normal form: only predicates are negated. Every formula is invariant under stuttering, because its parts
+ * about steps ignore those that change nothing.
  */
 export type Formula =
   | { readonly is: 'now'; readonly predicate: StateAtom; readonly wanted: boolean }
-  /** Each later step that changes the state is as wanted: `[][A]_vars` in TLA+. */
+  /** The predicate has the value `wanted` for each later step that changes the state: `[][A]_vars` in TLA+. */
   | { readonly is: 'every step'; readonly predicate: StepAtom; readonly wanted: boolean }
-  /** Some later step changes the state and is as wanted: `<><<A>>_vars`. */
+  /** The predicate has the value `wanted` for some later step that changes the state: `<><<A>>_vars`. */
   | { readonly is: 'some step'; readonly predicate: StepAtom; readonly wanted: boolean }
   | { readonly is: 'always' | 'eventually'; readonly of: Formula }
   | { readonly is: 'and' | 'or'; readonly of: readonly Formula[] };
@@ -69,7 +71,7 @@ function predicatesOf(formula: Formula): readonly (StateAtom | StepAtom)[] {
   return 'is' in formula.of ? predicatesOf(formula.of) : formula.of.flatMap(predicatesOf);
 }
 
-/** A formula as text, with a name for each predicate. */
+/** Formats a formula, with a name for each predicate. */
 export function formatFormula(
   formula: Formula,
   nameOf: (predicate: StateAtom | StepAtom) => string,

@@ -1,3 +1,5 @@
+/** Helpers for common invariants, such as uniqueness and monotonicity, that explain their failures in the counterexample. */
+
 import { List, Map } from 'immutable';
 import { a, aFunction, aFunctionThatReturns, validateArguments } from '../validators.ts';
 import { canonicalForm } from '../values/canonical.ts';
@@ -27,7 +29,10 @@ export function onePer<Fact>(
   return true;
 }
 
-/** Gets each call of `onePer` that found no two facts with the same key. @param all the same facts, which may be read again */
+/**
+ * Receives each call of `onePer` that found no duplicate key, so that one that cannot fail is reported. @param all the same facts, in an
+ * array that can be read again
+ */
 export type OnePerListener = (
   facts: Iterable<unknown>,
   all: readonly unknown[],
@@ -37,7 +42,7 @@ export type OnePerListener = (
 /** Undefined outside `withOnePerListener`. */
 let noteKeys: OnePerListener | undefined;
 
-/** Runs a function, and notes its calls of `onePer`. */
+/** Runs a function, and reports its calls of `onePer` to a listener. */
 export function withOnePerListener<Result>(note: OnePerListener, run: () => Result): Result {
   const before = noteKeys;
   noteKeys = note;

@@ -1,3 +1,5 @@
+/** The API for declaring properties (invariants, witnesses and liveness), and the type-erased predicates that the search evaluates. */
+
 import { isMap } from 'immutable';
 import { ModelError } from '../errors.ts';
 import { Declaration } from '../findings/declaration.ts';
@@ -25,20 +27,20 @@ import { type Formula, predicatesIn, type StepAtom } from './formula.ts';
 
 export type { StepKind, Verdict };
 
-/** What a predicate over each process can read besides the local state. */
+/** The context of a predicate over each process. */
 export interface About<World> {
   readonly self: ProcessId;
   readonly world: World;
 }
 
-/** What a predicate over each pair of processes can read besides the two local states. */
+/** The context of a predicate over each pair of processes. */
 export interface AboutPair<World> {
   readonly first: ProcessId;
   readonly second: ProcessId;
   readonly world: World;
 }
 
-/** What a predicate over each step can read besides the local state before and after: the process, and the cause. */
+/** The context of a predicate over each step: the process, and the cause of the step. */
 export interface AboutStep {
   readonly self: ProcessId;
   readonly kind: StepKind;
@@ -120,7 +122,7 @@ export type SafetyKind =
   | 'deadlock-free'
   | 'refinement';
 
-/** Kinds that are decided by infinite runs. */
+/** Kinds that are decided by infinite executions. */
 export type LivenessKind = (typeof LIVENESS)[number];
 
 const LIVENESS = [
@@ -132,7 +134,7 @@ const LIVENESS = [
 ] as const;
 
 export const isLiveness = (kind: SafetyKind | LivenessKind): kind is LivenessKind =>
-  LIVENESS.some((one) => one === kind);
+  one === kind) => LIVENESS.some((known) => known === kind) => one === kind);
 
 /** A property that depends on the parameters of its model. */
 export interface ParameterisedProperty<S extends Subject, Parameters> extends OfSubject<S> {
@@ -158,7 +160,7 @@ export interface ProcessStep {
   readonly after: unknown;
 }
 
-/** The run that led to a state, reduced to the steps of processes. */
+/** The trace that led to a state, reduced to the steps of processes. */
 export interface ProcessTrace {
   /** The initial local states of a role's processes. */
   start(role: string): readonly (readonly [ProcessId, unknown])[];
@@ -166,7 +168,7 @@ export interface ProcessTrace {
 }
 
 interface PastStep extends ProcessStep {
-  /** The number of the step in its run, from 1. */
+  /** The number of the step in its trace, from 1. */
   readonly number: number;
 }
 
@@ -177,9 +179,9 @@ export type Predicate =
       readonly holds: (view: unknown, world: unknown) => Verdict;
       /** Whether `holds` belongs to the checker and itself checks the purity of the spec functions that it calls. */
       readonly checksItself?: boolean;
-      /** The reason why the predicate does not hold after a run, if the last state alone does not explain it. */
+      /** The reason why the predicate does not hold after a trace, if the last state alone does not explain it. */
       readonly explain?: (past: ProcessTrace) => string;
-      /** Of a predicate over the calls of a shared object: the calls in a run. */
+      /** Of a predicate over the calls of a shared object: the calls in a trace. */
       readonly calls?: (past: ProcessTrace) => CallsForm;
     }
   | Pick<StepAtom, 'over' | 'holds'>
@@ -189,7 +191,7 @@ export type Predicate =
   | Refinement
   | FormulaPredicate;
 
-/** A predicate over infinite runs. Made by `formula`. */
+/** A predicate over infinite executions. Made by `formula`. */
 export interface FormulaPredicate {
   readonly over: 'run';
   readonly formula: Formula;
@@ -202,8 +204,8 @@ export const predicatesOf = ({
   predicate,
   trigger,
 }: Pick<Property<Subject>, 'predicate' | 'trigger'>): readonly Predicate[] =>
-  [predicate, ...(trigger === undefined ? [] : [trigger])].flatMap((one): readonly Predicate[] =>
-    one.over === 'run' ? predicatesIn(one.formula) : [one],
+  [predicate, ...(trigger === undefined ? [] : [trigger])].flatMap((part): readonly Predicate[] =>
+    part.over === 'run' ? predicatesIn(part.formula) : [part],
   );
 
 type RoleOf<S extends Subject> = keyof S['locals'] & string;
@@ -281,7 +283,7 @@ const OF_ROLE = { role: aString, holds: aFunction, others: noExtraArguments };
  * `invariant('at most one leader', ({ server }) => server.count(({ leads }) => leads) <= 1)`.
  *
  * @param predicate a function of the state, `each` or `eachPair`. The function receives one map for each role, from
- * process to local state (of a plain system, its state), then history, network and faults (`World`).
+ * process to local state (in a state-machine model, its state), then history, network and faults (`World`).
  */
 export const invariant = ofStates('invariant');
 
@@ -297,7 +299,7 @@ export const stepInvariant = ofSteps('step-invariant');
  */
 export const reachable = ofStates('reachable');
 
-/** The predicate, as of `stepInvariant`, holds for some reachable transition. The check fails if there is none. */
+/** The predicate, which is like that of `stepInvariant`, holds for some reachable transition. The check fails if there is none. */
 export const reachableStep = ofSteps('reachable-step');
 
 /**
@@ -315,23 +317,23 @@ export const deadlockFree = <S extends Subject>(
 };
 
 export interface LivenessOptions {
-  /** The fairness assumptions, made by `weak` and `strong`. Default: none, so that a run may stop anywhere for ever. */
+  /** The fairness assumptions, made by `weak` and `strong`. Default: none, so that an execution may stop anywhere forever. */
   readonly fairness?: Fairness | readonly Fairness[];
 }
 
 /**
- * Every fair run reaches a state in which the predicate holds; with `each`, for each process separately:
+ * Every fair execution reaches a state in which the predicate holds; with `each`, for each process separately:
  * `eventually('all decide', each('node', ({ decided }) => decided), { fairness: weak('deliver') })`.
  */
 export const eventually = ofRuns('eventually');
 
-/** Every fair run reaches states in which the predicate holds again and again, without end. */
+/** Every fair execution reaches states in which the predicate holds infinitely often. */
 export const alwaysEventually = ofRuns('always-eventually');
 
-/** In every fair run the predicate holds from some state on, for ever. */
+/** In every fair execution the predicate holds from some state on, forever. */
 export const eventuallyAlways = ofRuns('eventually-always');
 
-/** In every fair run, each state in which `trigger` holds is, or is followed by, a state in which `predicate` holds. */
+/** In every fair execution, each state in which `trigger` holds is, or is followed by, a state in which `predicate` holds. */
 export const leadsTo = <S extends Subject>(
   name: string,
   trigger: OverState<S>,
@@ -342,7 +344,7 @@ export const leadsTo = <S extends Subject>(
   trigger: propertyOf('leads-to', name, 'state', trigger).predicate,
 });
 
-/** A function of the API that makes properties of a kind. */
+/** Creates the API function for a kind of property. */
 function ofStates(kind: SafetyKind) {
   return <S extends Subject>(
     name: string,
@@ -381,7 +383,7 @@ export const fairnessOf = (
   return 'strength' in fairness ? [fairness] : fairness;
 };
 
-/** A property as its author wrote it: `stepInvariant "terms never fall"`. */
+/** Names a property as the user wrote it: `stepInvariant "terms never fall"`. */
 const placeOf = (kind: string, name: unknown): string => {
   const word = kind.replaceAll(/-./g, (dashed) => dashed.charAt(1).toUpperCase());
   return `${word} ${JSON.stringify(name) ?? 'without a name'}`;
@@ -393,7 +395,7 @@ export const FAIRNESS_OPTION: Validator = optional(
 );
 const ASSUMING = fields({ fairness: FAIRNESS_OPTION });
 
-/** A function, or what one of `makers` returns. */
+/** Accepts a function, or a predicate whose `over` is one of these. */
 const predicateOver = (words: string, ...over: readonly unknown[]): Validator =>
   a(
     words,
@@ -406,12 +408,12 @@ const OVER_STEP = predicateOver(
   'step',
 );
 
-/** @param over what the predicate is about if it is a function. @param others the arguments behind it */
+/** @param over the domain of the predicate, if it is a function. @param others any extra arguments */
 function propertyOf(
   kind: Property<Subject>['kind'],
   name: string,
   over: 'state' | 'states',
-  predicate: ((...given: never[]) => Verdict) | { readonly over: Predicate['over'] },
+  predicate: ((...args: never[]) => Verdict) | { readonly over: Predicate['over'] },
   others: readonly never[] = [],
 ): Pick<Property<Subject>, 'kind' | 'name' | 'predicate' | 'declaration'> {
   const wanted = over === 'state' ? OVER_STATE : OVER_STEP;

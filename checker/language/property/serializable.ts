@@ -11,8 +11,9 @@ import { atEnd } from './at-end.ts';
 import type { Property } from './property.ts';
 
 /**
- * Every execution of async code with real servers or live fakes ends with the same results and data as running the tasks one after another
- * in some order. A task that throws may count as not having run. Generated ids and timestamps are ignored, and the verdict names them.
+ * Declares that every execution of async code with real servers or live fakes ends with the same results and data as running the tasks one
+ * after another in some order.
+ * A task that throws may count as not having run. Generated ids and timestamps are ignored, and the verdict names them.
  * @param options `ignore` lists other parts that may differ, such as `db.jobs.attempts`, `db.audit` or `ann.result`
  */
 export function serializable<S extends Subject>(

@@ -1,3 +1,5 @@
+/** Implements `formula`, the API for liveness properties in linear temporal logic. */
+
 import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
@@ -15,13 +17,13 @@ import { type Verdict, withVerdictCheck } from './because.ts';
 import { type Formula, negate, type StateAtom } from './formula.ts';
 import { fairnessOf, type LivenessOptions, type ParameterisedProperty } from './property.ts';
 
-/** A part of a formula: made by one of its words, or a function of the state. */
+/** An operand of a formula: the result of an operator, or a function of the state. */
 type Part<S extends Subject> = Formula | ((view: S['view'], world: S['world']) => Verdict);
 
 /** A function of the states before and after a step. */
 type OfStep<S extends Subject> = (before: S['view'], after: S['view']) => Verdict;
 
-/** The words of a temporal formula. Each speaks of a run from some state on. */
+/** The operators of a temporal formula. Each describes an execution from some state on. */
 interface Words<S extends Subject> {
   /** True now and in all later states. */
   readonly always: (part: Part<S>) => Formula;
@@ -40,14 +42,14 @@ interface Words<S extends Subject> {
 }
 
 /**
- * A temporal formula is true of every fair run, from its initial state on:
+ * Declares that a temporal formula is true of every fair execution, from its initial state on:
  *
  * ```ts
  * formula('if it rests again and again, it ends', ({ always, eventually, implies }) =>
  *   implies(always(eventually(({ at }) => at === 'rest')), eventually(({ at }) => at === 'end')))
  * ```
  *
- * @param build receives the words of a formula, and returns it
+ * @param build receives the operators, and returns the formula
  */
 export const formula = <S extends Subject>(
   name: string,
@@ -76,7 +78,7 @@ const PART: Validator = a(
   (value) => typeof value === 'function' || (isObject(value) && 'is' in value),
 );
 
-/** The predicates that are made of functions, so that one function is one predicate wherever it is written. */
+/** The predicate of each function, so that a function is one predicate wherever it occurs. */
 const known = new WeakMap<object, StateAtom>();
 
 /** Erases the types of a model: a spec only accepts formulas about its own model. */

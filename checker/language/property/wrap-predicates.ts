@@ -1,22 +1,30 @@
+/** Wraps the user's functions in a property, so that the checker can watch or check their calls. */
+
 import type { Subject } from '../model/subject.ts';
 import type { Formula } from './formula.ts';
 import type { Predicate, Property } from './property.ts';
 
-/** Makes a function that calls another, and has its type. */
 type Wrap = <Run extends (...given: never[]) => unknown>(run: Run) => Run;
 
 /** A predicate with its function wrapped, unless that is the checker's. A formula stays as it is. */
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
     return predicate;
-  const withHolds = <One extends { readonly holds: (...given: never[]) => unknown }>(one: One) => ({
+  const withHolds = <One extends { readonly holds: (...given: never[]) => unknown }>({
+    ...one,
+    holds: wrap(one.holds), => (original: One) => ({
+    ...original,
+    holds: wrap(original.holds), => ({
     ...one,
     holds: wrap(one.holds),
   });
   return 'map' in predicate ? { ...predicate, map: wrap(predicate.map) } : withHolds(predicate);
 }
 
-/** A formula with the functions of its predicates wrapped. @param known the predicates so far: one that the formula has twice stays one */
+/**
+ * A formula with the functions of its predicates wrapped. @param known the wrapped predicates, so that one that occurs twice stays one
+ * object
+ */
 function withinFormula(formula: Formula, wrap: Wrap, known = new Map<object, object>()): Formula {
   if ('predicate' in formula) {
     const { predicate } = formula;

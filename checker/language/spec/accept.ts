@@ -1,3 +1,5 @@
+/** The `accept` field of a spec, which silences warnings that its author has found harmless. */
+
 import { ModelError } from '../errors.ts';
 import { CODES } from '../findings/codes.ts';
 import type { Finding } from '../findings/finding.ts';

@@ -1,3 +1,8 @@
+/**
+ * The settings that `network: 'any'` implies, and the models that it supports. Such a network loses, duplicates and reorders messages
+ * without limit.
+ */
+
 import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { definitionOf } from '../model/mutable/pure-role.ts';
@@ -33,7 +38,7 @@ export const anyEnvironment = (
   drift: 0,
 });
 
-/** @throws ModelError if a covering search cannot handle the model with these parameters */
+/** @throws ModelError if the search for this network cannot handle the model with these parameters */
 export function validateAnyNetwork(
   spec: Spec,
   model: ModelInstance,

@@ -1,7 +1,10 @@
 import type { ParameterValues } from '../model/parameters.ts';
 import type { Spec } from './spec.ts';
 
-/** Why a spec excludes these parameters: the values that its condition reads, and the condition. Undefined if it does not. */
+/**
+ * Evaluates a spec's `assume` condition, so that parameters for which the properties are not meant are rejected. Returns an error message
+ * with the condition and the values that it reads, or undefined if it holds.
+ */
 export function exclusionOf({ assume }: Spec, values: ParameterValues): string | undefined {
   if (assume === undefined) return undefined;
   const read = new Set<string>();

@@ -1,3 +1,5 @@
+/** Combines a spec with a variant, a scope and `--set` values into a configuration, which is the input of one search. */
+
 import { ModelError, thrownMessage, UsageError } from '../errors.ts';
 import { type Capabilities, supports } from '../model/capabilities.ts';
 import type { ModelInstance } from '../model/instance.ts';
@@ -31,7 +33,7 @@ export interface Limit {
   readonly name: string;
   readonly limit: number;
   readonly measure: Measure;
-  /** Of a bound that the model brings: see `BuiltInBound`. */
+  /** For a `BuiltInBound`, its description. */
   readonly words?: string;
 }
 
@@ -84,7 +86,9 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   const change = removal === undefined ? variant : toModelChange(removal);
   const given: Record<string, ParameterValue> = {};
   for (const [name, parameter] of Object.entries(spec.parameters)) given[name] = parameter.default;
-  const set = (chosen: SpecSettings = {}) => {
+  {
+    for (const [name, value] of Object.entries(chosen)) => const set = (settings: SpecSettings = {}) => {
+    for (const [name, value] of Object.entries(settings)) => {
     for (const [name, value] of Object.entries(chosen)) {
       const parameter = ownMember(spec.parameters, name);
       if (parameter === undefined) throw noParameter(spec, name);
@@ -103,7 +107,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   if (excluded) throw new ModelError(`${specName}: ${excluded}`);
   const asked = refusingMisspelt({ ...given, ...values });
   const model = made(`${specName}: the model`, () => modelOf(spec, change, asked));
-  // Parameters of a plain system can have the names of faults.
+  // The parameters of a state-machine model may be named like faults.
   const environment = environmentOf(spec, model.kind === 'system' ? {} : values);
   if (environment.isAnyNetwork) validateAnyNetwork(spec, model, values);
   validateClocks(spec, model, environment);
@@ -157,7 +161,7 @@ export const configureScopes = (
         },
       ];
 
-/** The same spec for a real system: the greatest numbers of the model's parameters limit searches only. */
+/** Removes the upper limits of the model's integer parameters, which apply to searches but not to a real system. */
 export const withoutRanges = (spec: Spec): Spec => ({
   ...spec,
   parameters: Object.fromEntries(
@@ -170,13 +174,13 @@ export const withoutRanges = (spec: Spec): Spec => ({
   ),
 });
 
-/** @throws ModelError if a property of a plain system is about the processes of a role: it would hold, since there are none */
+/** @throws ModelError if a property of a state-machine model is about the processes of a role: it would hold, since there are none */
 function refuseRoles(spec: string, properties: readonly Property<Subject>[]): void {
   for (const property of properties)
-    for (const one of predicatesOf(property))
-      if ('role' in one)
+    for (const predicate of predicatesOf(property))
+      if ('role' in predicate)
         throw new ModelError(
-          `${spec}: property "${property.name}" refers to each ${one.role}, but a state-machine model has no roles. Write it as a function of the whole state.`,
+          `${spec}: property "${property.name}" refers to each ${predicate.role}, but a state-machine model has no roles. Write it as a function of the whole state.`,
         );
 }
 
@@ -226,7 +230,7 @@ function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
   ];
   return measures
     .filter(({ name }) => name in values)
-    .map((one) => ({ ...one, limit: Number(values[one.name]) }));
+    ({ ...one, limit: Number(values[one.name]) })) => .map((bound) => ({ ...bound, limit: Number(values[bound.name]) })) => ({ ...one, limit: Number(values[one.name]) }));
 }
 
 /**
@@ -243,7 +247,7 @@ function made<Result>(name: string, make: () => Result): Result {
   }
 }
 
-/** The same parameters for functions of the author: a misspelt one would be undefined, and `count > undefined` is never true. */
+/** Wraps the parameters for the user's functions. A misspelt one would otherwise be undefined, and `count > undefined` is never true. */
 const refusingMisspelt = (values: ParameterValues): ParameterValues =>
   watchOwnFields(values, ({ name }) => {
     const names = Object.keys(values);
@@ -260,8 +264,8 @@ function modelOf(
   const whole = withoutActions(model.instantiate(values), left);
   const kept = change === undefined ? whole : withoutDurableFields(whole, change.forgets);
   if (Object.keys(rules).length === 0) return kept;
-  const byRule = (given: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
-    new Map(Object.entries(given).map(([name, other]) => [chosen('rule', name, rules), other]));
+  const byRule = (byName: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
+    new Map(Object.entries(byName).map(([name, other]) => [chosen('rule', name, rules), other]));
   const changed = { rules: byRule(change?.replaces), within: change?.within };
   return withRules(kept, [{ rules: byRule(replaces) }, changed]);
 }
@@ -273,7 +277,7 @@ function chosen<T>(what: string, name: string, members: Readonly<Record<string, 
   return member;
 }
 
-/** A member by its name, but not what every object inherits (`toString`). */
+/** Looks up a member, and ignores inherited ones such as `toString`. */
 const ownMember = <T>(members: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(members, name) ? members[name] : undefined;
 

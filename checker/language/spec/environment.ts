@@ -1,3 +1,5 @@
+/** The fields by which a spec describes the network, faults and time of a protocol, and the parameters that they give rise to. */
+
 import {
   choice,
   integer,
@@ -21,22 +23,22 @@ import {
 export interface EnvironmentDefinition<RoleName extends string> {
   /** The order of messages between two processes, or 'any' for a network with unlimited faults. Default: 'unordered'. */
   readonly network?: NetworkKind;
-  /** What happens to a message that its receiver ignores. Default: 'received'. */
+  /** The treatment of a message that its receiver ignores. Default: 'received'. */
   readonly ignored?: Ignored;
-  /** What happens to a message that is sent while an equal one is on its way. Default: 'kept'. */
+  /** The treatment of a message that is sent while an equal one is in flight. Default: 'kept'. */
   readonly equalMessages?: EqualMessages;
   /**
-   * The most messages in flight from one process to another. A message that is sent into a full channel is lost. Only
+   * The maximum number of messages in flight from one process to another. A message that is sent into a full channel is lost. Only
    * for `network: 'fifo'`. Default: any number.
    */
   readonly capacity?: number;
   /**
-   * The kinds of messages that are sent over connections, or 'all'. A connection ends with a crash of either process: what is on its
-   * way from or to the crashed process is lost, and what is sent to it before its restart. Default: none.
+   * The kinds of messages that are sent over connections, or 'all'. A connection ends when either process crashes. Messages in flight from
+   * or to the crashed process are then lost, as are those sent to it before its restart. Default: none.
    */
   readonly connections?: readonly string[] | 'all';
   /**
-   * How often each fault may happen in one run: a number, or 'unlimited' for a fault that states do not count. Default: never. Loss,
+   * How often each fault may happen in one execution: a number, or 'unlimited' for a fault that states do not count. Default: never. Loss,
    * duplication, crash and restart are always parameters of the spec, other faults only if the spec or a variant names them.
    */
   readonly faults?: { readonly [F in ProtocolFault]?: number | Unlimited } & {
@@ -122,7 +124,7 @@ const networkParameter = (network: NetworkKind = 'unordered'): Parameter => ({
   default: network,
 });
 
-/** The parameters of the environment that not every spec of a protocol has, each with what gives it to a spec. */
+/** The optional parameters of the environment, each with the declaration that adds it to a spec. */
 export const DECLARATIONS: ReadonlyMap<string, string> = new Map([
   ['jumpBy', 'faults: { jump: 0 }'],
   ['synchronous', 'synchronous: false'],

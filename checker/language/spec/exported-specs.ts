@@ -1,8 +1,8 @@
 import type { Spec } from './spec.ts';
 
 /**
- * The specs that some modules export, alone or in a list, each once, with the file of the first that exports it. One that exports it alone
- * comes before those with lists.
+ * Finds the specs that the user's modules export, alone or in an array. Each is returned once, with the first file that exports it. A file
+ * that exports it alone takes precedence over those with arrays.
  */
 export function exportedSpecs(modules: Readonly<Record<string, object>>): readonly Spec[] {
   const files = new Map<Spec, string>();

@@ -1,3 +1,5 @@
+/** The kinds of fault and network that a protocol can be checked under. */
+
 /**
  * The order in which messages are delivered. 'unordered': any message in flight can be next. 'fifo': messages from one
  * process to another arrive in the order in which they were sent.
@@ -8,16 +10,15 @@ export type NetworkOrder = 'unordered' | 'fifo';
 export type NetworkKind = NetworkOrder | 'any';
 
 /**
- * What happens to an ignored message, one whose delivery would neither change the receiver nor send anything.
- * 'received': its delivery is a transition that removes it from the network. 'kept': it stays in the network without
- * a transition, and blocks the later messages of a FIFO channel.
+ * The treatment of an ignored message, whose delivery would neither change the receiver nor send anything. 'received': its delivery is a
+ * transition that removes it from the network. 'kept': it stays in the network without a transition, and blocks the later messages of a
+ * FIFO channel.
  */
 export type Ignored = 'received' | 'kept';
 
 /**
- * What happens to a message that is sent while an equal one of the same sender is on its way (in a FIFO network: is the
- * last on its way). 'kept': both are. 'merged': there is one, as in a set of messages, so that sending again and again
- * leads to finitely many states.
+ * The treatment of a message that is sent while an equal one from the same sender is in flight (in a FIFO network, is the last in its
+ * channel). 'kept': both are in flight. 'merged': only one is, as in a set of messages, so that resending leads to finitely many states.
  */
 export type EqualMessages = 'kept' | 'merged';
 
@@ -36,7 +37,7 @@ export const FAULTS = [
 
 export type ProtocolFault = (typeof FAULTS)[number];
 
-/** How often each fault may happen in one run; Infinity for a fault that is not counted. */
+/** How often each fault may happen in one execution; Infinity for a fault that is not counted. */
 export type FaultBudget = Readonly<Record<ProtocolFault, number>>;
 
 /** Zero for each fault, as a budget or as the count of faults so far. */
@@ -79,7 +80,7 @@ export interface Environment {
   readonly isAnyNetwork?: true;
   readonly ignored: Ignored;
   readonly equalMessages: EqualMessages;
-  /** The most messages in flight from one process to another. */
+  /** The maximum number of messages in flight from one process to another. */
   readonly capacity: number;
   /** The kinds of messages that are lost in a crash of their sender or receiver. */
   readonly connections: NamesOrAll;

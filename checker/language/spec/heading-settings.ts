@@ -1,3 +1,5 @@
+/** Selects and formats the settings that the headings of reports and diagrams list. */
+
 import type { ParameterValue, ParameterValues } from '../model/parameters.ts';
 import { FAULTS } from './faults.ts';
 

@@ -1,3 +1,5 @@
+/** Generates the mutants for mutation testing (`--mutate`): models in which one rule is replaced or one durable field is lost. */
+
 import type { ModelInstance } from '../model/instance.ts';
 import { type Rule, type RuleCoverage, type RuleResults, uniqueForms } from '../model/rules.ts';
 import { durableFields } from '../model/transform.ts';
@@ -11,16 +13,16 @@ export interface Mutant {
   readonly subject: string;
   /** The only function of the model for which the rule is replaced; undefined for all. */
   readonly within: string | undefined;
-  /** The replacement, in words. */
+  /** A description of the replacement. */
   readonly by: string;
   readonly removal: ModelMutation;
-  /** Whether the rule ever gave another answer than its replacement. Otherwise the model does not change in these scopes. */
+  /** Whether the rule's result ever differed from that of its replacement. Otherwise the mutant is equivalent in these scopes. */
   readonly changes: boolean;
 }
 
 /**
- * All ablations of a model: each rule is replaced everywhere, and for each function that calls it; each durable field is removed.
- * @param coverage the answers of the rules in the unchanged model
+ * All mutants of a model: each rule is replaced everywhere, and for each function that calls it; each durable field is removed.
+ * @param coverage the results of the rules in the unchanged model
  * @param crashes whether processes can crash
  */
 export function mutantsOf(
@@ -47,9 +49,9 @@ export function mutantsOf(
   return [...rules, ...(crashes ? forgottenFields(model) : [])];
 }
 
-/** The replacements for a rule: true and false for a boolean; for another type the given answers, and the arguments of this type. */
+/** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
 function replacementsFor(answered: readonly RuleResults[]): readonly MutantRule[] {
-  const answers = uniqueForms(answered.flatMap((one) => one.answers));
+  const answers = uniqueForms(one.answers) => answered.flatMap(({ answers }) => answers) => one.answers));
   const constants = answers.some((one) => typeof one === 'boolean')
     ? [true, false]
     : answers.filter(isPrimitive).slice(0, 2);
@@ -61,7 +63,6 @@ function replacementsFor(answered: readonly RuleResults[]): readonly MutantRule[
   ];
 }
 
-/** Whether a rule sometimes gave another answer than its replacement. */
 const isOther = (replacement: MutantRule, { answers, alike }: RuleResults): boolean =>
   'answer' in replacement
     ? uniqueForms([replacement.answer, ...answers]).length > 1
@@ -85,7 +86,6 @@ function primitiveOf(form: Json): unknown {
   return '#number' in form ? Number(form['#number']) : undefined;
 }
 
-/** How a removal changes the model. */
 export function toModelChange(removal: ModelMutation): ModelChange {
   const unchanged = { set: {}, replaces: {}, forgets: {} };
   if ('field' in removal) return { ...unchanged, forgets: { [removal.role]: [removal.field] } };
@@ -99,7 +99,7 @@ function ruleOf(replacement: MutantRule): Rule {
   return () => answer;
 }
 
-/** The ablations in which one durable field does not survive crashes. */
+/** The mutants in which one durable field does not survive a crash. */
 const forgottenFields = (model: ModelInstance): readonly Mutant[] =>
   Object.entries(model.roles).flatMap(([name, role]) =>
     durableFields(model, role, name).map((field) => ({

@@ -1,3 +1,5 @@
+/** Normalises the `properties` of a spec, which may be nested arrays or a function of the parameters, to a flat list. */
+
 import { ModelError } from '../errors.ts';
 import type { Model } from '../model/model.ts';
 import { parameterOf } from '../model/parameters.ts';
@@ -58,7 +60,7 @@ export function propertiesOf<S extends Subject, Parameters>(
   }));
 }
 
-/** An array within an array has properties, too, though its type does not say so. */
+/** Arrays may be nested more deeply than their type says. */
 const flat = <S extends Subject, Parameters>(
   declared: DeclaredProperties<S, Parameters>,
 ): All<S, Parameters> =>

@@ -1,3 +1,5 @@
+/** Builds a protocol's environment (network, fault budgets and time) from the chosen parameters, and rejects settings that conflict. */
+
 import { ModelError } from '../errors.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { type ParameterValues, UNLIMITED } from '../model/parameters.ts';
@@ -54,7 +56,7 @@ function conflictOf(
   return undefined;
 }
 
-/** @throws ModelError if processes can read clocks, and the spec does not limit the times, or has what does not go with clocks */
+/** @throws ModelError if a role has a clock, and the spec does not bound its time or uses a setting that is incompatible with clocks */
 export function validateClocks(
   { name, rising, properties }: Spec,
   model: ModelInstance,

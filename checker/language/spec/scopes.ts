@@ -1,3 +1,5 @@
+/** Selects the scopes of a spec that a check searches. A scope is a named set of parameters, bounds and fault budgets. */
+
 import type { Spec } from './spec.ts';
 
 /** Whether a scope is searched only with `--all` and `--scope`. */

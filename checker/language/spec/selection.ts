@@ -1,22 +1,22 @@
 import type { ModelMutation, SpecSettings } from './variant.ts';
 
 /**
- * What is chosen of a spec: with the spec it makes a configuration. It is plain data, so results, walks and questions to other processes
- * carry it, and make the same configuration again.
+ * The choices that turn a spec into a configuration. It is plain data, so that saved results and requests to other processes can carry it
+ * and rebuild the same configuration.
  */
 export interface Selection {
   /** The name of the spec. */
   readonly spec: string;
-  /** A deliberately broken form of the model. */
+  /** The name of a variant, a deliberately buggy version of the model. */
   readonly variant?: string | undefined;
   readonly scope?: string | undefined;
   /** Values of parameters, bounds and faults that differ from the declared ones. */
   readonly set?: SpecSettings | undefined;
-  /** In an ablation: the change of the model. */
+  /** In mutation testing, the change to the model. */
   readonly removal?: ModelMutation | undefined;
 }
 
-/** The selection alone, from what also has other fields. */
+/** Extracts the selection from an object that also has other fields. */
 export const selectionOf = ({ spec, variant, scope, set, removal }: Selection): Selection => ({
   spec,
   variant,

@@ -1,3 +1,5 @@
+/** Implements `spec`, which combines a model with its properties, bounds, faults and variants, and validates them. */
+
 import { describeValue, ModelError } from '../errors.ts';
 import { Declaration } from '../findings/declaration.ts';
 import { supports } from '../model/capabilities.ts';
@@ -36,7 +38,7 @@ import {
   variantsOf,
 } from './variant.ts';
 
-/** A plain system has no environment, so its parameters may have the names of faults. */
+/** A state-machine model has no environment, so its parameters may be named like faults. */
 type SettingsOf<Parameters, BoundName extends string> = Partial<Parameters> & {
   readonly [Name in BoundName]?: number;
 } & Omit<EnvironmentSettings & { readonly rising?: boolean }, keyof Parameters>;
@@ -50,7 +52,7 @@ interface SpecDefinition<
 > extends EnvironmentDefinition<keyof S['locals'] & string> {
   /** The name on the command line. Default: the model's name; a second spec of the same model needs its own. */
   readonly name?: string;
-  /** What is checked, in one line. */
+  /** A one-line description of the spec. */
   readonly about: string;
   /** The section of your own document that describes the protocol: `docs/specs.md` has a table of specs by section. */
   readonly section?: string;
@@ -64,7 +66,7 @@ interface SpecDefinition<
    */
   readonly labels?: Spec['labels'];
   /**
-   * The combinations of the model's parameters for which the properties are meant: `({ n, w, r }) => w + r > n`. Others are refused,
+   * The combinations of the model's parameters for which the properties are meant: `({ n, w, r }) => w + r > n`. Others are rejected,
    * except in variants, which may break it on purpose.
    */
   readonly assume?: (parameters: NoInfer<Parameters>) => boolean;
@@ -76,9 +78,9 @@ interface SpecDefinition<
    * of a family are explored once. With `--set rising=false` they are not, and the window begins at 0.
    */
   readonly rising?: { readonly [Family in F]: number };
-  /** The witness whose run is drawn beside the counterexamples: the one that the protocol's source draws. */
+  /** The name of a witness whose trace is drawn beside the counterexamples, to show the protocol's normal operation. */
   readonly normalRun?: string;
-  /** The frames at the beginning of pictures of long traces. */
+  /** The key frames that summarise a long trace at the top of its diagram. */
   readonly storyboard?: StoryboardDefinition<S>;
   /** Replacements for rules of the model in this spec, such as the rule that chooses the processes that may time out. */
   readonly rules?: RuleReplacements<NoInfer<R>>;
@@ -96,8 +98,8 @@ interface SpecDefinition<
     >;
   };
   /**
-   * The reason why nothing breaks without a rule, by the name of the rule, or `RULE in FUNCTION`: `{ isNews: 'only saves resending' }`.
-   * `everything` stands for all rules.
+   * The rules whose mutants are expected to survive, each with the reason: `{ isNews: 'only saves resending' }`. A key is the name of a
+   * rule, `RULE in FUNCTION`, or `everything`.
    */
   readonly spare?: Spec['spare'];
   /**
@@ -105,7 +107,7 @@ interface SpecDefinition<
    * report prints: `{ 'action-never-taken: restart': 'crashes are final here' }`.
    */
   readonly accept?: Accepted;
-  /** Deliberately broken forms of the model, by their name on the command line. */
+  /** Deliberately buggy versions of the model, by their name on the command line. */
   readonly variants?: {
     readonly [name: string]: VariantDefinition<
       S['locals'],
@@ -141,7 +143,7 @@ export interface Spec {
   readonly without: readonly string[];
   /** The settings of each scope, by its name; none, if the spec is searched with its own settings only. */
   readonly scopes: Readonly<Record<string, SpecSettings>>;
-  /** The reasons why nothing breaks without some rules, see `SpecDefinition`. */
+  /** The reasons why the mutants of some rules survive; see `SpecDefinition`. */
   readonly spare: Readonly<Record<string, string>>;
   /** The reasons for accepting findings, see `SpecDefinition`. */
   readonly accept: Accepted;
@@ -174,7 +176,7 @@ const RESERVED: Readonly<Record<Model<Subject, unknown>['kind'], readonly string
  * ```
  *
  * @throws ModelError if two names are equal, a default is not in its range, a variant violates a property that does not
- * exist, or a plain system has faults
+ * exist, or a state-machine model has faults
  */
 export function spec<
   S extends Subject,
@@ -251,7 +253,7 @@ export function spec<
   };
 }
 
-/** Code that runs in every order has faults among its parameters. Their default is then that of the spec. */
+/** Async code has its faults among its parameters. The spec's budget then becomes their default. */
 function withFault(
   name: string,
   parameter: Parameter,
@@ -263,7 +265,7 @@ function withFault(
     : parameter;
 }
 
-/** The bounds that the model brings, and those of the spec. */
+/** The model's built-in bounds, and those of the spec. */
 const boundsOf = <S extends Subject>(
   { bounds = {} }: { readonly bounds?: Model<S, unknown>['bounds'] },
   own: Readonly<Record<string, Bound<S>>> = {},

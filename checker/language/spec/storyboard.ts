@@ -1,10 +1,12 @@
+/** Storyboards: a spec's description of the key frames that summarise a long trace at the top of its diagram. */
+
 import type { Subject } from '../model/subject.ts';
 import type { About, EachStep, OverState, Predicate } from '../property/property.ts';
 import { a, validateArguments } from '../validators.ts';
 import { canonicalForm } from '../values/canonical.ts';
 import { formatForm } from '../values/format.ts';
 
-/** The storyboard at the beginning of the picture of a long trace: the important steps, and the display of processes in them. */
+/** The important steps of a trace, and how processes are displayed at each of them. */
 export interface StoryboardDefinition<S extends Subject> {
   /**
    * The events that get a frame, by name. The name of an event of one process is a predicate: `'becomes leader': each('server', …)`. The
@@ -33,7 +35,7 @@ export interface Storyboard {
   >;
 }
 
-/** A part of a process as a picture shows it. */
+/** A part of a process as a diagram shows it. */
 export type StoryboardPart =
   | { readonly badge: string }
   | { readonly name: string; readonly value: string }
@@ -76,7 +78,7 @@ export const bar = (left: number | undefined): Bar | undefined =>
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : formatForm(canonicalForm(value));
 
-/** What a function of `shows` returned, as parts of a picture. */
+/** Converts the result of a function in `shows` to the parts of a diagram. */
 export const toStoryboardParts = (shown: Shown): readonly StoryboardPart[] =>
   Object.entries(shown).flatMap(([name, value]): readonly StoryboardPart[] => {
     if (value === undefined || value === null || value === false) return [];

@@ -1,3 +1,8 @@
+/**
+ * Validates the fields of a spec definition at run time. Specs also run without the compiler, and a misspelt field would be silently
+ * ignored.
+ */
+
 import { describeValue, ModelError } from '../errors.ts';
 import type { Model } from '../model/model.ts';
 import { unknownName } from '../suggestions.ts';
@@ -21,7 +26,7 @@ import type { EnvironmentDefinition } from './environment.ts';
 import { FAULTS } from './faults.ts';
 import { STRATEGY_NAMES } from './variant.ts';
 
-/** What is at any depth of arrays in `properties`. */
+/** Accepts a property, or nested arrays of properties. */
 const aProperty: Validator = (value, place) =>
   Array.isArray(value)
     ? listOf(aProperty)(value, place)
@@ -52,9 +57,9 @@ const oneOf = (...words: readonly string[]): Validator =>
         ),
   );
 
-const aWholeNumber = (words: string, least: number, most: number): Validator =>
+const aWholeNumber = (range: string, least: number, most: number): Validator =>
   a(
-    `a whole number ${words}`,
+    `a whole number ${range}`,
     (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
   );
 
@@ -75,7 +80,7 @@ const COMMON: Readonly<Record<string, Validator>> = {
   name: optional(aString),
   about: aString,
   section: optional(aString),
-  // What a function returns is checked when it is called.
+  // The result of a function is validated when it is called.
   properties: (value, place) =>
     typeof value === 'function' ? undefined : PROPERTIES(value, place),
   labels: optional(recordOf(aString)),
@@ -116,7 +121,7 @@ const COMMON: Readonly<Record<string, Validator>> = {
 
 const ROLES = optional(listOf(aString));
 
-/** What the fields that describe the environment of a protocol must be. */
+/** The fields that describe the environment of a protocol. */
 const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Validator>> = {
   network: oneOf('unordered', 'fifo', 'any'),
   ignored: oneOf('received', 'kept'),
@@ -153,10 +158,7 @@ const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Validato
 
 const ALL: Readonly<Record<string, Validator>> = { ...ENVIRONMENT, ...COMMON };
 
-/**
- * Refuses mistakes that the compiler finds, too. Models also run without the compiler, and a misspelt field would have no effect.
- * @throws ModelError for unknown fields, faults and words, and for the environment of a plain system
- */
+/** @throws ModelError for an unknown field, fault or option, and if a state-machine model declares an environment */
 export function validateSpecFields(
   spec: string,
   { kind, parameters, faults: own }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,

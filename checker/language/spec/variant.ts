@@ -1,3 +1,8 @@
+/**
+ * Variants: deliberately buggy versions of a model, which show that a property can fail. Mutation testing generates changes of the same
+ * kind.
+ */
+
 import type { LostFields } from '../model/instance.ts';
 import type { ParameterValue } from '../model/parameters.ts';
 import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
@@ -30,17 +35,17 @@ export interface VariantSearch {
   readonly maxStates?: number;
 }
 
-/** A deliberately broken form of a model, and the property that it must violate. */
+/** A deliberately buggy version of a model, and the property that it must violate. */
 export interface Variant extends ModelChange {
   /** The name of one of the spec's properties. */
   readonly violates: string;
   readonly search?: VariantSearch | undefined;
 }
 
-/** A replacement for a rule in an ablation: a constant answer, given by its exact form, or one of the arguments. */
+/** A mutant's replacement for a rule: a constant result in its exact form, or the index of an argument to return. */
 export type MutantRule = { readonly answer: Json } | { readonly argument: number };
 
-/** The change of a model in an ablation, as plain data for other processes. */
+/** A mutant's change to the model, as plain data for other processes. */
 export type ModelMutation =
   | {
       readonly rule: string;
@@ -51,9 +56,9 @@ export type ModelMutation =
 
 /** A variant as a spec declares it. */
 export interface VariantDefinition<Locals, SpecSettings, R extends Rules> {
-  /** Rules of the model, each with another function or with the answer that it always gives; also parameters, bounds and faults. */
+  /** Replacements for rules of the model, each another function or a constant result; also parameters, bounds and faults. */
   readonly set?: SpecSettings & RuleReplacements<R>;
-  /** Durable fields that a crash takes: `{ server: ['votedFor'] }`. */
+  /** Durable fields that a crash erases in this variant: `{ server: ['votedFor'] }`. */
   readonly forgets?: {
     readonly [Name in keyof Locals]?: readonly (keyof Locals[Name] & string)[];
   };
@@ -88,7 +93,7 @@ export function variantsOf(
   );
 }
 
-/** Replacements as functions: a plain answer becomes a function that always gives it. */
+/** Converts replacements to functions. A constant becomes a function that always returns it. */
 export const replacementsOf = (given: object): Readonly<Record<string, Rule>> =>
   Object.fromEntries(
     Object.entries(given).map(([name, replacement]: [string, unknown]) => [
