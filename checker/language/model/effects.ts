@@ -55,14 +55,14 @@ export class Step<Local, M extends Message = Message> {
 export const createdEffects: {
   count: number;
   /** Called with each new step or message. @param by the vocabulary function that created it, such as `step` */
-  note: ((one: Step<unknown> | Send, by: object) => void) | undefined;
+  note: ((effect: Step<unknown> | Send, by: object) => void) | undefined;
 } = { count: 0, note: undefined };
 
 /** Registers a new step or message with `createdEffects`, and returns it. */
-export function recordEffect<Made extends Step<unknown> | Send>(one: Made, by: object): Made {
+export function recordEffect<Effect extends Step<unknown> | Send>(effect: Effect, by: object): Effect {
   createdEffects.count++;
-  createdEffects.note?.(one, by);
-  return one;
+  createdEffects.note?.(effect, by);
+  return effect;
 }
 
 /**

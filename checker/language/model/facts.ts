@@ -37,7 +37,7 @@ interface FactsDefinition<Locals, F extends Facts> {
 type FactOf<S> = S extends Set<infer Fact> ? Fact : never;
 type Falsy = false | null | undefined;
 
-type Step = readonly [before: unknown, after: unknown, self: ProcessId, kind: StepKind];
+type StepArguments = readonly [before: unknown, after: unknown, self: ProcessId, kind: StepKind];
 
 /**
  * Adds a history variable with facts that steps establish, such as elections. Facts remain when processes have forgotten them.
@@ -58,16 +58,16 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
   protocol: Protocol<Locals, Parameters, undefined, R>,
   definition: FactsDefinition<Locals, F>,
 ): Protocol<Locals, Parameters, Readonly<F>, R> {
-  validateArguments('remember', REMEMBERED, { protocol, definition });
+  validateArguments('remember', ARGUMENTS, { protocol, definition });
   const { facts, by } = definition;
-  type Establishes = (...step: Step) => object;
-  const noteOf =
+  type Establishes = (...step: StepArguments) => object;
+  const toEventFunction =
     (establishes: Establishes) =>
-    (...step: Step) => {
-      const established = Object.entries(establishes(...step)).flatMap(([kind, given]) => {
+    (...step: StepArguments) => {
+      const established = Object.entries(establishes(...step)).flatMap(([kind, result]) => {
         if (!Object.hasOwn(facts, kind))
           throw new ModelError(unknownName('fact kind', kind, Object.keys(facts)));
-        return factsIn(given).map((fact) => ({
+        return toFacts(result).map((fact) => ({
           kind,
           fact: isPlainObject(fact) ? value(fact) : fact,
         }));
@@ -77,7 +77,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
   const notes = Object.entries(by).map(([role, establishes]) => [
     role,
     // It is only called with local states of its own role.
-    noteOf(establishes as Establishes),
+    toEventFunction(establishes as Establishes),
   ]);
   return addHistory<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(
     protocol,
@@ -89,7 +89,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
         Object.fromEntries(
           Object.entries(history).map(([kind, known]) => [
             kind,
-            known.union(established.flatMap((one) => (one.kind === kind ? [one.fact] : []))),
+            known.union(established.flatMap((entry) => (entry.kind === kind ? [entry.fact] : []))),
           ]),
         ) as F,
       isMonotonic: true,
@@ -97,7 +97,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
   );
 }
 
-const REMEMBERED = {
+const ARGUMENTS = {
   protocol: aModel('protocol'),
   definition: fields({
     facts: recordOf(a('an Immutable.js Set', Set.isSet)),
@@ -106,11 +106,11 @@ const REMEMBERED = {
 };
 
 /** Normalises a result to an array of facts. An iterable other than a Record stands for several. */
-function factsIn(given: unknown): readonly unknown[] {
-  if (given === undefined || given === null || given === false) return [];
-  const isOne = typeof given !== 'object' || isRecord(given) || !(Symbol.iterator in given);
-  // `isOne` has tested for an iterator.
-  return isOne ? [given] : [...(given as Iterable<unknown>)];
+function toFacts(result: unknown): readonly unknown[] {
+  if (result === undefined || result === null || result === false) return [];
+  const isSingle = typeof result !== 'object' || isRecord(result) || !(Symbol.iterator in result);
+  // `isSingle` has tested for an iterator.
+  return isSingle ? [result] : [...(result as Iterable<unknown>)];
 }
 
 const isPlainObject = (fact: unknown): fact is object =>

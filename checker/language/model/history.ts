@@ -54,7 +54,7 @@ export function observe<Locals, Parameters, History, Event, R extends Rules>(
   protocol: Protocol<Locals, Parameters, undefined, R>,
   history: HistoryDefinition<Locals, History, Event>,
 ): Protocol<Locals, Parameters, History, R> {
-  validateArguments('observe', OBSERVED, { protocol, history });
+  validateArguments('observe', ARGUMENTS, { protocol, history });
   return addHistory(protocol, history);
 }
 
@@ -73,7 +73,7 @@ export function addHistory<Locals, Parameters, History, Event, R extends Rules>(
       ({
         ...history,
         initial: (locals: readonly unknown[]) =>
-          typeof initial === 'function' ? initialFrom(byRole(instance, locals)) : initial,
+          typeof initial === 'function' ? initialFrom(groupByRole(instance, locals)) : initial,
       }) as unknown as HistoryVariable,
   );
 }
@@ -97,7 +97,7 @@ export const withHistoryVariable = <Locals, Parameters, History, R extends Rules
   },
 });
 
-const OBSERVED = {
+const ARGUMENTS = {
   protocol: aModel('protocol'),
   history: fields({
     initial: () => undefined,
@@ -106,7 +106,7 @@ const OBSERVED = {
   }),
 };
 
-const byRole = (
+const groupByRole = (
   { roles, processes }: ProtocolInstance,
   locals: readonly unknown[],
 ): Start<Record<string, unknown>> =>
@@ -114,8 +114,8 @@ const byRole = (
     Object.keys(roles).map((role) => [
       role,
       Map(
-        processes.flatMap(({ id, roleName }, at): [ProcessId, unknown][] =>
-          roleName === role ? [[id, locals[at]]] : [],
+        processes.flatMap(({ id, roleName }, index): [ProcessId, unknown][] =>
+          roleName === role ? [[id, locals[index]]] : [],
         ),
       ),
     ]),

@@ -3,7 +3,7 @@
 /** Supplies the external value. It is undefined during a search. */
 export type InputProvider = (() => unknown) | undefined;
 
-let given: InputProvider;
+let current: InputProvider;
 
 /**
  * The values that an action may receive from outside, such as a client's command. A search tries each of them. In a service the
@@ -15,15 +15,15 @@ let given: InputProvider;
  */
 export const input = <Value>(values: readonly Value[]): readonly Value[] =>
   // The application or the log is responsible for the type, as it is for the fields of messages.
-  given === undefined ? values : [given() as Value];
+  current === undefined ? values : [current() as Value];
 
 /** Runs a model function, in which `input` returns only the provider's value. */
-export function withInput<Result>(one: InputProvider, run: () => Result): Result {
-  const before = given;
-  given = one;
+export function withInput<Result>(provider: InputProvider, run: () => Result): Result {
+  const before = current;
+  current = provider;
   try {
     return run();
   } finally {
-    given = before;
+    current = before;
   }
 }

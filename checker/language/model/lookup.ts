@@ -13,9 +13,9 @@ export function idsOfRole(
   { roles, processes }: Pick<ProtocolInstance, 'roles' | 'processes'>,
   role: string,
 ): readonly ProcessId[] {
-  const meant = Object.hasOwn(roles, role) ? undefined : intendedName(role, Object.keys(roles));
-  if (meant !== undefined)
-    throw new ModelError(`There is no role named "${role}". Did you mean ${meant}?`);
+  const intended = Object.hasOwn(roles, role) ? undefined : intendedName(role, Object.keys(roles));
+  if (intended !== undefined)
+    throw new ModelError(`There is no role named "${role}". Did you mean ${intended}?`);
   return processes.filter(({ roleName }) => roleName === role).map(({ id }) => id);
 }
 
@@ -32,7 +32,7 @@ export function ticksOf(
   if (Object.hasOwn(running, timer)) return running[timer];
   const all = Object.values(roles).map(({ timers = {} }) => timers);
   if (all.some((declared) => Object.hasOwn(declared, timer))) return undefined;
-  const meant = intendedName(String(timer), all.flatMap(Object.keys));
-  if (meant === undefined) return undefined;
-  throw new ModelError(`There is no timer named "${timer}". Did you mean ${meant}?`);
+  const intended = intendedName(String(timer), all.flatMap(Object.keys));
+  if (intended === undefined) return undefined;
+  throw new ModelError(`There is no timer named "${timer}". Did you mean ${intended}?`);
 }

@@ -21,10 +21,10 @@ export interface IntegerParameter {
 }
 
 /** One string from a fixed list. */
-export interface ChoiceParameter<Word extends string> {
+export interface ChoiceParameter<Option extends string> {
   readonly type: 'choice';
-  readonly default: Word;
-  readonly words: readonly Word[];
+  readonly default: Option;
+  readonly words: readonly Option[];
 }
 
 /** A switch: true or false. */
@@ -42,7 +42,7 @@ export type ParameterDeclarations = Readonly<Record<string, ParameterDeclaration
 
 /** The type of a parameter's value, from its declaration. */
 export type ValueOf<D extends ParameterDeclaration> =
-  D extends ChoiceParameter<infer Word> ? Word : D extends IntegerParameter ? number : boolean;
+  D extends ChoiceParameter<infer Option> ? Option : D extends IntegerParameter ? number : boolean;
 
 export type ValuesOf<D extends ParameterDeclarations> = {
   readonly [Name in keyof D]: ValueOf<D[Name]>;
@@ -52,18 +52,18 @@ export type ParameterValues = Readonly<Record<string, ParameterValue>>;
 
 /** Declares a parameter that is an integer: `clients: integer(3, { from: 1, to: 5 })`, with 3 as its default. */
 export const integer = (
-  byDefault: number,
+  defaultValue: number,
   range: { readonly from: number; readonly to: number },
 ): IntegerParameter => {
   const expected = { default: aNumber, range: fields({ from: aNumber, to: aNumber }) };
-  validateArguments('integer', expected, { default: byDefault, range });
-  return { type: 'integer', default: byDefault, ...range };
+  validateArguments('integer', expected, { default: defaultValue, range });
+  return { type: 'integer', default: defaultValue, ...range };
 };
 
 /** Declares a parameter that is one of several strings: `mode: choice('safe', 'fast')`. The first is the default. */
-export const choice = <const Words extends readonly [string, ...string[]]>(
-  ...words: Words
-): ChoiceParameter<Words[number]> => {
+export const choice = <const Options extends readonly [string, ...string[]]>(
+  ...words: Options
+): ChoiceParameter<Options[number]> => {
   validateArguments('choice', { words: listOf(aString) }, { words });
   return { type: 'choice', default: words[0], words };
 };
@@ -95,14 +95,14 @@ export function describeRange(parameter: Parameter): string {
 export function parseParameter(
   name: string,
   parameter: Parameter,
-  given: ParameterValue,
+  setting: ParameterValue,
 ): ParameterValue {
-  const text = String(given);
+  const text = String(setting);
   const value = tryParseParameter(parameter, text);
   if (value !== undefined) return value;
-  const closest = nearestIn(parameter, text);
+  const closest = nearestValidValue(parameter, text);
   throw new UsageError(
-    `${name}=${typeof given === 'string' ? text : describeValue(given)} is invalid: ${name} must be ${describeRange(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}`,
+    `${name}=${typeof setting === 'string' ? text : describeValue(setting)} is invalid: ${name} must be ${describeRange(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}`,
   );
 }
 
@@ -112,7 +112,7 @@ export function tryParseParameter(parameter: Parameter, text: string): Parameter
     case 'flag':
       return text === 'true' || (text === 'false' ? false : undefined);
     case 'choice':
-      return parameter.words.find((word) => word === text);
+      return parameter.words.find((option) => option === text);
     case 'integer': {
       if (text === UNLIMITED && parameter.orUnlimited) return UNLIMITED;
       const value = /^-?\d+$/.test(text) ? Number(text) : Number.NaN;
@@ -121,7 +121,7 @@ export function tryParseParameter(parameter: Parameter, text: string): Parameter
   }
 }
 
-function nearestIn(parameter: Parameter, text: string): string | undefined {
+function nearestValidValue(parameter: Parameter, text: string): string | undefined {
   switch (parameter.type) {
     case 'flag':
       if (/^(yes|on|1)$/i.test(text)) return 'true';

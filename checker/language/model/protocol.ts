@@ -141,7 +141,7 @@ export function vocabulary<
   TimerName extends string = never,
   Time extends Rising = never,
 >(): Vocabulary<M, RoleName, TimerName, Time> {
-  const making: Pick<Vocabulary<M, RoleName>, 'step' | 'sendAll'> = {
+  const effectFunctions: Pick<Vocabulary<M, RoleName>, 'step' | 'sendAll'> = {
     step: (next, ...effects) => {
       const nested: readonly unknown[] = effects;
       const all = nested.flat(Infinity).filter(Boolean);
@@ -149,18 +149,18 @@ export function vocabulary<
       const timers = all.filter(
         (effect): effect is TimerChange => isObject(effect) && 'timer' in effect,
       );
-      if (sends.length + timers.length < all.length) throw new ModelError(NO_EFFECT);
-      return recordEffect(new Step(next, sends, timers), making.step);
+      if (sends.length + timers.length < all.length) throw new ModelError(INVALID_EFFECT);
+      return recordEffect(new Step(next, sends, timers), effectFunctions.step);
     },
     sendAll: (to, message) => {
       // `Array.from` would treat a value that is not iterable, such as a single id, as empty.
-      if (typeof to?.[Symbol.iterator] !== 'function') throw noReceivers(to);
-      return Array.from(to, (one) => sendTo(one, message, making.sendAll));
+      if (typeof to?.[Symbol.iterator] !== 'function') throw invalidReceiver(to);
+      return Array.from(to, (receiver) => sendTo(receiver, message, effectFunctions.sendAll));
     },
   };
   const constants = new ConstantRegistry();
   return {
-    ...making,
+    ...effectFunctions,
     send: sendTo,
     start: (timer, ticks) => ({ timer, ticks }),
     stop: (timer) => ({ timer, ticks: null }),
@@ -181,7 +181,7 @@ export function vocabulary<
           // The values were read by these declarations, so they have the declared types.
           const typed = values as Parameters<typeof definition.roles>[0];
           const populations = populationsOf(definition.roles(typed));
-          const processes = populations.flatMap(populate);
+          const processes = populations.flatMap(createProcesses);
           const symmetricValues = definition.symmetricValues?.(typed) ?? [];
           rejectSharedIds([processes.map(({ id }) => id), ...symmetricValues]);
           return {
@@ -210,20 +210,20 @@ const PROTOCOL = fields({
  * @param by the function that the model called
  */
 function sendTo<M extends Message>(to: ProcessId, message: M, by: object = sendTo): Send<M> {
-  if (!(to instanceof ProcessId)) throw noReceivers(to);
+  if (!(to instanceof ProcessId)) throw invalidReceiver(to);
   return recordEffect({ to, message }, by);
 }
 
-const noReceivers = (given: unknown): ModelError =>
+const invalidReceiver = (receiver2: unknown): ModelError =>
   new ModelError(
-    `a message is addressed to ${given === undefined ? 'undefined' : describeValue(given)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
+    `a message is addressed to ${receiver2 === undefined ? 'undefined' : describeValue(receiver2)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
   );
 
-const NO_EFFECT =
+const INVALID_EFFECT =
   'a step has an effect that was not created with send, start or stop. Write step(next, send(to, message)), and pass several effects as an array, not as a List.';
 
-const STEPPING = optional(aFunctionThatReturns('Write return step(…)'));
-const HANDLERS = optional(recordOf(STEPPING));
+const HANDLER = optional(aFunctionThatReturns('Write return step(…)'));
+const HANDLERS = optional(recordOf(HANDLER));
 
 const ROLE: Readonly<Record<keyof Role<unknown>, Validator>> = {
   initial: aFunctionThatReturns('Return the initial local state'),
@@ -237,7 +237,7 @@ const ROLE: Readonly<Record<keyof Role<unknown>, Validator>> = {
       listOf(aString),
     ),
   ),
-  recover: STEPPING,
+  recover: HANDLER,
   initialTimers: optional(recordOf(optional(aNumber))),
   durableTimers: optional(listOf(aString)),
   clock: optional(createdWith('rising', 'first', 'none')),
@@ -268,36 +268,41 @@ const POPULATION: Readonly<Record<keyof Population<unknown>, Validator>> = {
 /** The parts of a state in a trace that are not processes. A role with such a name would be ambiguous. */
 const RESERVED: readonly string[] = ['network', 'faults', 'history', 'partition'];
 
-interface Named extends Population<unknown> {
+interface NamedPopulation extends Population<unknown> {
   readonly name: string;
 }
 
-function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named[] {
+function populationsOf(roles: Readonly<Record<string, unknown>>): readonly NamedPopulation[] {
   return Object.entries(roles).map(([name, entry]) => {
     if (RESERVED.includes(name)) {
       throw new ModelError(
         `a role cannot be named ${name}, because every state already has a part with that name. Rename the role.`,
       );
     }
-    const place = `role ${name}`;
-    validateArguments('roles', { [place]: fields(POPULATION) }, { [place]: entry });
+    const path = `role ${name}`;
+    validateArguments('roles', { [path]: fields(POPULATION) }, { [path]: entry });
     // Each entry is a Population by the type of `roles`. The type of its local states can be erased, because a role
     // is only ever called with local states that it returned itself.
     const population = entry as Population<unknown>;
-    validateArguments('roles', { [place]: fields(ROLE) }, { [place]: population.role });
+    validateArguments('roles', { [path]: fields(ROLE) }, { [path]: population.role });
     const { initial, on, actions, recover, timers = {}, durableTimers = [] } = population.role;
     for (const table of [{ initial, recover }, on, actions, timers])
-      for (const [own, run] of Object.entries(table ?? {}))
+      for (const [key, run] of Object.entries(table ?? {}))
         if (run && Reflect.get(unwrapFunction(run), Symbol.toStringTag) === 'AsyncFunction')
-          throw asyncRejection(`the function "${own}" of ${place}`, run);
-    const stray = durableTimers.find((timer) => !Object.hasOwn(timers, timer));
-    if (stray !== undefined)
+          throw asyncRejection(`the function "${key}" of ${path}`, run);
+    const unknown = durableTimers.find((timer) => !Object.hasOwn(timers, timer));
+    if (unknown !== undefined)
       throw new ModelError(
-        `durableTimers of ${place}: ${unknownName('timer', stray, Object.keys(timers))}`,
+        `durableTimers of ${path}: ${unknownName('timer', unknown, Object.keys(timers))}`,
       );
     return { name, ...population };
   });
 }
 
-const populate = ({ name, count, symmetric = false, role }: Named): readonly ProtocolProcess[] =>
+const createProcesses = ({
+  name,
+  count,
+  symmetric = false,
+  role,
+}: NamedPopulation): readonly ProtocolProcess[] =>
   ProcessId.family(name, count).map((id) => ({ id, roleName: name, symmetric, role }));

@@ -50,12 +50,12 @@ export function withClock<Known extends object>(
   context: Known,
   now: Rising | undefined,
 ): Known & Clock<never> {
-  const clock = now === undefined ? { get: refuseToRead } : { value: now, enumerable: true };
+  const clock = now === undefined ? { get: rejectMissingClock } : { value: now, enumerable: true };
   // See `AnyContext`.
   return Object.defineProperty(context, 'now', clock) as Known & Clock<never>;
 }
 
-function refuseToRead(): never {
+function rejectMissingClock(): never {
   throw new ModelError(
     "`now` was read, but no clock is available. Declare one in the role with `clock: Time`, where `const Time = rising('time')`. `initial` and `alphabet` can never read the clock.",
   );
@@ -143,14 +143,18 @@ export function initialStepsOf(
   context: AnyContext,
 ): readonly [Step<unknown>, ...Step<unknown>[]] {
   const start = role.initial(context);
-  const [flaw] = [start]
+  const [problem] = [start]
     .flat()
-    .flatMap((one) => mutablePartOf(one instanceof Step ? one.next : one) ?? []);
-  const place = `initial of role ${context.self.role}`;
-  if (flaw) throw new ModelError(`${place}: ${flaw} ${USE_MUTABLE_ROLE}${definedAt(role.initial)}`);
+    .flatMap(
+      (alternative) =>
+        mutablePartOf(alternative instanceof Step ? alternative.next : alternative) ?? [],
+    );
+  const subject = `initial of role ${context.self.role}`;
+  if (problem)
+    throw new ModelError(`${subject}: ${problem} ${USE_MUTABLE_ROLE}${definedAt(role.initial)}`);
   if (start instanceof Step) return [start];
   const [first, ...others]: readonly unknown[] = Array.isArray(start) ? start : [];
-  return first instanceof Step && others.every((one) => one instanceof Step)
+  return first instanceof Step && others.every((alternative) => alternative instanceof Step)
     ? [first, ...others]
     : [new Step(start, [])];
 }

@@ -26,7 +26,7 @@ export type RuleReplacements<R extends Rules> = {
 interface RuleContext {
   readonly replaced: ReadonlyMap<Rule, Rule>;
   /** Called with the result and the arguments of each call. */
-  readonly note?: ((rule: Rule, answer: unknown, input: readonly unknown[]) => void) | undefined;
+  readonly note?: ((rule: Rule, result: unknown, input: readonly unknown[]) => void) | undefined;
 }
 
 /** Undefined while no function of a model runs, as in properties. Then rules are not replaced. */
@@ -50,7 +50,7 @@ export const rulebook = <R extends Rules>(rules: R): R => {
   );
   // Each replaceable rule has the type of the original.
   return Object.fromEntries(
-    Object.entries(rules).map(([name, rule]) => [name, replaceable(name, rule)]),
+    Object.entries(rules).map(([name, rule]) => [name, makeReplaceable(name, rule)]),
   ) as unknown as R;
 };
 
@@ -58,18 +58,18 @@ export const rulebook = <R extends Rules>(rules: R): R => {
 // Without rules, their type is the empty one.
 export const rulesOf = <R extends Rules>(rules: R | undefined): R => rules ?? ({} as R);
 
-function replaceable(name: string, own: Rule): Rule {
+function makeReplaceable(name: string, original: Rule): Rule {
   const rule: Rule = (...input) => {
-    if (context === undefined) return own(...input);
+    if (context === undefined) return original(...input);
     const { replaced, note } = context;
     if (note !== undefined) abandonSpeculation();
     const replacement = replaced.get(rule);
-    const answer = replacement === undefined ? own(...input) : asWritten(replacement, input);
-    if (replacement !== undefined) compare(name, own, input, answer);
-    note?.(rule, answer, input);
-    return answer;
+    const result = replacement === undefined ? original(...input) : callUnreplaced(replacement, input);
+    if (replacement !== undefined) compare(name, original, input, result);
+    note?.(rule, result, input);
+    return result;
   };
-  return markAsWrapper(Object.defineProperty(rule, 'length', { value: own.length }), own);
+  return markAsWrapper(Object.defineProperty(rule, 'length', { value: original.length }), original);
 }
 
 let isSpeculating = false;
@@ -92,9 +92,9 @@ export function runSpeculatively<Result>(run: () => Result): Result {
 }
 
 /** Calls a rule without replacements: a replacement may call the original rules, also the one that it replaces. */
-const asWritten = (rule: Rule, input: never[]): unknown => during(undefined, () => rule(...input));
+const callUnreplaced = (rule: Rule, input: never[]): unknown => withContext(undefined, () => rule(...input));
 
-function during<Result>(next: RuleContext | undefined, run: () => Result): Result {
+function withContext<Result>(next: RuleContext | undefined, run: () => Result): Result {
   const before = context;
   context = next;
   try {
@@ -106,16 +106,16 @@ function during<Result>(next: RuleContext | undefined, run: () => Result): Resul
 
 /** Binds a function to the replacements that apply now. */
 export function bindCurrentRulesResult,
-): (given: Given) => Result {
+): (args: Given) => Result {
   const present = context;
-  return (given) => during(present, () => run(given)); => <Argument, Result>(
+  return (args) => withContext(present, () => run(args)); => <Argument, Result>(
   run: (argument: Argument) => Result,
 ): (argument: Argument) => Result {
   const bound = context;
-  return (argument) => during(bound, () => run(argument)); => Result,
-): (given: Given) => Result {
+  return (argument) => withContext(bound, () => run(argument)); => Result,
+): (args: Given) => Result {
   const present = context;
-  return (given) => during(present, () => run(given));
+  return (args) => withContext(present, () => run(args));
 }
 
 /** A call of a replaced rule for which the original has a different result. */
@@ -128,27 +128,27 @@ export interface OverriddenCall {
 }
 
 /** Undefined outside `collectOverriddenCalls`. */
-let overruled: OverriddenCall[] | undefined;
+let overriddenCalls: OverriddenCall[] | undefined;
 
 /** Runs a model function, and also returns the rule calls whose results a replacement has changed. */
 export function collectOverriddenCalls<Result>(
   run: () => Result,
 ): readonly [Result, readonly OverriddenCall[]] {
-  const before = overruled;
+  const before = overriddenCalls;
   const here: OverriddenCall[] = [];
-  overruled = here;
+  overriddenCalls = here;
   try {
     return [run(), here];
   } finally {
-    overruled = before;
+    overriddenCalls = before;
   }
 }
 
-function compare(rule: string, own: Rule, input: never[], replacement: unknown): void {
-  if (overruled === undefined) return;
+function recordIfOverridden(rule: string, original: Rule, input: never[], replacement: unknown): void {
+  if (overriddenCalls === undefined) return;
   try {
-    const answer = asWritten(own, input);
-    if (!is(answer, replacement)) overruled.push({ rule, input, answer, replacement });
+    const result = callUnreplaced(original, input);
+    if (!is(result, replacement)) overriddenCalls.push({ rule, input, answer: result, replacement });
   } catch {
     // A variant reaches states for which the original rule was not written.
   }
@@ -171,18 +171,18 @@ export type RuleCoverage = Readonly<Record<string, Readonly<Record<string, RuleR
 /**
  * `RuleResults` during recording. An object is converted to its form at once, because it may be a proxy that is valid only during the call.
  */
-interface Recorded extends RuleResults {
+interface RecordedResults extends RuleResults {
   /** For each result, the value itself, or the canonical key of an object. */
   readonly keys: readonly unknown[];
 }
 
 /** The maximum number of distinct results that are recorded for a rule. */
-const MOST_ANSWERS = 4;
+const MAX_RESULTS = 4;
 
 /** Records the results of a model's rules. It omits rules without parameters, whose result is constant. */
 export class RuleRecorder {
   readonly #names: ReadonlyMap<Rule, string>;
-  readonly #answered = new Map<string, Map<string, Recorded>>();
+  readonly #results = new Map<string, Map<string, RecordedResults>>();
 
   constructor(rules: Rules) {
     this.#names = new Map(
@@ -195,23 +195,23 @@ export class RuleRecorder {
   }
 
   /** @param caller the name of the function of the model that called the rule */
-  note(caller: string, rule: Rule, answer: unknown, input: readonly unknown[]): void {
+  note(caller: string, rule: Rule, result: unknown, input: readonly unknown[]): void {
     const name = this.#names.get(rule);
     if (name === undefined) return;
-    const callers = this.#answered.get(name) ?? new Map<string, Recorded>();
-    this.#answered.set(name, callers);
+    const callers = this.#results.get(name) ?? new Map<string, RecordedResults>();
+    this.#results.set(name, callers);
     const { answers, keys, alike } = callers.get(caller) ?? { answers: [], keys: [], alike: [] };
-    const isOpen = answers.length < MOST_ANSWERS;
-    const key = isOpen && typeof answer === 'object' ? keyOfAnything(answer) : answer;
-    const isNew = isOpen && !keys.some((one) => is(one, key));
-    const others = input.flatMap((argument, index) =>
-      !alike.includes(index) && typeOf(argument) === typeOf(answer) && !is(argument, answer) ? [index] : [],
+    const hasRoom = answers.length < MAX_RESULTS;
+    const key = hasRoom && typeof result === 'object' ? keyOfAnything(result) : result;
+    const isNew = hasRoom && !keys.some((one) => is(one, key));
+    const newArguments = input.flatMap((argument, index) =>
+      !alike.includes(index) && typeOf(argument) === typeOf(result) && !is(argument, result) ? [index] : [],
     );
-    if (isNew || others.length > 0)
+    if (isNew || newArguments.length > 0)
       callers.set(caller, {
-        answers: isNew ? [...answers, formOfAnything(answer, exactForm)] : answers,
+        answers: isNew ? [...answers, formOfAnything(result, exactForm)] : answers,
         keys: isNew ? [...keys, key] : keys,
-        alike: [...alike, ...others],
+        alike: [...alike, ...newArguments],
       });
   }
 
@@ -220,7 +220,7 @@ export class RuleRecorder {
       [...this.#names.values()].map((name) => [
         name,
         Object.fromEntries(
-          Array.from(this.#answered.get(name) ?? [], ([caller, { answers, alike }]) => [
+          Array.from(this.#results.get(name) ?? [], ([caller, { answers, alike }]) => [
             caller,
             { answers: uniqueForms(answers), alike },
           ]),
@@ -244,22 +244,22 @@ const typeOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? value.constructor : typeof value;
 
 /** Merges the coverage of several searches, without removing duplicates. */
-export const mergeRuleCoverage = (runs: readonly RuleCoverage[]): RuleCoverage =>
-  mergeDeep<RuleCoverage>({}, ...runs);
+export const mergeRuleCoverage = (coverages: readonly RuleCoverage[]): RuleCoverage =>
+  mergeDeep<RuleCoverage>({}, ...coverages);
 
 /** Removes duplicates from a list of canonical forms. */
 export const uniqueForms = <Form extends Json>(forms: readonly Form[]): readonly Form[] =>
   uniqueBy(forms, stringifyForm);
 
 /** Replacements for rules of a model: everywhere, or only in calls from the function `within`. */
-interface Replaced {
+interface ScopedReplacements {
   readonly rules: ReadonlyMap<Rule, Rule>;
   readonly within?: string | undefined;
 }
 
 /** The model with some rules replaced. */
-export const withRules = (instance: ModelInstance, all: readonly Replaced[]): ModelInstance => ({
-  ...inContext(instance, (caller) => {
+export const withRules = (instance: ModelInstance, all: readonly ScopedReplacements[]): ModelInstance => ({
+  ...wrapInContexts(instance, (caller) => {
     const here = all.filter(({ within = caller }) => within === caller);
     return { replaced: new Map(here.flatMap(({ rules }) => [...rules])) };
   }),
@@ -271,23 +271,23 @@ export const withRules = (instance: ModelInstance, all: readonly Replaced[]): Mo
 /** The model with every result of its rules recorded. */
 export const withRuleRecorder = (instance: ModelInstance, recorder: RuleRecorder): ModelInstance =>
   recorder.hasRules
-    ? inContext(instance, (caller) => ({
+    ? wrapInContexts(instance, (caller) => ({
         replaced: new Map(),
-        note: (rule, answer, input) => recorder.note(caller, rule, answer, input),
+        note: (rule, result, input) => recorder.note(caller, rule, result, input),
       }))
     : instance;
 
 /** Wraps each model function so that it runs in its own rule context, which inherits the enclosing recorder. */
-function inContext(
+function wrapInContexts(
   instance: ModelInstance,
   contextOf: (caller: string) => RuleContext,
 ): ModelInstance {
-  const under: Wrap = (caller, run) => {
+  const wrap: Wrap = (caller, run) => {
     const callerContext = contextOf(caller);
-    const inside = (...given: never[]) =>
-      during({ note: context?.note, ...callerContext }, () => run(...given));
+    const wrapper = (...args: never[]) =>
+      withContext({ note: context?.note, ...callerContext }, () => run(...args));
     // The wrapper has the type of `run`.
-    return markAsWrapper(inside, run) as unknown as typeof run;
+    return markAsWrapper(wrapper, run) as unknown as typeof run;
   };
-  return wrapModelFunctions(instance, under);
+  return wrapModelFunctions(instance, wrap);
 }

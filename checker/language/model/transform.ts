@@ -23,12 +23,12 @@ export function withoutActions(instance: ModelInstance, names: readonly string[]
     throw new ModelError(
       `without: there is no action named ${unknown}. Choose from: ${[...new Set(known)].join(', ')}.`,
     );
-  const isKept = (name: string) => !names.includes(name);
-  const actions = instance.actions.filter(({ name }) => isKept(name));
-  return inRoles({ ...instance, actions }, (role) => ({
+  const isIncluded = (name: string) => !names.includes(name);
+  const actions = instance.actions.filter(({ name }) => isIncluded(name));
+  return mapRoles({ ...instance, actions }, (role) => ({
     ...role,
     actions: Object.fromEntries(
-      Object.entries(role.actions ?? {}).filter(([name]) => isKept(name)),
+      Object.entries(role.actions ?? {}).filter(([name]) => isIncluded(name)),
     ),
   }));
 }
@@ -36,22 +36,22 @@ export function withoutActions(instance: ModelInstance, names: readonly string[]
 /** A model in which a crash also erases some of the durable fields. @throws ModelError if a field is not durable */
 export function withoutDurableFields(
   instance: ModelInstance,
-  forgotten: LostFields,
+  lostFields: LostFields,
 ): ModelInstance {
-  if (Object.keys(forgotten).length === 0) return instance;
-  const unknown = Object.keys(forgotten).find((name) => !Object.hasOwn(instance.roles, name));
+  if (Object.keys(lostFields).length === 0) return instance;
+  const unknown = Object.keys(lostFields).find((name) => !Object.hasOwn(instance.roles, name));
   if (unknown !== undefined) throw new ModelError(`forgets: there is no role named ${unknown}.`);
-  return inRoles({ ...instance, forgets: forgotten }, (role, name) => {
-    const fields = forgotten[name] ?? [];
+  return mapRoles({ ...instance, forgets: lostFields }, (role, name) => {
+    const fields = lostFields[name] ?? [];
     if (fields.length === 0) return role;
     const durable = durableFields(instance, role, name);
-    const other = fields.find((field: string) => !durable.includes(field));
-    if (other !== undefined)
+    const notDurable = fields.find((field: string) => !durable.includes(field));
+    if (notDurable !== undefined)
       throw new ModelError(
-        `forgets: ${name}.${other} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
+        `forgets: ${name}.${notDurable} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
     const lost = [...fields, ...fields.map(formField)];
-    const kept = allDurableFields(instance, role, name)!lost.includes(one)) => .filter((field) => !lost.includes(field)) => !lost.includes(one));
+    const remaining = allDurableFields(instance, role, name)!lost.includes(one)) => .filter((field) => !lost.includes(field)) => !lost.includes(one));
     // The names are those of fields of the role's local state.
     return { ...role, durable: kept as never };
   });
@@ -84,11 +84,11 @@ function allDurableFields(
     : [];
 }
 
-function inRoles(
+function mapRoles(
   instance: ModelInstance,
-  change: (role: Role<unknown>, name: string) => Role<unknown>,
+  transform: (role: Role<unknown>, name: string) => Role<unknown>,
 ): ModelInstance {
-  const roles = Seq(instance.roles).map(change).toObject();
+  const roles = Seq(instance.roles).map(transform).toObject();
   return {
     ...instance,
     roles,
@@ -97,7 +97,7 @@ function inRoles(
 }
 
 /** Wraps a model function. @param name such as `server vote`, or just `vote` for an action of a state-machine model */
-export type Wrap = <F extends (...given: never[]) => unknown>(
+export type Wrap = <F extends (...args: never[]) => unknown>(
   name: string,
   run: F,
   isHandler?: boolean,
@@ -119,17 +119,17 @@ export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelIn
             ...(action.choices && { choices: wrap(action.name, action.choices) }),
           },
   );
-  return inRoles({ ...instance, actions }, (role, name) => inRole(role, name, wrap));
+  return mapRoles({ ...instance, actions }, (role, name) => wrapRole(role, name, wrap));
 }
 
-function inRole(role: Role<unknown>, name: string, wrap: Wrap): Role<unknown> {
-  const all = <F extends (...given: never[]) => unknown>(
+function wrapRole(role: Role<unknown>, name: string, wrap: Wrap): Role<unknown> {
+  const all = <F extends (...args: never[]) => unknown>(
     functions: Readonly<Record<string, F | undefined>>,
     areHandlers = false,
   ): Readonly<Record<string, F>> =>
     Object.fromEntries(
-      Object.entries(functions).flatMap(([own, run]) =>
-        run === undefined ? [] : [[own, wrap(`${name} ${own}`, run, areHandlers, name)]],
+      Object.entries(functions).flatMap(([key, run]) =>
+        run === undefined ? [] : [[key, wrap(`${name} ${key}`, run, areHandlers, name)]],
       ),
     );
   return {

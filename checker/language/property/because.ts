@@ -40,13 +40,13 @@ export function because(reason: string): Because {
  * @throws ModelError when the wrapped predicate is called
  */
 export const withVerdictCheck = <Arguments extends readonly unknown[]>(
-  holds: (...given: Arguments) => Verdict,
+  holds: (...args: Arguments) => Verdict,
 ) =>
-  markAsWrapper((...given: Arguments): Verdict => {
+  markAsWrapper((...args: Arguments): Verdict => {
     const callsBefore = calls;
-    const verdict = holds(...given);
+    const verdict = holds(...args);
     if (typeof verdict !== 'boolean' && !(verdict instanceof Because))
-      throw new ModelError(noVerdict(verdict));
+      throw new ModelError(describeInvalidVerdict(verdict));
     if (verdict === true && calls !== callsBefore)
       throw new ModelError(
         `the predicate returned true although it called because(${JSON.stringify(lastReason)}). Inside every, some, && and !, the result of because counts as true. Return it directly from the predicate (if (…) return because(…)), and use true or false elsewhere.`,
@@ -55,12 +55,12 @@ export const withVerdictCheck = <Arguments extends readonly unknown[]>(
   }, holds);
 
 /** The error message for a result that is not a verdict. */
-function noVerdict(answer: unknown): string {
-  if (answer === undefined)
+function describeInvalidVerdict(result: unknown): string {
+  if (result === undefined)
     return 'the predicate returned undefined. Return true, false or because(…); a function body in braces needs a return statement.';
-  if (typeof answer === 'function')
-    return `the predicate returned ${describeValue(answer)} instead of true, false or because(…). Did you forget to call it?`;
-  const isLater =
-    typeof answer === 'object' && answer !== null && ('then' in answer || 'next' in answer);
-  return `the predicate returned ${describeValue(answer)}. Return true, false or because(…): ${isLater ? 'a predicate cannot be an async function or a generator' : 'use an explicit comparison, such as value !== undefined'}.`;
+  if (typeof result === 'function')
+    return `the predicate returned ${describeValue(result)} instead of true, false or because(…). Did you forget to call it?`;
+  const isDeferred =
+    typeof result === 'object' && result !== null && ('then' in result || 'next' in result);
+  return `the predicate returned ${describeValue(result)}. Return true, false or because(…): ${isDeferred ? 'a predicate cannot be an async function or a generator' : 'use an explicit comparison, such as value !== undefined'}.`;
 }

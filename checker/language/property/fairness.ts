@@ -69,20 +69,20 @@ export interface Fairness {
  * Assumes weak fairness: a transition that stays enabled forever is taken eventually. It applies to each process
  * and each message separately: with `weak('timeout')` every process that can always time out eventually does so.
  */
-export const weak = (...terms: readonly FairTerm[]): Fairness => assumed('weak', terms);
+export const weak = (...terms: readonly FairTerm[]): Fairness => createFairness('weak', terms);
 
 /**
  * Assumes strong fairness: a transition that is enabled infinitely often is taken infinitely often. It applies to each
  * process and each message separately.
  */
-export const strong = (...terms: readonly FairTerm[]): Fairness => assumed('strong', terms);
+export const strong = (...terms: readonly FairTerm[]): Fairness => createFairness('strong', terms);
 
-function assumed(strength: Fairness['strength'], terms: readonly FairTerm[]): Fairness {
+function createFairness(strength: Fairness['strength'], terms: readonly FairTerm[]): Fairness {
   validateArguments(strength, TERMS, { terms });
   return { strength, terms };
 }
 
-const MADE = a(
+const TERM_OBJECT = a(
   '',
   (value) =>
     isObject(value) &&
@@ -91,7 +91,7 @@ const MADE = a(
 const TERM: Validator = either(
   'the name of an action or another transition, or created with stepsOf, action, environment or oneOf',
   aString,
-  MADE,
+  TERM_OBJECT,
 );
 const TERMS = { terms: listOf(TERM) };
 

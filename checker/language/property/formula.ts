@@ -82,5 +82,5 @@ export function formatFormula(
   }
   return 'is' in formula.of
     ? `${formula.is} ${formatFormula(formula.of, nameOf)}`
-    : `(${formula.of.map((one) => formatFormula(one, nameOf)).join(` ${formula.is} `)})`;
+    : `(${formula.of.map((operand) => formatFormula(operand, nameOf)).join(` ${formula.is} `)})`;
 }

@@ -16,7 +16,7 @@ import { because, type Verdict } from './because.ts';
 export function onePer<Fact>(
   facts: Iterable<Fact>,
   keyOf: (fact: Fact) => unknown,
-  explain = (one: Fact, other: Fact): string => `${bothOf(one, other)} have the same key`,
+  explain = (one: Fact, other: Fact): string => `${formatPair(one, other)} have the same key`,
 ): Verdict {
   const known = new globalThis.Map<string, Fact>();
   for (const one of facts) {
@@ -25,7 +25,7 @@ export function onePer<Fact>(
     if (other !== undefined) return because(explain(other, one));
     known.set(key, one);
   }
-  noteKeys?.(facts, [...known.values()], keyOf);
+  currentListener?.(facts, [...known.values()], keyOf);
   return true;
 }
 
@@ -40,16 +40,16 @@ export type OnePerListener = (
 ) => void;
 
 /** Undefined outside `withOnePerListener`. */
-let noteKeys: OnePerListener | undefined;
+let currentListener: OnePerListener | undefined;
 
 /** Runs a function, and reports its calls of `onePer` to a listener. */
-export function withOnePerListener<Result>(note: OnePerListener, run: () => Result): Result {
-  const before = noteKeys;
-  noteKeys = note;
+export function withOnePerListener<Result>(listener: OnePerListener, run: () => Result): Result {
+  const before = currentListener;
+  currentListener = listener;
   try {
     return run();
   } finally {
-    noteKeys = before;
+    currentListener = before;
   }
 }
 
@@ -65,7 +65,7 @@ export function everyPair<One, Other>(
   for (const one of ones)
     for (const other of others) {
       const verdict = holds(one, other);
-      if (verdict === false) return because(`the condition is false for ${bothOf(one, other)}`);
+      if (verdict === false) return because(`the condition is false for ${formatPair(one, other)}`);
       if (verdict !== true) return verdict;
     }
   return true;
@@ -81,10 +81,10 @@ export function noTwo<Key, Value>(
 ): Verdict {
   validateArguments('noTwo', NO_TWO, { all, is });
   const found = Array.from(all.entries()).filter(([key, value]) => {
-    const answer: unknown = is(value, key);
-    if (answer === undefined)
+    const result: unknown = is(value, key);
+    if (result === undefined)
       validateArguments('noTwo', { is: aFunctionThatReturns('Return true or false') }, { is });
-    return answer;
+    return result;
   });
   const names = found.map(([key]) => formatForm(canonicalForm(key)));
   return names.length < 2 || because(`it is true of ${names.join(' and ')}`);
@@ -98,7 +98,7 @@ const NO_TWO = {
   is: aFunction,
 };
 
-const bothOf = (one: unknown, other: unknown): string =>
+const formatPair = (one: unknown, other: unknown): string =>
   `${formatForm(canonicalForm(one))} and ${formatForm(canonicalForm(other))}`;
 
 /** Whether a number or a rising number is as high after a step as before. */

@@ -285,22 +285,22 @@ const OF_ROLE = { role: aString, holds: aFunction, others: noExtraArguments };
  * @param predicate a function of the state, `each` or `eachPair`. The function receives one map for each role, from
  * process to local state (in a state-machine model, its state), then history, network and faults (`World`).
  */
-export const invariant = ofStates('invariant');
+export const invariant = statePropertyFunction('invariant');
 
 /**
  * The predicate holds for every transition.
  * @param predicate a function of the state before and after, called only for transitions that change it; or `eachStep`
  */
-export const stepInvariant = ofSteps('step-invariant');
+export const stepInvariant = stepPropertyFunction('step-invariant');
 
 /**
  * The predicate holds in some reachable state, the witness. The check fails if there is none: it shows that the
  * other properties do not hold only because nothing happens.
  */
-export const reachable = ofStates('reachable');
+export const reachable = statePropertyFunction('reachable');
 
 /** The predicate, which is like that of `stepInvariant`, holds for some reachable transition. The check fails if there is none. */
-export const reachableStep = ofSteps('reachable-step');
+export const reachableStep = stepPropertyFunction('reachable-step');
 
 /**
  * Every reachable state is final, or has a transition that is not a fault.
@@ -311,9 +311,9 @@ export const deadlockFree = <S extends Subject>(
   options: { readonly final?: Exclude<OverState<S>, EachPair<S>> } = {},
 ): Property<S> => {
   const expected = { options: fields({ final: optional(OVER_STATE) }) };
-  validateArguments(placeOf('deadlock-free', name), expected, { options });
+  validateArguments(describeProperty('deadlock-free', name), expected, { options });
   const { final = () => because('no state is declared final') } = options;
-  return propertyOf('deadlock-free', name, 'state', final);
+  return createProperty('deadlock-free', name, 'state', final);
 };
 
 export interface LivenessOptions {
@@ -325,13 +325,13 @@ export interface LivenessOptions {
  * Every fair execution reaches a state in which the predicate holds; with `each`, for each process separately:
  * `eventually('all decide', each('node', ({ decided }) => decided), { fairness: weak('deliver') })`.
  */
-export const eventually = ofRuns('eventually');
+export const eventually = livenessPropertyFunction('eventually');
 
 /** Every fair execution reaches states in which the predicate holds infinitely often. */
-export const alwaysEventually = ofRuns('always-eventually');
+export const alwaysEventually = livenessPropertyFunction('always-eventually');
 
 /** In every fair execution the predicate holds from some state on, forever. */
-export const eventuallyAlways = ofRuns('eventually-always');
+export const eventuallyAlways = livenessPropertyFunction('eventually-always');
 
 /** In every fair execution, each state in which `trigger` holds is, or is followed by, a state in which `predicate` holds. */
 export const leadsTo = <S extends Subject>(
@@ -340,34 +340,34 @@ export const leadsTo = <S extends Subject>(
   predicate: OverState<S>,
   assuming: LivenessOptions = {},
 ): Property<S> => ({
-  ...ofRuns('leads-to')(name, predicate, assuming),
-  trigger: propertyOf('leads-to', name, 'state', trigger).predicate,
+  ...livenessPropertyFunction('leads-to')(name, predicate, assuming),
+  trigger: createProperty('leads-to', name, 'state', trigger).predicate,
 });
 
 /** Creates the API function for a kind of property. */
-function ofStates(kind: SafetyKind) {
+function statePropertyFunction(kind: SafetyKind) {
   return <S extends Subject>(
     name: string,
     predicate: OverState<S>,
     ...others: readonly never[]
-  ): Property<S> => propertyOf(kind, name, 'state', predicate, others);
+  ): Property<S> => createProperty(kind, name, 'state', predicate, others);
 }
 
-function ofSteps(kind: SafetyKind) {
+function stepPropertyFunction(kind: SafetyKind) {
   return <S extends Subject>(
     name: string,
     predicate: OverStep<S>,
     ...others: readonly never[]
-  ): Property<S> => propertyOf(kind, name, 'states', predicate, others);
+  ): Property<S> => createProperty(kind, name, 'states', predicate, others);
 }
 
-function ofRuns(kind: LivenessKind) {
+function livenessPropertyFunction(kind: LivenessKind) {
   return <S extends Subject>(
     name: string,
     predicate: OverState<S>,
     assuming: LivenessOptions = {},
   ): Property<S> => ({
-    ...propertyOf(kind, name, 'state', predicate),
+    ...createProperty(kind, name, 'state', predicate),
     fairness: fairnessOf(kind, name, assuming),
   });
 }
@@ -378,27 +378,27 @@ export const fairnessOf = (
   name: string,
   assuming: LivenessOptions,
 ): readonly Fairness[] => {
-  validateArguments(placeOf(kind, name), { options: ASSUMING }, { options: assuming });
+  validateArguments(describeProperty(kind, name), { options: LIVENESS_OPTIONS }, { options: assuming });
   const { fairness = [] } = assuming;
   return 'strength' in fairness ? [fairness] : fairness;
 };
 
 /** Names a property as the user wrote it: `stepInvariant "terms never fall"`. */
-const placeOf = (kind: string, name: unknown): string => {
-  const word = kind.replaceAll(/-./g, (dashed) => dashed.charAt(1).toUpperCase());
-  return `${word} ${JSON.stringify(name) ?? 'without a name'}`;
+const describeProperty = (kind: string, name: unknown): string => {
+  const functionName = kind.replaceAll(/-./g, (dashed) => dashed.charAt(1).toUpperCase());
+  return `${functionName} ${JSON.stringify(name) ?? 'without a name'}`;
 };
 
 const FAIRNESS = createdWith('weak or strong', 'strength', 'terms');
 export const FAIRNESS_OPTION: Validator = optional(
   either('created with weak or strong, or an array of those', FAIRNESS, listOf(FAIRNESS)),
 );
-const ASSUMING = fields({ fairness: FAIRNESS_OPTION });
+const LIVENESS_OPTIONS = fields({ fairness: FAIRNESS_OPTION });
 
 /** Accepts a function, or a predicate whose `over` is one of these. */
-const predicateOver = (words: string, ...over: readonly unknown[]): Validator =>
+const predicateOver = (description: string, ...over: readonly unknown[]): Validator =>
   a(
-    words,
+    description,
     (value) => typeof value === 'function' || over.includes(Reflect.get(Object(value), 'over')),
   );
 
@@ -409,19 +409,19 @@ const OVER_STEP = predicateOver(
 );
 
 /** @param over the domain of the predicate, if it is a function. @param others any extra arguments */
-function propertyOf(
+function createProperty(
   kind: Property<Subject>['kind'],
   name: string,
   over: 'state' | 'states',
   predicate: ((...args: never[]) => Verdict) | { readonly over: Predicate['over'] },
   others: readonly never[] = [],
 ): Pick<Property<Subject>, 'kind' | 'name' | 'predicate' | 'declaration'> {
-  const wanted = over === 'state' ? OVER_STATE : OVER_STEP;
-  const expected = { name: aString, predicate: wanted, others: noExtraArguments };
-  validateArguments(placeOf(kind, name), expected, { name, predicate, others });
-  const given = (kind === 'reachable' && witnessForms.get(predicate)) || predicate;
-  const made = typeof given === 'function' ? { over, holds: withVerdictCheck(given) } : given;
-  return { kind, name, predicate: erase(made), declaration: new Declaration() };
+  const validator = over === 'state' ? OVER_STATE : OVER_STEP;
+  const expected = { name: aString, predicate: validator, others: noExtraArguments };
+  validateArguments(describeProperty(kind, name), expected, { name, predicate, others });
+  const declared = (kind === 'reachable' && witnessForms.get(predicate)) || predicate;
+  const checked = typeof declared === 'function' ? { over, holds: withVerdictCheck(declared) } : declared;
+  return { kind, name, predicate: erase(checked), declaration: new Declaration() };
 }
 
 /** Erases the types of a model: a spec only accepts properties of its own model. */

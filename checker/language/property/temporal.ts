@@ -18,25 +18,25 @@ import { type Formula, negate, type StateAtom } from './formula.ts';
 import { fairnessOf, type LivenessOptions, type ParameterisedProperty } from './property.ts';
 
 /** An operand of a formula: the result of an operator, or a function of the state. */
-type Part<S extends Subject> = Formula | ((view: S['view'], world: S['world']) => Verdict);
+type Operand<S extends Subject> = Formula | ((view: S['view'], world: S['world']) => Verdict);
 
 /** A function of the states before and after a step. */
-type OfStep<S extends Subject> = (before: S['view'], after: S['view']) => Verdict;
+type StepPredicate<S extends Subject> = (before: S['view'], after: S['view']) => Verdict;
 
 /** The operators of a temporal formula. Each describes an execution from some state on. */
-interface Words<S extends Subject> {
+interface Operators<S extends Subject> {
   /** True now and in all later states. */
-  readonly always: (part: Part<S>) => Formula;
+  readonly always: (part: Operand<S>) => Formula;
   /** True now or in some later state. */
-  readonly eventually: (part: Part<S>) => Formula;
-  readonly not: (part: Part<S>) => Formula;
-  readonly and: (...parts: readonly Part<S>[]) => Formula;
-  readonly or: (...parts: readonly Part<S>[]) => Formula;
-  readonly implies: (premise: Part<S>, conclusion: Part<S>) => Formula;
+  readonly eventually: (part: Operand<S>) => Formula;
+  readonly not: (part: Operand<S>) => Formula;
+  readonly and: (...parts: readonly Operand<S>[]) => Formula;
+  readonly or: (...parts: readonly Operand<S>[]) => Formula;
+  readonly implies: (premise: Operand<S>, conclusion: Operand<S>) => Formula;
   /** True of each later step that changes the state: `[][A]_vars` in TLA+. */
-  readonly everyStep: (is: OfStep<S>) => Formula;
+  readonly everyStep: (is: StepPredicate<S>) => Formula;
   /** True of some later step that changes the state: `<><<A>>_vars` in TLA+. */
-  readonly someStep: (is: OfStep<S>) => Formula;
+  readonly someStep: (is: StepPredicate<S>) => Formula;
   /** The processes of a role. */
   readonly all: (role: keyof S['locals'] & string) => readonly ProcessId[];
 }
@@ -53,7 +53,7 @@ interface Words<S extends Subject> {
  */
 export const formula = <S extends Subject>(
   name: string,
-  build: (words: Words<S>) => Part<S>,
+  build: (operators: Operators<S>) => Operand<S>,
   assuming: LivenessOptions = {},
 ): ParameterisedProperty<S, unknown> => {
   validateArguments(
@@ -66,55 +66,61 @@ export const formula = <S extends Subject>(
     kind: 'formula',
     name,
     at: (_, model) => {
-      const built = build(wordsFor(model));
-      validateArguments('formula', { result: PART }, { result: built });
-      return { kind: 'formula', name, predicate: { over: 'run', formula: made(built) }, fairness };
+      const built = build(createOperators(model));
+      validateArguments('formula', { result: OPERAND }, { result: built });
+      return {
+        kind: 'formula',
+        name,
+        predicate: { over: 'run', formula: toFormula(built) },
+        fairness,
+      };
     },
   };
 };
 
-const PART: Validator = a(
+const OPERAND: Validator = a(
   'a function of the state, or created with always, eventually or another temporal operator',
   (value) => typeof value === 'function' || (isObject(value) && 'is' in value),
 );
 
 /** The predicate of each function, so that a function is one predicate wherever it occurs. */
-const known = new WeakMap<object, StateAtom>();
+const atoms = new WeakMap<object, StateAtom>();
 
 /** Erases the types of a model: a spec only accepts formulas about its own model. */
-function made<S extends Subject>(part: Part<S>): Formula {
+function toFormula<S extends Subject>(part: Operand<S>): Formula {
   if (typeof part !== 'function') return part;
   const holds = withVerdictCheck(part) as Erased;
-  const predicate = known.get(part) ?? { over: 'state', name: part.name, holds };
-  known.set(part, predicate);
+  const predicate = atoms.get(part) ?? { over: 'state', name: part.name, holds };
+  atoms.set(part, predicate);
   return { is: 'now', predicate, wanted: true };
 }
 
 type Erased = (one: unknown, other: unknown) => Verdict;
 
-function wordsFor<S extends Subject>(model: ModelInstance): Words<S> {
-  const partsOf = (word: string, parts: readonly Part<S>[]): readonly Formula[] => {
-    for (const part of parts) validateArguments(word, { part: PART }, { part });
-    return parts.map(made);
+function createOperators<S extends Subject>(model: ModelInstance): Operators<S> {
+  const toFormulas = (operator: string, parts: readonly Operand<S>[]): readonly Formula[] => {
+    for (const part of parts) validateArguments(operator, { part: OPERAND }, { part });
+    return parts.map(toFormula);
   };
-  const partOf = (word: string, part: Part<S>): Formula => partsOf(word, [part])[0]!;
-  const ofStep = (word: string, is: OfStep<S>) => {
-    validateArguments(word, { is: aFunction }, { is });
+  const toOperand = (operator: string, part: Operand<S>): Formula =>
+    toFormulas(operator, [part])[0]!;
+  const toStepAtom = (operator: string, is: StepPredicate<S>) => {
+    validateArguments(operator, { is: aFunction }, { is });
     const holds = withVerdictCheck(is) as Erased;
     return { predicate: { over: 'states', name: is.name, holds }, wanted: true } as const;
   };
   return {
-    always: (part) => ({ is: 'always', of: partOf('always', part) }),
-    eventually: (part) => ({ is: 'eventually', of: partOf('eventually', part) }),
-    not: (part) => negate(partOf('not', part)),
-    and: (...parts) => ({ is: 'and', of: partsOf('and', parts) }),
-    or: (...parts) => ({ is: 'or', of: partsOf('or', parts) }),
+    always: (part) => ({ is: 'always', of: toOperand('always', part) }),
+    eventually: (part) => ({ is: 'eventually', of: toOperand('eventually', part) }),
+    not: (part) => negate(toOperand('not', part)),
+    and: (...parts) => ({ is: 'and', of: toFormulas('and', parts) }),
+    or: (...parts) => ({ is: 'or', of: toFormulas('or', parts) }),
     implies: (premise, conclusion) => ({
       is: 'or',
-      of: [negate(partOf('implies', premise)), partOf('implies', conclusion)],
+      of: [negate(toOperand('implies', premise)), toOperand('implies', conclusion)],
     }),
-    everyStep: (is) => ({ is: 'every step', ...ofStep('everyStep', is) }),
-    someStep: (is) => ({ is: 'some step', ...ofStep('someStep', is) }),
+    everyStep: (is) => ({ is: 'every step', ...toStepAtom('everyStep', is) }),
+    someStep: (is) => ({ is: 'some step', ...toStepAtom('someStep', is) }),
     all: (role) => processesOf(model, role),
   };
 }

@@ -4,13 +4,13 @@ import type { Subject } from '../model/subject.ts';
 import type { Formula } from './formula.ts';
 import type { Predicate, Property } from './property.ts';
 
-type Wrap = <Run extends (...given: never[]) => unknown>(run: Run) => Run;
+type Wrap = <Run extends (...args: never[]) => unknown>(run: Run) => Run;
 
 /** A predicate with its function wrapped, unless that is the checker's. A formula stays as it is. */
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
     return predicate;
-  const withHolds = <One extends { readonly holds: (...given: never[]) => unknown }>({
+  const withHolds = <One extends { readonly holds: (...args: never[]) => unknown }>({
     ...one,
     holds: wrap(one.holds), => (original: One) => ({
     ...original,
@@ -25,23 +25,23 @@ export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
  * A formula with the functions of its predicates wrapped. @param known the wrapped predicates, so that one that occurs twice stays one
  * object
  */
-function withinFormula(formula: Formula, wrap: Wrap, known = new Map<object, object>()): Formula {
+function wrapFormula(formula: Formula, wrap: Wrap, known = new Map<object, object>()): Formula {
   if ('predicate' in formula) {
     const { predicate } = formula;
-    const watched = known.get(predicate) ?? {
+    const wrapped = known.get(predicate) ?? {
       ...predicate,
-      holds: wrap<(...given: never[]) => unknown>(predicate.holds),
+      holds: wrap<(...args: never[]) => unknown>(predicate.holds),
     };
-    known.set(predicate, watched);
+    known.set(predicate, wrapped);
     // It has the type of `predicate`.
-    return { ...formula, predicate: watched } as Formula;
+    return { ...formula, predicate: wrapped } as Formula;
   }
   switch (formula.is) {
     case 'always':
     case 'eventually':
-      return { ...formula, of: withinFormula(formula.of, wrap, known) };
+      return { ...formula, of: wrapFormula(formula.of, wrap, known) };
     default:
-      return { ...formula, of: formula.of.map((one) => withinFormula(one, wrap, known)) };
+      return { ...formula, of: formula.of.map((operand) => wrapFormula(operand, wrap, known)) };
   }
 }
 
@@ -52,7 +52,7 @@ export function wrapProperty(property: Property<Subject>, wrap: Wrap): Property<
     ...property,
     predicate:
       predicate.over === 'run'
-        ? { ...predicate, formula: withinFormula(predicate.formula, wrap) }
+        ? { ...predicate, formula: wrapFormula(predicate.formula, wrap) }
         : wrapPredicate(predicate, wrap),
     ...(trigger && { trigger: wrapPredicate(trigger, wrap) }),
   };

@@ -18,10 +18,10 @@ export const hasAnyNetwork = ({ model }: Spec, values: ParameterValues): boolean
 /** The parameters with what `network: 'any'` implies: unlimited loss and duplication, and no bound on the messages in flight. */
 export function withAnyNetwork(spec: Spec, values: ParameterValues): ParameterValues {
   if (!hasAnyNetwork(spec, values)) return values;
-  const kept = Object.entries(values).filter(
+  const remaining = Object.entries(values).filter(
     ([name]) => spec.bounds[name]?.measure.over !== 'in-flight',
   );
-  return { ...Object.fromEntries(kept), loss: UNLIMITED, duplication: UNLIMITED };
+  return { ...Object.fromEntries(remaining), loss: UNLIMITED, duplication: UNLIMITED };
 }
 
 /** The environment for `network: 'any'`. Partitions, pauses, connections and capacities only delay or lose messages, so it includes them all. */

@@ -5,7 +5,7 @@ import type { Spec } from './spec.ts';
  * Evaluates a spec's `assume` condition, so that parameters for which the properties are not meant are rejected. Returns an error message
  * with the condition and the values that it reads, or undefined if it holds.
  */
-export function exclusionOf({ assume }: Spec, values: ParameterValues): string | undefined {
+export function checkAssumption({ assume }: Spec, values: ParameterValues): string | undefined {
   if (assume === undefined) return undefined;
   const read = new Set<string>();
   const observed = new Proxy(values, {

@@ -12,7 +12,7 @@ import { type Property, predicatesOf } from '../property/property.ts';
 import { intendedName, unknownName } from '../suggestions.ts';
 import { watchOwnFields } from '../values/watch-fields.ts';
 import { validateAnyNetwork, withAnyNetwork } from './any-network.ts';
-import { exclusionOf } from './assumption.ts';
+import { checkAssumption } from './assumption.ts';
 import { DECLARATIONS } from './environment.ts';
 import type { Environment } from './faults.ts';
 import { toModelChange } from './mutants.ts';
@@ -84,46 +84,46 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
       ? undefined
       : chosen(`variant of ${specName}`, selection.variant, variants);
   const change = removal === undefined ? variant : toModelChange(removal);
-  const given: Record<string, ParameterValue> = {};
-  for (const [name, parameter] of Object.entries(spec.parameters)) given[name] = parameter.default;
+  const assigned: Record<string, ParameterValue> = {};
+  for (const [name, parameter] of Object.entries(spec.parameters)) assigned[name] = parameter.default;
   {
     for (const [name, value] of Object.entries(chosen)) => const set = (settings: SpecSettings = {}) => {
     for (const [name, value] of Object.entries(settings)) => {
-    for (const [name, value] of Object.entries(chosen)) {
+    for (const [name, value] of Object.entries(lookUp)) {
       const parameter = ownMember(spec.parameters, name);
-      if (parameter === undefined) throw noParameter(spec, name);
-      given[name] = parseParameter(name, parameter, value);
+      if (parameter === undefined) throw unknownParameter(spec, name);
+      assigned[name] = parseParameter(name, parameter, value);
     }
   };
-  if (scope !== undefined) set(chosen(`scope of ${specName}`, scope, scopes));
+  if (scope !== undefined) set(lookUp(`scope of ${specName}`, scope, scopes));
   set(change?.set);
-  const declared = withAnyNetwork(spec, { ...given });
+  const declared = withAnyNetwork(spec, { ...assigned });
   set(selection.set);
-  const values = withAnyNetwork(spec, given);
+  const values = withAnyNetwork(spec, assigned);
   // A variant may break the assumption on purpose.
   const excluded =
     variant === undefined &&
-    made(`${specName}: assume`, () => exclusionOf(spec, { ...given, ...values }));
+    build(`${specName}: assume`, () => checkAssumption(spec, { ...assigned, ...values }));
   if (excluded) throw new ModelError(`${specName}: ${excluded}`);
-  const asked = refusingMisspelt({ ...given, ...values });
-  const model = made(`${specName}: the model`, () => modelOf(spec, change, asked));
+  const guarded = rejectMisspeltReads({ ...assigned, ...values });
+  const model = build(`${specName}: the model`, () => modelOf(spec, change, guarded));
   // The parameters of a state-machine model may be named like faults.
   const environment = environmentOf(spec, model.kind === 'system' ? {} : values);
   if (environment.isAnyNetwork) validateAnyNetwork(spec, model, values);
   validateClocks(spec, model, environment);
   const properties = spec.properties.map((property) =>
     'at' in property
-      ? made(`${spec.name}: property "${property.name}"`, () => property.at(asked, model))
+      ? build(`${spec.name}: property "${property.name}"`, () => property.at(guarded, model))
       : property,
   );
-  if (model.kind === 'system') refuseRoles(specName, properties);
-  if (!supports(spec.model, 'atEnd')) refuseAtEnd(spec, properties);
+  if (model.kind === 'system') rejectRolePredicates(specName, properties);
+  if (!supports(spec.model, 'atEnd')) rejectAtEnd(spec, properties);
   return {
     ...selectionOf({ ...selection, spec: specName }),
     violates: variant?.violates,
     search: variant?.search,
     parameters: values,
-    replaced: replacedBy(spec, change, values),
+    replaced: overriddenDefaults(spec, change, values),
     hasDeclaredSettings: Object.entries(values).every(([name, value]) => value === declared[name]),
     model,
     capabilities: spec.model.capabilities,
@@ -165,17 +165,17 @@ export const configureScopes = (
 export const withoutRanges = (spec: Spec): Spec => ({
   ...spec,
   parameters: Object.fromEntries(
-    Object.entries(spec.parameters).map(([name, one]) => [
+    Object.entries(spec.parameters).map(([name, parameter]) => [
       name,
-      one.type === 'integer' && Object.hasOwn(spec.model.parameters, name)
-        ? { ...one, to: Number.MAX_SAFE_INTEGER }
-        : one,
+      parameter.type === 'integer' && Object.hasOwn(spec.model.parameters, name)
+        ? { ...parameter, to: Number.MAX_SAFE_INTEGER }
+        : parameter,
     ]),
   ),
 });
 
 /** @throws ModelError if a property of a state-machine model is about the processes of a role: it would hold, since there are none */
-function refuseRoles(spec: string, properties: readonly Property<Subject>[]): void {
+function rejectRolePredicates(spec: string, properties: readonly Property<Subject>[]): void {
   for (const property of properties)
     for (const predicate of predicatesOf(property))
       if ('role' in predicate)
@@ -185,7 +185,7 @@ function refuseRoles(spec: string, properties: readonly Property<Subject>[]): vo
 }
 
 /** @throws ModelError if a model whose states are stored has an `atEnd`, which would never be evaluated */
-function refuseAtEnd({ name, model }: Spec, properties: readonly Property<Subject>[]): void {
+function rejectAtEnd({ name, model }: Spec, properties: readonly Property<Subject>[]): void {
   const property = properties.find(({ atEnd }) => atEnd !== undefined);
   if (property === undefined) return;
   const remedy = model.isAsync
@@ -197,7 +197,7 @@ function refuseAtEnd({ name, model }: Spec, properties: readonly Property<Subjec
   );
 }
 
-const replacedBy = (
+const overriddenDefaults = (
   { parameters, bounds }: Spec,
   change: ModelChange | undefined,
   values: ParameterValues,
@@ -237,7 +237,7 @@ function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
  * Calls a function of the model or the spec, whose parameters are all in their ranges.
  * @throws ModelError with `name`, if the function throws
  */
-function made<Result>(name: string, make: () => Result): Result {
+function build<Result>(name: string, make: () => Result): Result {
   try {
     return make();
   } catch (error) {
@@ -248,7 +248,7 @@ function made<Result>(name: string, make: () => Result): Result {
 }
 
 /** Wraps the parameters for the user's functions. A misspelt one would otherwise be undefined, and `count > undefined` is never true. */
-const refusingMisspelt = (values: ParameterValues): ParameterValues =>
+const rejectMisspeltReads = (values: ParameterValues): ParameterValues =>
   watchOwnFields(values, ({ name }) => {
     const names = Object.keys(values);
     if (intendedName(name, names)) throw new ModelError(unknownName('parameter', name, names));
@@ -256,24 +256,24 @@ const refusingMisspelt = (values: ParameterValues): ParameterValues =>
 
 /** The model with these parameters, as the spec and its variant change it. */
 function modelOf(
-  { model, replaces, without: left }: Spec,
+  { model, replaces, without: omitted }: Spec,
   change: ModelChange | undefined,
   values: ParameterValues,
 ): ModelInstance {
   const { rules } = model;
-  const whole = withoutActions(model.instantiate(values), left);
-  const kept = change === undefined ? whole : withoutDurableFields(whole, change.forgets);
-  if (Object.keys(rules).length === 0) return kept;
+  const whole = withoutActions(model.instantiate(values), omitted);
+  const changedModel = change === undefined ? whole : withoutDurableFields(whole, change.forgets);
+  if (Object.keys(rules).length === 0) return changedModel;
   const byRule = (byName: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
-    new Map(Object.entries(byName).map(([name, other]) => [chosen('rule', name, rules), other]));
+    new Map(Object.entries(byName).map(([name, other]) => [lookUp('rule', name, rules), other]));
   const changed = { rules: byRule(change?.replaces), within: change?.within };
-  return withRules(kept, [{ rules: byRule(replaces) }, changed]);
+  return withRules(changedModel, [{ rules: byRule(replaces) }, changed]);
 }
 
 /** @throws UsageError if there is no member of this name */
-function chosen<T>(what: string, name: string, members: Readonly<Record<string, T>>): T {
+function lookUp<T>(what: string, name: string, members: Readonly<Record<string, T>>): T {
   const member = ownMember(members, name);
-  if (member === undefined) throw noSuch(what, name, members);
+  if (member === undefined) throw unknownMember(what, name, members);
   return member;
 }
 
@@ -281,7 +281,7 @@ function chosen<T>(what: string, name: string, members: Readonly<Record<string, 
 const ownMember = <T>(members: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(members, name) ? members[name] : undefined;
 
-function noParameter({ name: spec, model, parameters }: Spec, name: string): UsageError {
+function unknownParameter({ name: spec, model, parameters }: Spec, name: string): UsageError {
   if (Object.hasOwn(model.rules, name))
     return new UsageError(
       `"${name}" is a rule of ${spec}, not a parameter. To override it, add a variant to the spec: variants: { other: { set: { ${name}: … }, violates: '…' } }.`,
@@ -292,11 +292,11 @@ function noParameter({ name: spec, model, parameters }: Spec, name: string): Usa
     );
   const declaration = model.kind === 'protocol' ? DECLARATIONS.get(name) : undefined;
   return declaration === undefined
-    ? noSuch(`parameter of ${spec}`, name, parameters)
+    ? unknownMember(`parameter of ${spec}`, name, parameters)
     : new UsageError(
         `There is no parameter of ${spec} named "${name}". To enable it, add ${declaration} to the spec.`,
       );
 }
 
-const noSuch = (what: string, name: string, members: object): UsageError =>
+const unknownMember = (what: string, name: string, members: object): UsageError =>
   new UsageError(unknownName(what, name, Object.keys(members)));

@@ -80,10 +80,10 @@ export type EnvironmentChoices = Omit<
 >;
 
 /** The largest budget of a fault. The fast engine has a table of all combinations of fault counts. */
-const MOST_FAULTS = 30;
+const MAX_FAULT_BUDGET = 30;
 
 /** The greatest jump or deviation of a clock, in ticks. */
-const MOST_TICKS = 100;
+const MAX_TICKS = 100;
 
 /**
  * The parameters of the environment with their names: the network, the common faults, and those others that the spec
@@ -101,7 +101,7 @@ export function environmentParameters(
     COMMON_FAULTS.some((common) => common === fault) ||
     faults[fault] !== undefined ||
     isNamed(fault);
-  const ticks = { from: 0, to: MOST_TICKS };
+  const ticks = { from: 0, to: MAX_TICKS };
   return [
     ...FAULTS.filter(isPossible).map((fault) => [fault, budgetOf(faults[fault])] as const),
     ...(isPossible('jump') ? [['jumpBy', integer(jumpBy, { ...ticks, from: 1 })] as const] : []),
@@ -114,7 +114,7 @@ export function environmentParameters(
 }
 
 const budgetOf = (budget: number | Unlimited = 0): Parameter => ({
-  ...integer(0, { from: 0, to: MOST_FAULTS }),
+  ...integer(0, { from: 0, to: MAX_FAULT_BUDGET }),
   default: budget,
   orUnlimited: true,
 });

@@ -7,7 +7,7 @@ import type { Spec } from './spec.ts';
 export function exportedSpecs(modules: Readonly<Record<string, object>>): readonly Spec[] {
   const files = new Map<Spec, string>();
   const add = (file: string, exported: readonly unknown[]) => {
-    for (const one of exported) if (isSpec(one) && !files.has(one)) files.set(one, file);
+    for (const value of exported) if (isSpec(value) && !files.has(value)) files.set(value, file);
   };
   const all = Object.entries(modules).map(
     ([file, exported]) => [file, Object.values(exported)] as const,

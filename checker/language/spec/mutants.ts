@@ -32,43 +32,43 @@ export function mutantsOf(
 ): readonly Mutant[] {
   const rules = Object.entries(coverage).flatMap(([name, callers]) => {
     const all = Object.entries(callers);
-    const places = all.length > 1 ? [undefined, ...Object.keys(callers)] : [undefined];
-    return replacementsFor(all.map(([, answered]) => answered)).flatMap((replacement) =>
-      places.map((within) => {
+    const sites = all.length > 1 ? [undefined, ...Object.keys(callers)] : [undefined];
+    return replacementsFor(all.map(([, results]) => results)).flatMap((replacement) =>
+      sites.map((within) => {
         const relevant = all.filter(([caller]) => caller === (within ?? caller));
         return {
           subject: name,
           within,
-          by: wordsOf(replacement),
+          by: describeReplacement(replacement),
           removal: { rule: name, within, replacement },
-          changes: relevant.some(([, answered]) => isOther(replacement, answered)),
+          changes: relevant.some(([, results]) => differsFrom(replacement, results)),
         };
       }),
     );
   });
-  return [...rules, ...(crashes ? forgottenFields(model) : [])];
+  return [...rules, ...(crashes ? lostFieldMutants(model) : [])];
 }
 
 /** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
-function replacementsFor(answered: readonly RuleResults[]): readonly MutantRule[] {
-  const answers = uniqueForms(one.answers) => answered.flatMap(({ answers }) => answers) => one.answers));
-  const constants = answers.some((one) => typeof one === 'boolean')
+function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[] {
+  const answers = uniqueForms(one.answers) => results.flatMap(({ answers }) => answers) => one.answers));
+  const constants = answers.some((form) => typeof form === 'boolean')
     ? [true, false]
     : answers.filter(isPrimitive).slice(0, 2);
   const isBoolean = typeof answers[0] === 'boolean';
-  const positions = isBoolean ? [] : uniqueForms(answered.flatMap(({ alike }) => alike));
+  const positions = isBoolean ? [] : uniqueForms(results.flatMap(({ alike }) => alike));
   return [
     ...constants.map((answer) => ({ answer })),
     ...positions.map((argument) => ({ argument })),
   ];
 }
 
-const isOther = (replacement: MutantRule, { answers, alike }: RuleResults): boolean =>
+const differsFrom = (replacement: MutantRule, { answers, alike }: RuleResults): boolean =>
   'answer' in replacement
     ? uniqueForms([replacement.answer, ...answers]).length > 1
     : alike.includes(replacement.argument);
 
-const wordsOf = (replacement: MutantRule): string =>
+const describeReplacement = (replacement: MutantRule): string =>
   'answer' in replacement
     ? String(primitiveOf(replacement.answer))
     : `its ${ORDINALS[replacement.argument] ?? `${replacement.argument + 1}th`} argument`;
@@ -100,7 +100,7 @@ function ruleOf(replacement: MutantRule): Rule {
 }
 
 /** The mutants in which one durable field does not survive a crash. */
-const forgottenFields = (model: ModelInstance): readonly Mutant[] =>
+const lostFieldMutants = (model: ModelInstance): readonly Mutant[] =>
   Object.entries(model.roles).flatMap(([name, role]) =>
     durableFields(model, role, name).map((field) => ({
       subject: `${name}.${field}`,

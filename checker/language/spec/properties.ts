@@ -29,41 +29,47 @@ export function propertiesOf<S extends Subject, Parameters>(
     | DeclaredProperties<S, Parameters>
     | ((parameters: Parameters) => DeclaredProperties<S, Parameters>),
 ): All<S, Parameters> {
-  if (typeof declared !== 'function') return flat(declared);
-  const made = new WeakMap<object, All<S, Parameters>>();
+  if (typeof declared !== 'function') return flatten(declared);
+  const cache = new WeakMap<object, All<S, Parameters>>();
   const at = (values: Parameters): All<S, Parameters> => {
-    const known = made.get(Object(values));
-    if (known !== undefined) return known;
+    const cached = cache.get(Object(values));
+    if (cached !== undefined) return cached;
     const result = declared(values);
     validateArguments(spec, { properties: PROPERTIES }, { properties: result });
-    made.set(Object(values), flat(result));
-    return flat(result);
+    cache.set(Object(values), flatten(result));
+    return flatten(result);
   };
-  const defaults = Object.entries(parameters).map(([name, one]) => [
+  const defaults = Object.entries(parameters).map(([name, declaration]) => [
     name,
-    parameterOf(one).default,
+    parameterOf(declaration).default,
   ]);
   // The types of the parameters are made from these declarations.
-  const first = at(Object.fromEntries(defaults) as Parameters);
-  return first.map(({ kind, name }, number) => ({
+  const withDefaults = at(Object.fromEntries(defaults) as Parameters);
+  return withDefaults.map(({ kind, name }, index) => ({
     kind,
     name,
     at: (values, model) => {
       const all = at(values);
-      const one = all[number];
-      if (one?.name !== name || one.kind !== kind || all.length !== first.length)
+      const declaration = all[index];
+      if (
+        declaration?.name !== name ||
+        declaration.kind !== kind ||
+        all.length !== withDefaults.length
+      )
         throw new ModelError(
           'properties must return the same names in the same order for all parameter values. Test the parameter inside the predicate instead.',
         );
-      return 'at' in one ? one.at(values, model) : one;
+      return 'at' in declaration ? declaration.at(values, model) : declaration;
     },
   }));
 }
 
 /** Arrays may be nested more deeply than their type says. */
-const flat = <S extends Subject, Parameters>(
+const flatten = <S extends Subject, Parameters>(
   declared: DeclaredProperties<S, Parameters>,
 ): All<S, Parameters> =>
-  (declared.flat(Number.POSITIVE_INFINITY) as All<S, Parameters>).flatMap((one) =>
-    'also' in one && one.also !== undefined ? [one, one.also] : [one],
+  (declared.flat(Number.POSITIVE_INFINITY) as All<S, Parameters>).flatMap((declaration) =>
+    'also' in declaration && declaration.also !== undefined
+      ? [declaration, declaration.also]
+      : [declaration],
   );

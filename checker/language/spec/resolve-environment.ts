@@ -65,21 +65,21 @@ export function validateClocks(
   for (const [role, { clock }] of Object.entries(model.roles)) {
     if (clock === undefined) continue;
     const { family } = clock.first;
-    const refuse = (why: string) => {
+    const reject = (why: string) => {
       throw new ModelError(`${name}: role ${role} has a clock, ${why}`);
     };
     if (!rising.includes(family))
-      refuse(
+      reject(
         `which advances forever. Bound how far apart the times in one state may be: rising: { ${family}: 4 }.`,
       );
     if (synchronous)
-      refuse(
+      reject(
         'which cannot be combined with synchronous=true, because clock ticks do not wait for messages. Use timers instead.',
       );
-    const free = properties.find(({ kind }) => kind === 'deadlock-free');
-    if (free !== undefined)
-      refuse(
-        `so a step is always possible and "${free.name}" would hold vacuously. Use eventually or leadsTo to state what must happen.`,
+    const deadlockFree = properties.find(({ kind }) => kind === 'deadlock-free');
+    if (deadlockFree !== undefined)
+      reject(
+        `so a step is always possible and "${deadlockFree.name}" would hold vacuously. Use eventually or leadsTo to state what must happen.`,
       );
   }
 }

@@ -154,7 +154,7 @@ export interface Spec {
 const AN_OBJECT = a('an object with about and properties', isObject);
 
 /** The largest limit that a bound can be set to, unless it is declared with a larger one. */
-const MOST = 1000;
+const MAX_LIMIT = 1000;
 
 /** The names of the checker's own settings. No parameter may have such a name, even if the spec does not use the setting. */
 const RESERVED: Readonly<Record<Model<Subject, unknown>['kind'], readonly string[]>> = {
@@ -196,7 +196,7 @@ export function spec<
   const families = Object.entries<number>(definition.rising ?? {});
   const scopes: Readonly<Record<string, SpecSettings>> = definition.scopes ?? {};
   const variants = variantsOf(model.rules, definition.variants ?? {});
-  refuseRepeated(
+  rejectDuplicates(
     specName,
     'property',
     properties.map(({ name }) => name),
@@ -208,7 +208,7 @@ export function spec<
     ...bounds.map(([name, { limit }]) => [name, limitOf(limit)] as const),
     ...families.map(([family, limit]) => [spreadName(family), limitOf(limit)] as const),
   ];
-  refuseNames(
+  validateParameterNames(
     specName,
     RESERVED[model.kind],
     own.map(([name]) => name),
@@ -223,10 +223,10 @@ export function spec<
         ])
       : []),
   ];
-  refuseDefaults(specName, parameters);
-  refuseNoWitness(specName, definition.normalRun, properties);
-  refuseStrayVariants(specName, variants, properties, model);
-  refuseStrayLabels(specName, labels, properties);
+  validateDefaults(specName, parameters);
+  validateNormalRun(specName, definition.normalRun, properties);
+  validateVariants(specName, variants, properties, model);
+  validateLabels(specName, labels, properties);
   validateAccept(specName, accept);
   return {
     name: specName,
@@ -277,7 +277,7 @@ const boundsOf = <S extends Subject>(
   ...Object.entries(own),
 ];
 
-function refuseStrayVariants(
+function validateVariants(
   spec: string,
   variants: Readonly<Record<string, Variant>>,
   properties: readonly { readonly name: string }[],
@@ -296,32 +296,32 @@ function refuseStrayVariants(
   }
 }
 
-function refuseStrayLabels(
+function validateLabels(
   spec: string,
   labels: Spec['labels'],
   properties: readonly { readonly name: string }[],
 ): void {
   const names = properties.map(({ name }) => name);
-  const stray = Object.keys(labels).find((name) => !names.includes(name));
-  if (stray !== undefined)
+  const unknown = Object.keys(labels).find((name) => !names.includes(name));
+  if (unknown !== undefined)
     throw new ModelError(
-      `${spec}: labels has the key "${stray}", which is not the name of a property. Write { 'property name': 'Label' }.${suggestion(stray, names)}`,
+      `${spec}: labels has the key "${unknown}", which is not the name of a property. Write { 'property name': 'Label' }.${suggestion(unknown, names)}`,
     );
 }
 
-function refuseNoWitness(
+function validateNormalRun(
   spec: string,
   name: string | undefined,
   properties: readonly Pick<Property<Subject>, 'name' | 'kind'>[],
 ): void {
   if (name === undefined) return;
   const witnesses = properties.filter(({ kind }) => kind.startsWith('reachable'));
-  if (!witnesses.some((one) => one.name === name))
+  if (!witnesses.some((witness) => witness.name === name))
     throw new ModelError(
       `${spec}: ${unknownName(
         'witness',
         name,
-        witnesses.map((one) => one.name),
+        witnesses.map((witness) => witness.name),
       )}`,
     );
 }
@@ -330,11 +330,18 @@ function refuseNoWitness(
 export const spreadName = (family: string): string => `${family}Spread`;
 
 const limitOf = (limit: number): Parameter =>
-  integer(limit, { from: 0, to: Number.isSafeInteger(limit) ? Math.max(MOST, limit) : MOST });
+  integer(limit, {
+    from: 0,
+    to: Number.isSafeInteger(limit) ? Math.max(MAX_LIMIT, limit) : MAX_LIMIT,
+  });
 
 /** @param names of the model's parameters, the bounds and the windows of rising numbers */
-function refuseNames(spec: string, settings: readonly string[], names: readonly string[]): void {
-  refuseRepeated(spec, 'parameter or bound', names);
+function validateParameterNames(
+  spec: string,
+  settings: readonly string[],
+  names: readonly string[],
+): void {
+  rejectDuplicates(spec, 'parameter or bound', names);
   const reserved = names.find((name) => settings.includes(name));
   if (reserved !== undefined)
     throw new ModelError(
@@ -342,7 +349,7 @@ function refuseNames(spec: string, settings: readonly string[], names: readonly 
     );
 }
 
-function refuseDefaults(
+function validateDefaults(
   spec: string,
   parameters: readonly (readonly [name: string, Parameter])[],
 ): void {
@@ -358,7 +365,7 @@ function refuseDefaults(
   }
 }
 
-function refuseRepeated(model: string, what: string, names: readonly string[]): void {
+function rejectDuplicates(model: string, what: string, names: readonly string[]): void {
   const repeated = names.find((name, index) => names.indexOf(name) !== index);
   if (repeated !== undefined)
     throw new ModelError(

@@ -18,12 +18,12 @@ export interface StoryboardDefinition<S extends Subject> {
     readonly [Role in keyof S['locals']]?: (
       local: S['locals'][Role],
       about: About<S['world']>,
-    ) => Shown;
+    ) => DisplayedParts;
   };
 }
 
 /** Parts of a process by name: `true` shows the name itself as a badge; `false`, `null` and `undefined` show nothing. */
-interface Shown {
+interface DisplayedParts {
   readonly [name: string]: unknown;
 }
 
@@ -31,7 +31,7 @@ interface Shown {
 export interface Storyboard {
   readonly milestones: readonly (readonly [name: string, predicate: Predicate])[];
   readonly shows: Readonly<
-    Record<string, ((local: unknown, about: About<unknown>) => Shown) | undefined>
+    Record<string, ((local: unknown, about: About<unknown>) => DisplayedParts) | undefined>
   >;
 }
 
@@ -63,7 +63,7 @@ class Bar {
 /** Shows items in a row, such as the entries of a log. The first `framed` ones stand out: those that are committed. */
 export const cells = (items: Iterable<unknown>, framed = 0): Cells => {
   validateArguments('cells', { items: ITERABLE }, { items });
-  return new Cells(Array.from(items, textOf), framed);
+  return new Cells(Array.from(items, formatItem), framed);
 };
 
 const ITERABLE = a(
@@ -75,16 +75,18 @@ const ITERABLE = a(
 export const bar = (left: number | undefined): Bar | undefined =>
   left === undefined ? undefined : new Bar(left);
 
-const textOf = (value: unknown): string =>
+const formatItem = (value: unknown): string =>
   typeof value === 'string' ? value : formatForm(canonicalForm(value));
 
 /** Converts the result of a function in `shows` to the parts of a diagram. */
-export const toStoryboardParts = (shown: Shown): readonly StoryboardPart[] =>
-  Object.entries(shown).flatMap(([name, value]): readonly StoryboardPart[] => {
+export const toStoryboardParts = (displayed: DisplayedParts): readonly StoryboardPart[] =>
+  Object.entries(displayed).flatMap(([name, value]): readonly StoryboardPart[] => {
     if (value === undefined || value === null || value === false) return [];
     if (value === true) return [{ badge: name }];
     if (value instanceof Cells) return [{ name, cells: value.cells, framed: value.framed }];
-    return value instanceof Bar ? [{ name, left: value.left }] : [{ name, value: textOf(value) }];
+    return value instanceof Bar
+      ? [{ name, left: value.left }]
+      : [{ name, value: formatItem(value) }];
   });
 
 /** Erases the types of the model. */

@@ -27,14 +27,14 @@ import { FAULTS } from './faults.ts';
 import { STRATEGY_NAMES } from './variant.ts';
 
 /** Accepts a property, or nested arrays of properties. */
-const aProperty: Validator = (value, place) =>
+const aProperty: Validator = (value, path) =>
   Array.isArray(value)
-    ? listOf(aProperty)(value, place)
+    ? listOf(aProperty)(value, path)
     : createdWith(
         'invariant, reachable, eventually, … or an array of those',
         'kind',
         'name',
-      )(value, place);
+      )(value, path);
 
 export const PROPERTIES = listOf(aProperty);
 
@@ -46,21 +46,21 @@ const SETTINGS = recordOf(
   ),
 );
 
-const oneOf = (...words: readonly string[]): Validator =>
-  optional((value, place) =>
-    words.some((word) => word === value)
+const oneOf = (...options: readonly string[]): Validator =>
+  optional((value, path) =>
+    options.some((option) => option === value)
       ? undefined
       : unknownName(
-          `option for ${place}`,
+          `option for ${path}`,
           typeof value === 'string' ? value : describeValue(value),
-          words,
+          options,
         ),
   );
 
-const aWholeNumber = (range: string, least: number, most: number): Validator =>
+const aWholeNumber = (range: string, min: number, max: number): Validator =>
   a(
     `a whole number ${range}`,
-    (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
+    (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
   );
 
 const SEARCH = fields({
@@ -69,10 +69,10 @@ const SEARCH = fields({
   maxStates: optional(aWholeNumber('of at least 1', 1, Number.MAX_SAFE_INTEGER)),
 });
 
-const aSearch: Validator = (value, place) =>
-  SEARCH(value, place) ??
+const aSearch: Validator = (value, path) =>
+  SEARCH(value, path) ??
   (isObject(value) && value['strategy'] === 'random' && value['maxStates'] === undefined
-    ? `${place} needs maxStates, because random walks never end by themselves.`
+    ? `${path} needs maxStates, because random walks never end by themselves.`
     : undefined);
 
 /** The fields of specs of all models. */
@@ -81,8 +81,7 @@ const COMMON: Readonly<Record<string, Validator>> = {
   about: aString,
   section: optional(aString),
   // The result of a function is validated when it is called.
-  properties: (value, place) =>
-    typeof value === 'function' ? undefined : PROPERTIES(value, place),
+  properties: (value, path) => (typeof value === 'function' ? undefined : PROPERTIES(value, path)),
   labels: optional(recordOf(aString)),
   assume: optional(aFunction),
   bounds: optional(
@@ -164,24 +163,24 @@ export function validateSpecFields(
   { kind, parameters, faults: own }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
   definition: EnvironmentDefinition<string>,
 ): void {
-  const refuse = (what: string, name: string, known: readonly string[]) => {
+  const rejectUnknown = (what: string, name: string, known: readonly string[]) => {
     if (!known.includes(name)) throw new ModelError(`${spec}: ${unknownName(what, name, known)}`);
   };
-  const given = Object.keys(definition);
-  for (const field of given) refuse('spec field', field, Object.keys(ALL));
+  const declared = Object.keys(definition);
+  for (const field of declared) rejectUnknown('spec field', field, Object.keys(ALL));
   const { faults = {} } = definition;
-  const isItsOwn = (field: string) =>
+  const isAllowed = (field: string) =>
     Object.hasOwn(COMMON, field) ||
     (field === 'faults' && Object.keys(faults).every((fault) => Object.hasOwn(parameters, fault)));
   if (own?.includes('delay') === false && 'delay' in faults)
     throw new ModelError(
       `${spec}: the fault delay needs real servers or live fakes. With snapshots, late responses are explored within the bound preemptions.`,
     );
-  if (kind === 'system' && !given.every(isItsOwn))
+  if (kind === 'system' && !declared.every(isAllowed))
     throw new ModelError(
       `${spec}: a state-machine model has no network and no processes that could crash. Remove faults from the spec.`,
     );
   for (const fault of Object.keys(faults))
-    refuse('fault', fault, [...new Set([...FAULTS, ...(own ?? [])])]);
+    rejectUnknown('fault', fault, [...new Set([...FAULTS, ...(own ?? [])])]);
   validateArguments(spec, ALL, { ...definition });
 }

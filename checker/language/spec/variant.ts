@@ -86,7 +86,9 @@ export function variantsOf(
       const settings = Object.entries(set);
       const replaces = replacementsOf(Object.fromEntries(settings.filter(isRule)));
       // By its type, every other setting is a parameter, a bound or a fault.
-      const plain = Object.fromEntries(settings.filter((one) => !isRule(one))) as SpecSettings;
+      const plain = Object.fromEntries(
+        settings.filter((setting) => !isRule(setting)),
+      ) as SpecSettings;
       // By its type, it has names of fields by role.
       return [name, { set: plain, replaces, forgets: forgets as LostFields, violates, search }];
     }),
@@ -94,9 +96,9 @@ export function variantsOf(
 }
 
 /** Converts replacements to functions. A constant becomes a function that always returns it. */
-export const replacementsOf = (given: object): Readonly<Record<string, Rule>> =>
+export const replacementsOf = (declared: object): Readonly<Record<string, Rule>> =>
   Object.fromEntries(
-    Object.entries(given).map(([name, replacement]: [string, unknown]) => [
+    Object.entries(declared).map(([name, replacement]: [string, unknown]) => [
       name,
       // By its type, a function is another form of the rule.
       typeof replacement === 'function' ? (replacement as Rule) : () => replacement,

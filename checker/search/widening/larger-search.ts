@@ -1,6 +1,6 @@
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { exclusionOf } from '../../language/spec/assumption.ts';
+import { checkAssumption } from '../../language/spec/assumption.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -51,7 +51,7 @@ export interface Ended {
 /** Whether parameters satisfy the spec's `assume`. One that throws is not satisfied. */
 export function isAssumed(spec: Spec, parameters: ParameterValues): boolean {
   try {
-    return exclusionOf(spec, parameters) === undefined;
+    return checkAssumption(spec, parameters) === undefined;
   } catch {
     return false;
   }
