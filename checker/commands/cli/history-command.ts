@@ -2,11 +2,14 @@ import { ModelError } from '../../language/errors.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
-import { checkFile } from '../../systems/histories/check-file.ts';
+import { checkHistoryFile } from '../../systems/histories/check-file.ts';
 import type { CheckedHistory } from '../../systems/histories/check-history.ts';
-import { historyModule } from '../../systems/histories/history-in.ts';
+import { validateHistoryModule } from '../../systems/histories/history-in.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
-import { isolationIn, transactionsIn } from '../../systems/transactions/transactions-in.ts';
+import {
+  exportedIsolationLevel,
+  readTransactions,
+} from '../../systems/transactions/transactions-in.ts';
 import type { Io } from '../outside/io.ts';
 import { folderOf, save } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
@@ -45,9 +48,9 @@ type FileCheck = (
 
 /** What to check is said by what a module exports: an isolation level, or the object that was called. */
 function fileCheck(path: string, exported: object | undefined, states?: number): FileCheck {
-  const isolation = isolationIn(path, exported);
+  const isolation = exportedIsolationLevel(path, exported);
   if (isolation !== undefined)
-    return (file, lines) => checkTransactions(transactionsIn(file, lines), isolation);
-  const module = historyModule(path, exported);
-  return (file, lines) => checkFile(file, lines, module, { limits: { states } });
+    return (file, lines) => checkTransactions(readTransactions(file, lines), isolation);
+  const module = validateHistoryModule(path, exported);
+  return (file, lines) => checkHistoryFile(file, lines, module, { limits: { states } });
 }

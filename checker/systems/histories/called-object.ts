@@ -25,26 +25,27 @@ export type SomeObject = SequentialObject<Call, unknown>;
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 
 /** The process id that stands for a named client. */
-export const idOf = (client: string): ProcessId => ProcessId.family(`client "${client}"`, 1)[0]!;
+export const clientId = (client: string): ProcessId =>
+  ProcessId.family(`client "${client}"`, 1)[0]!;
 
 /** How many calls are used to test the `key` function. */
-const TESTED = 1000;
+const KEY_TEST_CALLS = 1000;
 
 /**
  * Tests that the object's `key` function really separates independent calls. It applies the first calls in the order of their invocation,
  * both to one shared object and to one object per key.
  * @throws ModelError if the responses differ
  */
-export function refuseWrongKeys(
+export function validateKeyFunction(
   history: readonly RecordedCall[],
   { name, initial, key, apply }: SomeObject,
 ): void {
   const states = new Map([['', initial]]);
-  for (const { client, call } of key ? history.slice(0, TESTED) : []) {
-    const [together, alone] = ['', keyOf(key?.(call))].map((own) => {
-      const before = states.has(own) ? states.get(own) : initial;
-      const effect = apply(before, call, idOf(client));
-      states.set(own, effect ? effect[0] : before);
+  for (const { client, call } of key ? history.slice(0, KEY_TEST_CALLS) : []) {
+    const [together, alone] = ['', keyOf(key?.(call))].map((partition) => {
+      const before = states.has(partition) ? states.get(partition) : initial;
+      const effect = apply(before, call, clientId(client));
+      states.set(partition, effect ? effect[0] : before);
       return effect?.[1];
     });
     if (!isSame(together, alone))

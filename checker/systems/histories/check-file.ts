@@ -2,16 +2,16 @@ import { counted } from '../../output/report/numbers.ts';
 import { keyOf } from '../../search/linearizability/equality.ts';
 import type { RecordedCall } from './called-object.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
-import { type FileHistory, type HistoryModule, historyIn } from './history-in.ts';
+import { type FileHistory, type HistoryModule, readHistory } from './history-in.ts';
 
 /** Checks a history file for linearizability, for `holds history`. The result includes notes on its keys, ignored lines and truncation. */
-export function checkFile(
+export function checkHistoryFile(
   file: string,
   lines: readonly string[],
   module: HistoryModule,
   options: HistoryOptions = {},
 ): CheckedHistory {
-  const history = historyIn(file, lines, module);
+  const history = readHistory(file, lines, module);
   const check = (calls: readonly RecordedCall[]): CheckedHistory =>
     calls.some(({ to }) => to !== undefined)
       ? checkHistory(calls, module.object, options)
@@ -21,18 +21,22 @@ export function checkFile(
           contradiction: [],
         };
   const checked = check(history.calls);
-  const notes = [...keysIn(history, module), ...serversIn(history), ...cutIn(history, check)];
+  const notes = [
+    ...keyNotes(history, module),
+    ...nonClientNotes(history),
+    ...truncationNotes(history, check),
+  ];
   return { ...checked, text: [checked.text, ...notes].join('\n  ') };
 }
 
-function keysIn({ calls }: FileHistory, { object }: HistoryModule): readonly string[] {
+function keyNotes({ calls }: FileHistory, { object }: HistoryModule): readonly string[] {
   const keys = new Set(calls.map(({ key, call }) => keyOf(key ?? object.key?.(call))));
   return keys.size > 1
     ? [`The history has ${keys.size} keys, which were checked independently.`]
     : [];
 }
 
-function serversIn({ others }: FileHistory): readonly string[] {
+function nonClientNotes({ nonClientEntries: others }: FileHistory): readonly string[] {
   const names = [...new Set(others.map(({ process }) => process))].join(', ');
   return others.length > 0
     ? [`Ignored ${counted(others.length, 'line')} from processes that are not clients: ${names}.`]
@@ -40,16 +44,16 @@ function serversIn({ others }: FileHistory): readonly string[] {
 }
 
 /** A note if the response in the last line may be truncated, and a different response could change the verdict. */
-function cutIn(
-  { calls, cut }: FileHistory,
+function truncationNotes(
+  { calls, truncated }: FileHistory,
   check: (calls: readonly RecordedCall[]) => CheckedHistory,
 ): readonly string[] {
-  if (cut === undefined) return [];
-  const without = calls.map(({ to, answer, ...one }) =>
-    to === undefined || to === cut.time ? one : { ...one, to, answer },
+  if (truncated === undefined) return [];
+  const withoutLastResponse = calls.map(({ to, answer, ...rest }) =>
+    to === undefined || to === truncated.time ? rest : { ...rest, to, answer },
   );
-  if (check(without).outcome === 'violated') return [];
+  if (check(withoutLastResponse).outcome === 'violated') return [];
   return [
-    `Line ${cut.line} is not terminated. If the file was truncated there, the verdict may be wrong.`,
+    `Line ${truncated.line} is not terminated. If the file was truncated there, the verdict may be wrong.`,
   ];
 }

@@ -22,9 +22,9 @@ import { OK } from '../../search/linearizability/objects.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import type { RecordedCall } from './called-object.ts';
 import { anObject, type SomeObject } from './called-object.ts';
-import { contradictionIn } from './contradiction-in.ts';
-import { picture } from './contradiction-picture.ts';
-import { answeredBy, withRealAnswers } from './real-answers.ts';
+import { findContradiction } from './contradiction-in.ts';
+import { drawContradiction } from './contradiction-picture.ts';
+import { normalizeCall, normalizeObject } from './real-answers.ts';
 
 /** Options of `checkHistory`. */
 export interface HistoryOptions {
@@ -45,7 +45,7 @@ export interface CheckedHistory {
 }
 
 /** The capacity of a `Set`. */
-const MOST_POSSIBLE = 2 ** 24 - 1;
+const MAX_SET_SIZE = 2 ** 24 - 1;
 
 const aCall = a(
   'a recorded operation, as in the history of a recorder',
@@ -70,18 +70,18 @@ export function checkHistory<C extends Call, Answer, State>(
   options: HistoryOptions = {},
 ): CheckedHistory {
   validateArguments('checkHistory', EXPECTED, { history, object, options });
-  const most = Math.min(options.limits?.states ?? 1_000_000, MOST_POSSIBLE);
+  const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
   // The object is only called with calls of this history, and with states that it returned.
-  const some = withRealAnswers(object as unknown as SomeObject);
+  const normalized = normalizeObject(object as unknown as SomeObject);
   const endGuard = guardBuiltIns();
   try {
     return callNamed(
       () => `object "${object.name}"`,
       () =>
-        checked(
-          history.map((one) => answeredBy(some, one)),
-          some,
-          most,
+        checkCalls(
+          history.map((call) => normalizeCall(normalized, call)),
+          normalized,
+          maxStates,
         ),
     );
   } finally {
@@ -89,17 +89,21 @@ export function checkHistory<C extends Call, Answer, State>(
   }
 }
 
-function checked(calls: readonly RecordedCall[], object: SomeObject, most: number): CheckedHistory {
-  const answered = calls.filter(({ to }) => to !== undefined).length;
-  if (answered === 0)
+function checkCalls(
+  calls: readonly RecordedCall[],
+  object: SomeObject,
+  maxStates: number,
+): CheckedHistory {
+  const completed = calls.filter(({ to }) => to !== undefined).length;
+  if (completed === 0)
     return { outcome: 'inconclusive', text: 'no operation completed.', contradiction: [] };
-  const contradiction = contradictionIn(calls, object, most);
+  const contradiction = findContradiction(calls, object, maxStates);
   if (contradiction === undefined) {
-    const text = `undecided after ${count(most)} states. Record fewer concurrent operations or fewer per key, or raise the state limit.`;
+    const text = `undecided after ${count(maxStates)} states. Record fewer concurrent operations or fewer per key, or raise the state limit.`;
     return { outcome: 'inconclusive', text, contradiction: [] };
   }
   if (contradiction.length === 0) {
-    const text = `linearizable, with ${counted(answered, 'completed operation')}.`;
+    const text = `linearizable, with ${counted(completed, 'completed operation')}.`;
     return { outcome: 'holds', text, contradiction };
   }
   const these =
@@ -112,20 +116,20 @@ function checked(calls: readonly RecordedCall[], object: SomeObject, most: numbe
   const lines = table(rows).map((line) => `  ${line}`.trimEnd());
   return {
     outcome: 'violated',
-    text: [`${title}:`, ...lines, ...otherTypes(contradiction, calls)].join('\n'),
+    text: [`${title}:`, ...lines, ...typeMismatchHints(contradiction, calls)].join('\n'),
     contradiction,
-    picture: picture(title, contradiction, calls),
+    picture: drawContradiction(title, contradiction, calls),
   };
 }
 
 /** A hint if a response equals an argument except for its type, since many stores return only strings. */
-function otherTypes(
+function typeMismatchHints(
   contradiction: readonly RecordedCall[],
   calls: readonly RecordedCall[],
 ): readonly string[] {
-  const given = calls.flatMap(({ call }) => Object.values(call));
+  const callArguments = calls.flatMap(({ call }) => Object.values(call));
   for (const { answer } of contradiction) {
-    const other = given.find(
+    const other = callArguments.find(
       (value) => typeof value !== typeof answer && String(value) === String(answer),
     );
     if (typeof answer !== 'object' && answer !== OK && other !== undefined)

@@ -8,45 +8,47 @@ import { LinearizationSearch } from '../../search/linearizability/linearization-
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import type { RecordedCall } from './called-object.ts';
-import { idOf, refuseWrongKeys, type SomeObject } from './called-object.ts';
-import { Contradictions } from './contradictions.ts';
-import { firstUnexplained } from './first-unexplained.ts';
-import { endOf, linesOf, threadsOf } from './timeline.ts';
+import { clientId, type SomeObject, validateKeyFunction } from './called-object.ts';
+import { ContradictionFinder } from './contradictions.ts';
+import { findFirstNonLinearizable } from './first-unexplained.ts';
+import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
 
 /**
  * Searches for a linearization of a recorded history.
  * @param limit the maximum number of configurations in each search
  * @returns a few calls whose responses contradict one another; none if the history is linearizable; undefined if it is undecided
  */
-export function contradictionIn(
+export function findContradiction(
   history: readonly RecordedCall[],
   object: SomeObject,
-  most: number,
+  limit: number,
 ): readonly RecordedCall[] | undefined {
-  refuseWrongKeys(history, object);
+  validateKeyFunction(history, object);
   const recorded = new Map<KeyedCall, RecordedCall>();
-  for (const one of history.toSorted((a, b) => a.from - b.from))
-    recorded.set({ ...one, client: idOf(one.client) }, one);
-  const briefly: Search = (calls, memoised) =>
-    ordered(calls, memoised, Math.min(most, 20_000 + 2 * calls.length));
-  const locally: Search = (calls, memoised) => new Contradictions(calls, memoised).local();
-  const inTime: Search = (calls, memoised) => {
-    const first = firstUnexplained(calls, memoised, most);
-    return first?.flatMap((one) => new Contradictions(calls, memoised).endingWith(one));
+  for (const call of history.toSorted((a, b) => a.from - b.from))
+    recorded.set({ ...call, client: clientId(call.client) }, call);
+  const briefBacktracking: Search = (calls, memoised) =>
+    searchByBacktracking(calls, memoised, Math.min(limit, 20_000 + 2 * calls.length));
+  const slidingWindow: Search = (calls, memoised) =>
+    new ContradictionFinder(calls, memoised).findInWindows();
+  const justInTime: Search = (calls, memoised) => {
+    const first = findFirstNonLinearizable(calls, memoised, limit);
+    return first?.flatMap((call) => new ContradictionFinder(calls, memoised).endingWith(call));
   };
-  const fully: Search = (calls, memoised) => ordered(calls, memoised, most);
-  let parts = partsOf([...recorded.keys()], object);
+  const fullBacktracking: Search = (calls, memoised) =>
+    searchByBacktracking(calls, memoised, limit);
+  let partitions = partitionByKey([...recorded.keys()], object);
   // The long searches come last, because they are not needed if another key or a few consecutive calls already have a contradiction.
-  for (const search of [briefly, locally, inTime, fully]) {
+  for (const search of [briefBacktracking, slidingWindow, justInTime, fullBacktracking]) {
     const undecided: (readonly TimedCall[])[] = [];
-    for (const part of parts) {
-      const found = search(part, new MemoisedObject(object));
-      if (found === undefined) undecided.push(part);
-      else if (found.length > 0) return found.map((one) => recorded.get(one)!);
+    for (const partition of partitions) {
+      const found = search(partition, new MemoisedObject(object));
+      if (found === undefined) undecided.push(partition);
+      else if (found.length > 0) return found.map((call) => recorded.get(call)!);
     }
-    parts = undecided;
+    partitions = undecided;
   }
-  return parts.length === 0 ? [] : undefined;
+  return partitions.length === 0 ? [] : undefined;
 }
 
 type Search = (
@@ -57,39 +59,39 @@ type Search = (
 type KeyedCall = TimedCall & Pick<RecordedCall, 'key'>;
 
 /** Partitions the calls by object and by key. */
-function partsOf(
+function partitionByKey(
   calls: readonly KeyedCall[],
   { key }: SomeObject,
 ): readonly (readonly TimedCall[])[] {
-  const parts = new Map<string, TimedCall[]>();
-  for (const one of calls) {
-    const own = `${keyOf(one.key)} ${keyOf(key?.(one.call))}`;
-    const part = parts.get(own);
-    if (part === undefined) parts.set(own, [one]);
-    else part.push(one);
+  const partitions = new Map<string, TimedCall[]>();
+  for (const call of calls) {
+    const partitionKey = `${keyOf(call.key)} ${keyOf(key?.(call.call))}`;
+    const partition = partitions.get(partitionKey);
+    if (partition === undefined) partitions.set(partitionKey, [call]);
+    else partition.push(call);
   }
-  return [...parts.values()];
+  return [...partitions.values()];
 }
 
 /** Like `findContradiction`, for one partition, by backtracking. */
-function ordered(
+function searchByBacktracking(
   calls: readonly TimedCall[],
   object: MemoisedObject,
-  most: number,
+  limit: number,
 ): readonly TimedCall[] | undefined {
-  const lines = linesOf(calls.filter(({ to }) => to !== undefined));
-  const unanswered = calls.filter(({ to }) => to === undefined);
-  const search = new LinearizationSearch(threadsOf(lines, unanswered, object, false), object);
+  const lanes = packIntoLanes(calls.filter(({ to }) => to !== undefined));
+  const pending = calls.filter(({ to }) => to === undefined);
+  const search = new LinearizationSearch(buildThreads(lanes, pending, object, false), object);
   /** The earliest call, by completion time, that cannot be linearized. */
   let last: TimedCall | undefined;
-  const found = search.succeeds(most, () => {
+  const found = search.succeeds(limit, () => {
     let next: TimedCall | undefined;
-    for (const [at, line] of lines.entries()) {
-      const one = line[search.counts[at]!];
-      if (endOf(one) < endOf(next)) next = one;
+    for (const [index, lane] of lanes.entries()) {
+      const call = lane[search.counts[index]!];
+      if (completionTime(call) < completionTime(next)) next = call;
     }
-    if (last === undefined || endOf(next) > endOf(last)) last = next;
+    if (last === undefined || completionTime(next) > completionTime(last)) last = next;
   });
   if (found === undefined) return undefined;
-  return found || last === undefined ? [] : new Contradictions(calls, object).endingWith(last);
+  return found || last === undefined ? [] : new ContradictionFinder(calls, object).endingWith(last);
 }

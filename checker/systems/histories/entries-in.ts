@@ -4,7 +4,7 @@ import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
 import { exactJson, exactNumber, jsonLine } from '../log/exact-json.ts';
-import { type Form, fieldsOf, formsIn, isOpen, partsOf, valueOf } from './edn.ts';
+import { childForms, type Form, formToValue, isUnclosed, mapEntries, parseForms } from './edn.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
@@ -21,7 +21,7 @@ export interface HistoryLine {
 }
 
 /** A history line with its position in the file. */
-export interface Entry extends HistoryLine {
+export interface HistoryEntry extends HistoryLine {
   /** The number of the line in which it begins. */
   readonly line: number;
   /** False for Jepsen's nemesis, which stops servers and partitions networks. */
@@ -30,10 +30,10 @@ export interface Entry extends HistoryLine {
   readonly index?: unknown;
 }
 
-export interface Recorded {
-  readonly entries: readonly Entry[];
+export interface ParsedEntries {
+  readonly entries: readonly HistoryEntry[];
   /** The number of the last line, if it may be truncated. Either the last entry comes from this line, or its remainder was unreadable. */
-  readonly cut?: number;
+  readonly truncatedLine?: number;
 }
 
 /**
@@ -42,27 +42,27 @@ export interface Recorded {
  * @param rawLines the last one is empty, unless it was only partly written
  * @throws UsageError with the position and text of an unreadable entry
  */
-export function entriesIn(file: string, written: readonly string[]): Recorded {
-  const lines = fromSpreadsheet(written);
-  const reading = readingOf(file, lines);
-  const entries: Entry[] = [];
-  let cut: number | undefined;
-  for (const { line, read, mayBeCut } of foundIn(lines)) {
-    const entry = reading(line, read);
+export function parseEntries(file: string, rawLines: readonly string[]): ParsedEntries {
+  const lines = unquoteSpreadsheet(rawLines);
+  const guard = createLineGuard(file, lines);
+  const entries: HistoryEntry[] = [];
+  let truncatedLine: number | undefined;
+  for (const { line, read, mayBeTruncated } of locateEntries(lines)) {
+    const entry = guard(line, read);
     if (entry !== undefined) entries.push({ ...entry, line });
-    if (entry === undefined || mayBeCut) cut = line;
+    if (entry === undefined || mayBeTruncated) truncatedLine = line;
   }
-  return cut === undefined ? { entries } : { entries, cut };
+  return truncatedLine === undefined ? { entries } : { entries, truncatedLine };
 }
 
 /**
  * Runs a function that parses a line.
  * @throws UsageError with the line's position and text, and the reason why it cannot be read
  */
-export type Reading = <Value>(line: number, read: () => Value) => Value;
+export type LineGuard = <Value>(line: number, read: () => Value) => Value;
 
-export const readingOf =
-  (file: string, lines: readonly string[]): Reading =>
+export const createLineGuard =
+  (file: string, lines: readonly string[]): LineGuard =>
   (line, read) => {
     try {
       return read();
@@ -75,7 +75,7 @@ export const readingOf =
   };
 
 /** Removes the quoting of a spreadsheet export, which puts each cell in quotes and doubles the quotes inside it. */
-function fromSpreadsheet(lines: readonly string[]): readonly string[] {
+function unquoteSpreadsheet(lines: readonly string[]): readonly string[] {
   const isQuoted = /^"[\s[(]*\{/.test(lines.find((line) => line.includes('{')) ?? '');
   if (!isQuoted) return lines;
   return lines.map((line) =>
@@ -83,36 +83,36 @@ function fromSpreadsheet(lines: readonly string[]): readonly string[] {
   );
 }
 
-interface Found {
+interface LocatedEntry {
   readonly line: number;
   /** Undefined if the file ends within the entry. */
-  readonly read: () => Omit<Entry, 'line'> | undefined;
+  readonly read: () => Omit<HistoryEntry, 'line'> | undefined;
   /** Whether the entry is readable but may be truncated, like `:read 1` from `:read 12`. */
-  readonly mayBeCut?: boolean;
+  readonly mayBeTruncated?: boolean;
 }
 
 /** The type in a line of Jepsen's log, between a process and a function: `3 :invoke :write 1`. */
-const LOGGED = /(?<!:type\s*)\s:(invoke|ok|fail|info)\s+(?=:)/;
+const TYPE_IN_LOG = /(?<!:type\s*)\s:(invoke|ok|fail|info)\s+(?=:)/;
 
 /** The type in a map. */
-const TYPED = /(:type\s+:|"type"\s*:\s*")(invoke|ok|fail|info)\b/;
+const TYPE_IN_MAP = /(:type\s+:|"type"\s*:\s*")(invoke|ok|fail|info)\b/;
 
-function* foundIn(lines: readonly string[]): Generator<Found> {
-  const inJson = jsonIn(lines);
+function* locateEntries(lines: readonly string[]): Generator<LocatedEntry> {
+  const inJson = locateJsonEntries(lines);
   if (inJson !== undefined) return yield* inJson;
   const text = lines.join('\n');
-  const logged = text.search(LOGGED);
-  if (logged < 0 || TYPED.test(text.slice(0, logged)))
-    return yield* mapsIn(text, 1, lines.at(-1) !== '');
-  for (const [at, line] of lines.entries()) {
-    const isLast = at === lines.length - 1;
+  const logged = text.search(TYPE_IN_LOG);
+  if (logged < 0 || TYPE_IN_MAP.test(text.slice(0, logged)))
+    return yield* locateMaps(text, 1, lines.at(-1) !== '');
+  for (const [index, line] of lines.entries()) {
+    const isLast = index === lines.length - 1;
     // Other maps in such a log are results of Jepsen's own checks.
-    if (/^[{#]|"type"/.test(line)) yield* mapsIn(line, at + 1, isLast);
-    else if (LOGGED.test(line))
+    if (/^[{#]|"type"/.test(line)) yield* locateMaps(line, index + 1, isLast);
+    else if (TYPE_IN_LOG.test(line))
       yield {
-        line: at + 1,
-        read: () => loggedIn(line, isLast),
-        mayBeCut: isLast && /[^\])}"]$/.test(line),
+        line: index + 1,
+        read: () => parseLogLine(line, isLast),
+        mayBeTruncated: isLast && /[^\])}"]$/.test(line),
       };
   }
 }
@@ -120,22 +120,23 @@ function* foundIn(lines: readonly string[]): Generator<Found> {
 /**
  * Finds the entries of a file in which every line is JSON with whole entries. This is the usual format, and much faster to parse than EDN.
  */
-function jsonIn(lines: readonly string[]): readonly Found[] | undefined {
-  const found: Found[] = [];
-  for (const [at, line] of lines.entries()) {
+function locateJsonEntries(lines: readonly string[]): readonly LocatedEntry[] | undefined {
+  const found: LocatedEntry[] = [];
+  for (const [index, line] of lines.entries()) {
     // An array may have its brackets in lines of their own.
     if (/^\s*[[\]]?\s*$/.test(line)) continue;
-    const entries = mapsInJson(line);
+    const entries = parseJsonObjects(line);
     if (entries !== undefined)
-      found.push(...entries.map((one) => ({ line: at + 1, read: () => jsonEntry(one) })));
-    else if (found.length > 0 && at === lines.length - 1) found.push(...mapsIn(line, at + 1, true));
+      found.push(...entries.map((fields) => ({ line: index + 1, read: () => jsonEntry(fields) })));
+    else if (found.length > 0 && index === lines.length - 1)
+      found.push(...locateMaps(line, index + 1, true));
     else return undefined;
   }
   return found;
 }
 
 /** The maps in a line of JSON; undefined if it has anything else. */
-function mapsInJson(line: string): readonly Fields[] | undefined {
+function parseJsonObjects(line: string): readonly Fields[] | undefined {
   try {
     const all = [jsonLine(line)].flat();
     return all.every(isObject) ? all : undefined;
@@ -144,90 +145,99 @@ function mapsInJson(line: string): readonly Fields[] | undefined {
   }
 }
 
-const jsonEntry = (fields: Fields) => checked(fields, fields.process !== 'nemesis');
+const jsonEntry = (fields: Fields) => validateEntry(fields, fields.process !== 'nemesis');
 
 /** @param mayBeTruncated whether the text may end within an entry */
-function* mapsIn(text: string, first: number, mayBeCut: boolean): Generator<Found> {
+function* locateMaps(
+  text: string,
+  first: number,
+  mayBeTruncated: boolean,
+): Generator<LocatedEntry> {
   let [line, next] = [first, text.indexOf('\n')];
-  const lineAt = (place: number): number => {
-    for (; next >= 0 && next < place; next = text.indexOf('\n', next + 1)) line++;
+  const lineAt = (offset: number): number => {
+    for (; next >= 0 && next < offset; next = text.indexOf('\n', next + 1)) line++;
     return line;
   };
   /** The offset of the text after the last map. */
-  let since: number | undefined;
-  const all = formsIn(text).flatMap((one) => (isList(one) ? partsOf(one) : one));
-  for (const [at, form] of all.entries()) {
+  let gapStart: number | undefined;
+  const all = parseForms(text).flatMap((topLevel) =>
+    isList(topLevel) ? childForms(topLevel) : topLevel,
+  );
+  for (const [index, form] of all.entries()) {
     const isMap = form.name === 'Map';
-    since ??= form.from;
-    if (!isMap && at < all.length - 1) continue;
+    gapStart ??= form.from;
+    if (!isMap && index < all.length - 1) continue;
     // An entry that is misparsed, as after an unbalanced quote, leaves its type in the text between maps.
-    const lost = text.slice(since, isMap ? form.from : form.to).search(STRAY);
-    if (lost >= 0) yield { line: lineAt(since + lost + 1), read: refuseStray };
+    const lost = text.slice(gapStart, isMap ? form.from : form.to).search(TYPE_OUTSIDE_MAP);
+    if (lost >= 0) yield { line: lineAt(gapStart + lost + 1), read: rejectTypeOutsideMap };
     if (!isMap) continue;
-    since = undefined;
-    const own = text.slice(form.from, form.to);
-    const isCut = mayBeCut && isOpen(form) && !TYPED.test(own.slice(own.search(TYPED) + 1));
+    gapStart = undefined;
+    const source = text.slice(form.from, form.to);
+    const isTruncated =
+      mayBeTruncated &&
+      isUnclosed(form) &&
+      !TYPE_IN_MAP.test(source.slice(source.search(TYPE_IN_MAP) + 1));
     yield {
       line: lineAt(form.from),
-      read: () => (isCut ? undefined : entryIn(form, text)),
+      read: () => (isTruncated ? undefined : parseMapEntry(form, text)),
     };
   }
 }
 
-const STRAY = new RegExp(`${TYPED.source}|(^|\\s):(invoke|ok|fail|info)\\s`);
+const TYPE_OUTSIDE_MAP = new RegExp(`${TYPE_IN_MAP.source}|(^|\\s):(invoke|ok|fail|info)\\s`);
 
-function refuseStray(): never {
+function rejectTypeOutsideMap(): never {
   throw new Error('it has a type, but is not an EDN map or a JSON object');
 }
 
 const isList = ({ name }: Form): boolean => name === 'Vector' || name === 'List';
 
-function entryIn(form: Form, text: string): Omit<Entry, 'line'> {
-  if (isOpen(form)) throw new Error('it is incomplete');
-  const own = text.slice(form.from, form.to);
+function parseMapEntry(form: Form, text: string): Omit<HistoryEntry, 'line'> {
+  if (isUnclosed(form)) throw new Error('it is incomplete');
+  const source = text.slice(form.from, form.to);
   // A JSON object has only string keys.
-  if (/^\{\s*"/.test(own)) return jsonEntry(exactJson(own) as Fields);
-  const all = fieldsOf(form, text);
-  const fields = NAMES.flatMap((name) => {
+  if (/^\{\s*"/.test(source)) return jsonEntry(exactJson(source) as Fields);
+  const all = mapEntries(form, text);
+  const fields = FIELD_NAMES.flatMap((name) => {
     const value = all.get(name);
-    return value === undefined ? [] : [[name, valueOf(value, text)]];
+    return value === undefined ? [] : [[name, formToValue(value, text)]];
   });
-  return checked(Object.fromEntries(fields), all.get('process')?.name !== 'Keyword');
+  return validateEntry(Object.fromEntries(fields), all.get('process')?.name !== 'Keyword');
 }
 
 /** The fields that are read. Others, such as the exception of a call, need not even be EDN. */
-const NAMES = ['process', 'type', 'f', 'key', 'value', 'time', 'index'] as const;
+const FIELD_NAMES = ['process', 'type', 'f', 'key', 'value', 'time', 'index'] as const;
 
-type Fields = { readonly [Name in (typeof NAMES)[number]]?: unknown };
+type Fields = { readonly [Name in (typeof FIELD_NAMES)[number]]?: unknown };
 
 /** Parses a line of Jepsen's log: any prefix, the process, the type, the function, its value, and perhaps an error. */
-function loggedIn(line: string, isLast: boolean): Omit<Entry, 'line'> | undefined {
-  const [match = '', type] = LOGGED.exec(line) ?? [];
-  const at = line.search(LOGGED);
-  const after = line.slice(at + match.length);
-  const [f, value] = formsIn(after);
-  if (isLast && (value === undefined || isOpen(value))) return undefined;
-  const caller = /[^\s[(]*$/.exec(line.slice(0, at).trimEnd())?.[0] ?? '';
-  return checked(
+function parseLogLine(line: string, isLast: boolean): Omit<HistoryEntry, 'line'> | undefined {
+  const [match = '', type] = TYPE_IN_LOG.exec(line) ?? [];
+  const offset = line.search(TYPE_IN_LOG);
+  const after = line.slice(offset + match.length);
+  const [f, value] = parseForms(after);
+  if (isLast && (value === undefined || isUnclosed(value))) return undefined;
+  const caller = /[^\s[(]*$/.exec(line.slice(0, offset).trimEnd())?.[0] ?? '';
+  return validateEntry(
     {
       process: /^\d+$/.test(caller) ? exactNumber(caller) : caller.replace(/^:/, ''),
       type,
-      f: f && valueOf(f, after),
-      ...(value && { value: valueOf(value, after) }),
+      f: f && formToValue(f, after),
+      ...(value && { value: formToValue(value, after) }),
     },
     !caller.startsWith(':'),
   );
 }
 
 /** @throws Error if a field is missing */
-export function checked(fields: Fields, isClient: boolean): Omit<Entry, 'line'> {
+export function validateEntry(fields: Fields, isClient: boolean): Omit<HistoryEntry, 'line'> {
   const { process, value } = fields;
   // Logs of transactions may leave f out: their value is a list of operations.
   const f = fields.f ?? (Array.isArray(value) && Array.isArray(value[0]) ? 'txn' : undefined);
-  const type = TYPES.find((one) => one === fields.type);
+  const type = TYPES.find((known) => known === fields.type);
   const isNamed = typeof process === 'number' || (typeof process === 'string' && process !== '');
-  if (!isNamed || !type || (isClient && typeof f !== 'string')) throw new Error(NEEDED);
+  if (!isNamed || !type || (isClient && typeof f !== 'string')) throw new Error(MISSING_FIELDS);
   return { ...fields, process, type, f: String(f), isClient };
 }
 
-const NEEDED = `it needs a process, a type (${TYPES.join(', ')}) and f, the name of the operation`;
+const MISSING_FIELDS = `it needs a process, a type (${TYPES.join(', ')}) and f, the name of the operation`;

@@ -4,12 +4,17 @@ import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
-import { anObject, idOf, type RecordedCall, type SomeObject } from './called-object.ts';
-import { type Entry, entriesIn, type HistoryLine, readingOf } from './entries-in.ts';
-import { entriesBy, type ReadLine } from './own-lines.ts';
-import { type PairedEntries, pairedEntries, timed } from './paired-entries.ts';
-import { saysOk } from './real-answers.ts';
-import { answerIn, callIn, isCall, withKeys } from './usual-lines.ts';
+import { anObject, clientId, type RecordedCall, type SomeObject } from './called-object.ts';
+import {
+  createLineGuard,
+  type HistoryEntry,
+  type HistoryLine,
+  parseEntries,
+} from './entries-in.ts';
+import { parseCustomEntries, type ReadLine } from './own-lines.ts';
+import { type PairedEntries, pairEntries, withLogicalTimes } from './paired-entries.ts';
+import { returnsOk } from './real-answers.ts';
+import { isInvocation, parseCall, parseResponse, withKeys } from './usual-lines.ts';
 
 /** The exports of the user's module. */
 export interface HistoryModule {
@@ -22,7 +27,7 @@ export interface HistoryModule {
   readonly answer?: (line: HistoryLine) => unknown;
 }
 
-const EXPORTED = {
+const EXPECTED_EXPORTS = {
   object: anObject,
   line: optional(aFunction),
   call: optional(aFunction),
@@ -30,13 +35,13 @@ const EXPORTED = {
 };
 
 /** @throws ModelError if the module's exports are missing or invalid */
-export function historyModule(path: string, exported: object = {}): HistoryModule {
+export function validateHistoryModule(path: string, exported: object = {}): HistoryModule {
   const { object, line, call, answer }: Partial<Record<keyof HistoryModule, unknown>> = exported;
   if (object == null)
     throw new ModelError(
       `${path} must export a sequential specification named object, as in: export const object = register(0);`,
     );
-  validateArguments(path, EXPORTED, { object, line, call, answer });
+  validateArguments(path, EXPECTED_EXPORTS, { object, line, call, answer });
   return exported as HistoryModule;
 }
 
@@ -45,9 +50,9 @@ export interface FileHistory {
   /** Their times are line numbers, or entry numbers if a line has several entries. */
   readonly calls: readonly RecordedCall[];
   /** The entries that are not calls of a client, such as those of the nemesis. */
-  readonly others: readonly Entry[];
+  readonly nonClientEntries: readonly HistoryEntry[];
   /** The last line, if a response in it may be truncated, and the time of that response if it was readable. */
-  readonly cut: { readonly line: number; readonly time: number | undefined } | undefined;
+  readonly truncated: { readonly line: number; readonly time: number | undefined } | undefined;
 }
 
 /**
@@ -55,63 +60,71 @@ export interface FileHistory {
  * @param lines the last one is empty, unless it was only partly written
  * @throws UsageError with the position and text of an unreadable line
  */
-export function historyIn(
+export function readHistory(
   file: string,
   lines: readonly string[],
   module: HistoryModule,
 ): FileHistory {
-  const { entries: written, cut } = module.line
-    ? entriesBy(module.line, file, lines)
-    : entriesIn(file, lines);
-  if (written.length === 0)
+  const { entries: parsed, truncatedLine } = module.line
+    ? parseCustomEntries(module.line, file, lines)
+    : parseEntries(file, lines);
+  if (parsed.length === 0)
     throw new UsageError(
       `${file} contains no operations. Expected lines such as {"process": 1, "type": "invoke", "f": "write", "value": 3}. See docs/histories.md.`,
     );
-  const { object, call = callIn, answer } = module;
-  const entries = timed(module.call ? written : withKeys(written));
+  const { object, call = parseCall, answer } = module;
+  const entries = withLogicalTimes(module.call ? parsed : withKeys(parsed));
   const isKeyed = entries.some(({ key }) => key !== undefined) && ignoresKeys(module, entries);
-  const reading = readingOf(file, lines);
-  const begunBy = (entry: Entry): Call => {
+  const guard = createLineGuard(file, lines);
+  const invokedCall = (entry: HistoryEntry): Call => {
     if (entry.type === 'invoke') return call(entry);
     throw new Error(
       `process ${entry.process} has no pending operation; it needs a preceding line of type invoke`,
     );
   };
-  const callOf = ({ begun, ended }: PairedEntries): RecordedCall | readonly [] => {
-    if (begun.type === 'info') return [];
-    const { process, line, at: from, key } = begun;
-    const made = reading(line, () => begunBy(begun));
-    const one = { client: String(process), call: made, from, ...(isKeyed && { key }) };
-    if (ended === undefined || ended.type === 'info') return one;
-    const given = reading(ended.line, () =>
-      answer ? answer(ended) : answerIn(ended, begun, saysOk(object, made)),
+  const toRecordedCall = ({
+    begun: invocation,
+    completion,
+  }: PairedEntries): RecordedCall | readonly [] => {
+    if (invocation.type === 'info') return [];
+    const { process, line, at: from, key } = invocation;
+    const invoked = guard(line, () => invokedCall(invocation));
+    const pending = { client: String(process), call: invoked, from, ...(isKeyed && { key }) };
+    if (completion === undefined || completion.type === 'info') return pending;
+    const response = guard(completion.line, () =>
+      answer
+        ? answer(completion)
+        : parseResponse(completion, invocation, returnsOk(object, invoked)),
     );
-    return ended.type === 'fail' && given === undefined
+    return completion.type === 'fail' && response === undefined
       ? []
-      : { ...one, to: ended.at, answer: given };
+      : { ...pending, to: completion.at, answer: response };
   };
-  const pairs = pairedEntries(entries, reading);
-  const last = entries.findLast(({ line }) => line === cut);
-  const isAnswer = cut !== undefined && (last === undefined || last.type === 'ok');
+  const pairs = pairEntries(entries, guard);
+  const last = entries.findLast(({ line }) => line === truncatedLine);
+  const isResponse = truncatedLine !== undefined && (last === undefined || last.type === 'ok');
   return {
-    calls: pairs.flatMap(callOf),
-    others: [
+    calls: pairs.flatMap(toRecordedCall),
+    nonClientEntries: [
       ...entries.filter(({ isClient }) => !isClient),
-      ...pairs.flatMap(({ begun }) => (begun.type === 'info' ? begun : [])),
+      ...pairs.flatMap(({ begun: invocation }) => (invocation.type === 'info' ? invocation : [])),
     ],
-    cut: isAnswer ? { line: cut, time: last?.at } : undefined,
+    truncated: isResponse ? { line: truncatedLine, time: last?.at } : undefined,
   };
 }
 
 /** Whether the keys in the lines name separate objects. That is so if the object, unlike a map, behaves the same for every key. */
-function ignoresKeys({ object, call = callIn }: HistoryModule, entries: readonly Entry[]): boolean {
+function ignoresKeys(
+  { object, call = parseCall }: HistoryModule,
+  entries: readonly HistoryEntry[],
+): boolean {
   if (object.key !== undefined) return false;
-  const effectOf = (entry: Entry) => {
-    const effect = object.apply(object.initial, call(entry), idOf(''));
+  const effectOf = (entry: HistoryEntry) => {
+    const effect = object.apply(object.initial, call(entry), clientId(''));
     return effect && [...effect];
   };
-  const begun = new Map(entries.filter(isCall).map((entry) => [entry.f, entry]));
-  return [...begun.values()].every((entry) =>
+  const invocations = new Map(entries.filter(isInvocation).map((entry) => [entry.f, entry]));
+  return [...invocations.values()].every((entry) =>
     isSame(effectOf(entry), effectOf({ ...entry, key: 'another' })),
   );
 }

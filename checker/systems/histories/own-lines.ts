@@ -2,7 +2,13 @@
 
 import { entriesOf } from '../log/entries.ts';
 import { jsonLine } from '../log/exact-json.ts';
-import { checked, type Entry, type HistoryLine, type Recorded, readingOf } from './entries-in.ts';
+import {
+  createLineGuard,
+  type HistoryEntry,
+  type HistoryLine,
+  type ParsedEntries,
+  validateEntry,
+} from './entries-in.ts';
 
 /** Converts a line of a custom format to a history line; undefined if the line is irrelevant. */
 export type ReadLine = (line: unknown) => HistoryLine | undefined;
@@ -11,24 +17,28 @@ export type ReadLine = (line: unknown) => HistoryLine | undefined;
  * Passes each line to the user's function, parsed if it is JSON and otherwise as a string.
  * @throws UsageError with the position and text of an unreadable line
  */
-export function entriesBy(line: ReadLine, file: string, lines: readonly string[]): Recorded {
-  const reading = readingOf(file, lines);
-  const entries: Entry[] = [];
-  let cut: number | undefined;
+export function parseCustomEntries(
+  line: ReadLine,
+  file: string,
+  lines: readonly string[],
+): ParsedEntries {
+  const guard = createLineGuard(file, lines);
+  const entries: HistoryEntry[] = [];
+  let truncatedLine: number | undefined;
   for (const { text, line: number, isLast } of entriesOf(lines, true)) {
     if (text.trim() === '') continue;
-    const entry = reading(number, () => {
-      const read = line(jsonOrText(text));
-      return read && checked(read, true);
+    const entry = guard(number, () => {
+      const read = line(jsonOrString(text));
+      return read && validateEntry(read, true);
     });
     if (!entry) continue;
     entries.push({ ...entry, line: number });
-    if (isLast) cut = number;
+    if (isLast) truncatedLine = number;
   }
-  return cut === undefined ? { entries } : { entries, cut };
+  return truncatedLine === undefined ? { entries } : { entries, truncatedLine };
 }
 
-function jsonOrText(text: string): unknown {
+function jsonOrString(text: string): unknown {
   try {
     return jsonLine(text);
   } catch {

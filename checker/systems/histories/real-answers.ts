@@ -13,11 +13,11 @@ import { ProcessId } from '../../language/values/process-id.ts';
 import { formatCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
-import { idOf, type RecordedCall, type SomeObject } from './called-object.ts';
+import { clientId, type RecordedCall, type SomeObject } from './called-object.ts';
 
 /** Whether the object responds to a call with 'ok', which means that the call returns no value. */
-export function saysOk({ initial, apply }: SomeObject, call: Call): boolean {
-  const effect = apply(initial, call, idOf(''));
+export function returnsOk({ initial, apply }: SomeObject, call: Call): boolean {
+  const effect = apply(initial, call, clientId(''));
   return effect === undefined || effect[1] === OK;
 }
 
@@ -25,10 +25,10 @@ export function saysOk({ initial, apply }: SomeObject, call: Call): boolean {
  * The response of a real system as data; undefined if the call returns no value, so that its response is ignored.
  * @throws ModelError if the response cannot be compared, or says that a lock was not acquired
  */
-export function meaningOf(object: SomeObject, call: Call, answer: unknown): unknown {
+export function normalizeResponse(object: SomeObject, call: Call, answer: unknown): unknown {
   if (answer === undefined) return undefined;
-  if (!object.okIsAnything || !saysOk(object, call))
-    return asData(answer, `${formatCall(call)} returned`);
+  if (!object.okIsAnything || !returnsOk(object, call))
+    return toPlainData(answer, `${formatCall(call)} returned`);
   if (call.kind === 'acquire' && !answer)
     throw new ModelError(
       `acquire returned ${formatModelValue(answer)}, so the client did not get the lock. Record the operation as tryAcquire, which returns whether it succeeded.`,
@@ -37,21 +37,22 @@ export function meaningOf(object: SomeObject, call: Call, answer: unknown): unkn
 }
 
 /** A recorded call with its response in the object's convention: 'ok' if it returns no value, and null for undefined. */
-export function answeredBy(object: SomeObject, one: RecordedCall): RecordedCall {
-  const call = asData(one.call, 'An operation contains');
-  if (one.to === undefined) return { ...one, call };
-  const answer = meaningOf(object, call, one.answer) ?? (saysOk(object, call) ? OK : null);
-  return { ...one, call, answer };
+export function normalizeCall(object: SomeObject, recorded: RecordedCall): RecordedCall {
+  const call = toPlainData(recorded.call, 'An operation contains');
+  if (recorded.to === undefined) return { ...recorded, call };
+  const answer =
+    normalizeResponse(object, call, recorded.answer) ?? (returnsOk(object, call) ? OK : null);
+  return { ...recorded, call, answer };
 }
 
 /** The object with its responses normalized as by `normalizeCall`. */
-export const withRealAnswers = (object: SomeObject): SomeObject => ({
+export const normalizeObject = (object: SomeObject): SomeObject => ({
   ...object,
-  initial: asData(object.initial, 'The initial state is'),
+  initial: toPlainData(object.initial, 'The initial state is'),
   apply: (state, call, client) => {
     const effect = object.apply(state, call, client);
     return (
-      effect && [effect[0], asData(effect[1] ?? null, 'The sequential specification returned')]
+      effect && [effect[0], toPlainData(effect[1] ?? null, 'The sequential specification returned')]
     );
   },
 });
@@ -60,19 +61,19 @@ export const withRealAnswers = (object: SomeObject): SomeObject => ({
  * Copies a value with its dates and bytes as plain data, so that they are compared by content.
  * @param subject the start of the error message for a value that cannot be compared
  */
-export function asData<Value>(value: Value, subject: string): Value {
-  const dataOf = (part: unknown): unknown => {
-    if (typeof part === 'function' || typeof part === 'symbol') throw refused(part);
+export function toPlainData<Value>(value: Value, subject: string): Value {
+  const convert = (part: unknown): unknown => {
+    if (typeof part === 'function' || typeof part === 'symbol') throw incomparable(part);
     if (typeof part !== 'object' || part === null || part instanceof ProcessId) return part;
     if (types.isDate(part)) return { date: String(part.toJSON()) };
     if (types.isUint8Array(part)) return { bytes: Buffer.from(part).toString('hex') };
-    if (!Array.isArray(part) && !isLiteral(part) && !isImmutable(part)) throw refused(part);
-    return mapParts(part, dataOf);
+    if (!Array.isArray(part) && !isLiteral(part) && !isImmutable(part)) throw incomparable(part);
+    return mapParts(part, convert);
   };
-  const refused = (part: unknown) =>
+  const incomparable = (part: unknown) =>
     new ModelError(
       `${subject} ${describeValue(part)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
     );
   // Objects only pass on the parts whose types change here.
-  return dataOf(value) as Value;
+  return convert(value) as Value;
 }

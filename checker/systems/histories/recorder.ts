@@ -2,7 +2,7 @@ import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { anObject, type RecordedCall, type SomeObject } from './called-object.ts';
-import { asData, meaningOf } from './real-answers.ts';
+import { normalizeResponse, toPlainData } from './real-answers.ts';
 
 /** Records the calls that the clients of a test make to a real system, as a history to check for linearizability. */
 export interface Recorder<C extends Call, Answer> {
@@ -38,7 +38,7 @@ export function recorder<C extends Call, Answer, State>(
 ): Recorder<C, Answer> {
   validateArguments('recorder', { object: anObject }, { object });
   // The object is only called with calls of its own type.
-  const some = object as unknown as SomeObject;
+  const untyped = object as unknown as SomeObject;
   const calls = new Map<number, RecordedCall<C>>();
   const busy = new Set<string>();
   // A logical clock that orders invocations and completions as this process observes them.
@@ -53,14 +53,18 @@ export function recorder<C extends Call, Answer, State>(
           `${client} starts an operation before its previous one has completed. Concurrent clients need different names.`,
         );
       busy.add(client);
-      const begun = { client, call: asData(call, 'The operation contains'), from: now++ };
-      calls.set(begun.from, begun);
+      const invocation = { client, call: toPlainData(call, 'The operation contains'), from: now++ };
+      calls.set(invocation.from, invocation);
       try {
         const result = await run();
-        calls.set(begun.from, { ...begun, to: now++, answer: meaningOf(some, begun.call, result) });
+        calls.set(invocation.from, {
+          ...invocation,
+          to: now++,
+          answer: normalizeResponse(untyped, invocation.call, result),
+        });
         return result;
       } catch (error) {
-        if (isRefusal(error)) calls.delete(begun.from);
+        if (isRefusal(error)) calls.delete(invocation.from);
         throw error;
       } finally {
         busy.delete(client);

@@ -5,7 +5,7 @@ import type { MemoisedObject } from '../../search/linearizability/memoised-objec
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 
 /** The completion time of a call; infinite if it never completed, or if there is no call. */
-export const endOf = (call: Pick<TimedCall, 'to'> | undefined): number =>
+export const completionTime = (call: Pick<TimedCall, 'to'> | undefined): number =>
   call?.to ?? Number.POSITIVE_INFINITY;
 
 /**
@@ -13,46 +13,46 @@ export const endOf = (call: Pick<TimedCall, 'to'> | undefined): number =>
  * after a call that got no response.
  * @param calls in the order of their invocation
  */
-export function linesOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
-  const lines: TimedCall[][] = [];
+export function packIntoLanes(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
+  const lanes: TimedCall[][] = [];
   for (const call of calls) {
-    const free = lines.find((line) => endOf(line.at(-1)) < call.from);
-    if (free === undefined) lines.push([call]);
+    const free = lanes.find((lane) => completionTime(lane.at(-1)) < call.from);
+    if (free === undefined) lanes.push([call]);
     else free.push(call);
   }
-  return lines;
+  return lanes;
 }
 
 /**
  * Builds one thread for each lane, followed by threads for the other calls, which may have any response.
  * @param repeats whether the other calls may take effect several times
  */
-export function threadsOf(
-  lines: readonly (readonly TimedCall[])[],
+export function buildThreads(
+  lanes: readonly (readonly TimedCall[])[],
   others: readonly TimedCall[],
   object: MemoisedObject,
   repeats: boolean,
 ): readonly (readonly ThreadOperation[])[] {
-  const afterOf = ({ from }: TimedCall) =>
-    lines.map((line) => countWhile(line, ({ to = 0 }) => to < from));
-  const threads = lines.map((line) =>
-    line.map((call): ThreadOperation => {
+  const predecessorCounts = ({ from }: TimedCall) =>
+    lanes.map((lane) => countWhile(lane, ({ to = 0 }) => to < from));
+  const threads = lanes.map((lane) =>
+    lane.map((call): ThreadOperation => {
       const answer = object.answers.idOf(call.answer);
-      return { operation: object.operationOf(call), answer, after: afterOf(call) };
+      return { operation: object.operationOf(call), answer, after: predecessorCounts(call) };
     }),
   );
   const rest = new Map<unknown, ThreadOperation[]>();
   for (const call of others) {
     const { to } = call;
     const operation = object.operationOf(call);
-    const step = { operation, answer: undefined, after: afterOf(call), repeats };
+    const step = { operation, answer: undefined, after: predecessorCounts(call), repeats };
     if (to === undefined) {
       // Among equal calls that may take effect at any later time, it is enough to try the earliest first.
       const equal = rest.get(operation);
       if (equal === undefined) rest.set(operation, [step]);
       else equal.push(step);
     } else {
-      const until = lines.map((line) => countWhile(line, ({ from }) => from <= to));
+      const until = lanes.map((lane) => countWhile(lane, ({ from }) => from <= to));
       rest.set(call, [{ ...step, until }]);
     }
   }
@@ -60,12 +60,12 @@ export function threadsOf(
 }
 
 /** Binary search for the length of the prefix of a lane that satisfies a predicate, which must be false for all later calls. */
-function countWhile(line: readonly TimedCall[], isTrue: (call: TimedCall) => boolean): number {
-  let [least, most] = [0, line.length];
-  while (least < most) {
-    const middle = (least + most) >>> 1;
-    if (isTrue(line[middle]!)) least = middle + 1;
-    else most = middle;
+function countWhile(lane: readonly TimedCall[], predicate: (call: TimedCall) => boolean): number {
+  let [low, high] = [0, lane.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (predicate(lane[middle]!)) low = middle + 1;
+    else high = middle;
   }
-  return least;
+  return low;
 }

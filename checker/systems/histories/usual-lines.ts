@@ -2,18 +2,19 @@
 
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
-import type { Entry, HistoryLine } from './entries-in.ts';
+import type { HistoryEntry, HistoryLine } from './entries-in.ts';
 
-export const isCall = ({ isClient, type }: Entry): boolean => isClient && type === 'invoke';
+export const isInvocation = ({ isClient, type }: HistoryEntry): boolean =>
+  isClient && type === 'invoke';
 
 /**
  * Splits off the keys if every invocation has the value `[key value]`, as in Jepsen's independent workloads, where a read is invoked with
  * `[0 nil]`.
  */
-export function withKeys(entries: readonly Entry[]): readonly Entry[] {
-  const isKeyed = ({ f, key, value }: Entry) =>
+export function withKeys(entries: readonly HistoryEntry[]): readonly HistoryEntry[] {
+  const isKeyed = ({ f, key, value }: HistoryEntry) =>
     key == null && isPair(value) && (f !== 'cas' || isPair(value[1]));
-  if (!entries.filter(isCall).every(isKeyed)) return entries;
+  if (!entries.filter(isInvocation).every(isKeyed)) return entries;
   return entries.map((entry) =>
     entry.isClient && isPair(entry.value)
       ? { ...entry, key: entry.value[0], value: entry.value[1] }
@@ -33,7 +34,7 @@ interface JepsenCall extends Call {
 }
 
 /** The call that a line invokes. Jepsen's `cas` becomes `compareAndSet`; other functions keep their names. */
-export function callIn({ f, key, value }: HistoryLine): JepsenCall {
+export function parseCall({ f, key, value }: HistoryLine): JepsenCall {
   if (key === undefined && /^(get|put|remove)$/.test(f)) throw new Error(`${f} needs a key`);
   if (f === 'cas' ? !Array.isArray(value) : value === undefined && WITH_VALUE.test(f))
     throw new Error(`${f} needs a value${f === 'cas' ? ' such as [1, 2]' : ''}`);
@@ -51,13 +52,14 @@ const WITHOUT_VALUE = /^(read|get|remove|dequeue|acquire|tryAcquire|release)$/;
  * The response in a completion line.
  * @param isOk whether the object responds with 'ok'; Jepsen then repeats the value of the invocation
  */
-export function answerIn(
+export function parseResponse(
   { type, f, value }: HistoryLine,
-  begun: HistoryLine,
+  invocation: HistoryLine,
   isOk: boolean,
 ): unknown {
-  if (begun.f !== f) throw new Error(`it completes ${f}, but the process invoked ${begun.f}`);
+  if (invocation.f !== f)
+    throw new Error(`it completes ${f}, but the process invoked ${invocation.f}`);
   if (type === 'fail') return undefined;
   if (f === 'cas' && typeof value !== 'boolean') return true;
-  return isOk && (value === null || isSame(value, begun.value)) ? undefined : value;
+  return isOk && (value === null || isSame(value, invocation.value)) ? undefined : value;
 }

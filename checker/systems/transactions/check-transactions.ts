@@ -9,7 +9,7 @@ import { clip } from '../../output/report/layout.ts';
 import { counted } from '../../output/report/numbers.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
 import { strongestLevel } from './strongest-level.ts';
-import { isRefused, type RecordedTransaction } from './transaction.ts';
+import { isAborted, type RecordedTransaction } from './transaction.ts';
 
 /** The result of a check of recorded transactions. */
 export interface CheckedTransactions {
@@ -52,57 +52,61 @@ export function checkTransactions(
   level: Level = 'serializable',
 ): CheckedTransactions {
   validateArguments('checkTransactions', EXPECTED, { history, level });
-  const proof = { anomaly: undefined, contradiction: [] };
+  const noAnomaly = { anomaly: undefined, contradiction: [] };
   if (!history.some(({ answers }) => answers?.some((answer) => answer !== undefined)))
     return {
       outcome: 'inconclusive',
       strongest: undefined,
       text: 'no read completed.',
-      ...proof,
+      ...noAnomaly,
     };
   const { strongest, anomaly } = strongestLevel(history);
-  const all = counted(history.length, 'transaction');
-  const promise = level.endsWith('serializable') ? level : `valid under ${level}`;
+  const total = counted(history.length, 'transaction');
+  const requirement = level.endsWith('serializable') ? level : `valid under ${level}`;
   const best = strongest
     ? `The strongest level that the history satisfies is ${strongest}.`
     : 'The history satisfies no isolation level.';
   if (anomaly === undefined || rankOf(level) <= rankOf(strongest))
-    return { outcome: 'holds', strongest, text: `${all}, ${promise}. ${best}`, ...proof };
+    return { outcome: 'holds', strongest, text: `${total}, ${requirement}. ${best}`, ...noAnomaly };
   if (rankOf(level) < rankOf(ANOMALIES[anomaly.name].forbiddenBy)) {
-    const text = `${all}, undecided whether ${promise}, because the last appends were never read. Read every list at the end of the test.`;
-    return { outcome: 'inconclusive', strongest, text, ...proof };
+    const text = `${total}, undecided whether ${requirement}, because the last appends were never read. Read every list at the end of the test.`;
+    return { outcome: 'inconclusive', strongest, text, ...noAnomaly };
   }
   return {
     outcome: 'violated',
     strongest,
-    text: [`${all}, not ${promise}. ${best}`, ...explained(history, anomaly)].join('\n  '),
+    text: [`${total}, not ${requirement}. ${best}`, ...formatAnomaly(history, anomaly)].join(
+      '\n  ',
+    ),
     anomaly: anomaly.name,
-    contradiction: anomaly.transactions.map((at) => history[at]!),
+    contradiction: anomaly.transactions.map((index) => history[index]!),
   };
 }
 
 const rankOf = (level: Level | undefined): number => (level ? LEVELS.indexOf(level) : -1);
 
-function explained(
+function formatAnomaly(
   history: readonly RecordedTransaction[],
   { name, transactions, why }: Anomaly,
 ): readonly string[] {
   const { alias, hint } = ANOMALIES[name];
   const title = `${name.charAt(0).toUpperCase()}${name.slice(1)}${alias ? ` (${alias})` : ''}:`;
-  const rows = transactions.map((at, index) => `T${index + 1}  ${clip(rowOf(history[at]!), 200)}`);
+  const rows = transactions.map(
+    (position, index) => `T${index + 1}  ${clip(formatTransaction(history[position]!), 200)}`,
+  );
   return [title, ...rows, ...why.map(escapeInvisible), hint];
 }
 
-function rowOf(one: RecordedTransaction): string {
-  const { client, operations, answers, to } = one;
-  const steps = operations.map(({ key, value }, at) => {
+function formatTransaction(transaction: RecordedTransaction): string {
+  const { client, operations, answers, to } = transaction;
+  const steps = operations.map(({ key, value }, index) => {
     if (value !== undefined) return `append ${value} to ${key}`;
-    return answers?.[at] ? `read ${key}: ${listText(answers[at])}` : `read ${key}`;
+    return answers?.[index] ? `read ${key}: ${formatList(answers[index])}` : `read ${key}`;
   });
-  const end = isRefused(one) ? ' (aborted)' : to === undefined ? ' (no response)' : '';
+  const end = isAborted(transaction) ? ' (aborted)' : to === undefined ? ' (no response)' : '';
   return escapeInvisible(`${client}${end}: ${steps.join(', ')}`);
 }
 
 /** Formats a list, or only its end if it is long. */
-const listText = (list: readonly number[]): string =>
+const formatList = (list: readonly number[]): string =>
   `[${list.length > 5 ? '… ' : ''}${list.slice(-5).join(' ')}]`;

@@ -4,28 +4,29 @@
  */
 
 import { StrongComponents } from '../../search/liveness/strong-components.ts';
-import type { OrderGraph } from './order-graph.ts';
-import type { Before } from './orders.ts';
+import type { DependencyGraph } from './order-graph.ts';
+import type { Dependency } from './orders.ts';
 
 /** The step limit of the search for a shorter cycle. Whether a cycle exists does not depend on it. */
-const MOST_STEPS = 20_000_000;
+const MAX_STEPS = 20_000_000;
 
 /** Finds a shortest cycle of dependencies; undefined if the graph is acyclic. */
-export function cycleIn(graph: OrderGraph): readonly Before[] | undefined {
+export function findCycle(graph: DependencyGraph): readonly Dependency[] | undefined {
   const states = Int32Array.from({ length: graph.size }, (_, state) => state);
-  const part = new Int32Array(graph.size);
-  const cycles = new StrongComponents(graph).within(states, part, 0);
-  for (const [at, members] of cycles.entries()) for (const one of members) part[one] = at + 1;
-  return shortest(
+  const componentOf = new Int32Array(graph.size);
+  const cycles = new StrongComponents(graph).within(states, componentOf, 0);
+  for (const [index, members] of cycles.entries())
+    for (const member of members) componentOf[member] = index + 1;
+  return findShortestPath(
     graph,
     cycles.flatMap((members) => [...members]).filter((node) => isStart(graph, node)),
-    (node, start) => part[node] === part[start],
+    (node, start) => componentOf[node] === componentOf[start],
     (node, start) => node === start,
   );
 }
 
 /** Whether a node is a transaction, or the first of a transaction's two nodes. Every cycle contains such a node. */
-const isStart = ({ transactions }: OrderGraph, node: number): boolean =>
+const isStart = ({ transactions }: DependencyGraph, node: number): boolean =>
   transactions[node]! >= 0 && transactions[node] !== transactions[node - 1];
 
 /**
@@ -33,21 +34,21 @@ const isStart = ({ transactions }: OrderGraph, node: number): boolean =>
  * @param isInside whether a path from a start may pass through a node
  * @param isEnd whether it may end there
  */
-export function shortest(
-  graph: OrderGraph,
+export function findShortestPath(
+  graph: DependencyGraph,
   starts: readonly number[],
   isInside: (node: number, start: number) => boolean,
   isEnd: (node: number, start: number) => boolean,
-): readonly Before[] | undefined {
-  const paths = new Paths(graph);
-  let best: readonly Before[] | undefined;
+): readonly Dependency[] | undefined {
+  const paths = new PathSearch(graph);
+  let best: readonly Dependency[] | undefined;
   for (const start of starts) {
-    const most = best === undefined ? Number.POSITIVE_INFINITY : best.length - 1;
-    if (most === 0 || paths.steps > MOST_STEPS) break;
+    const maxLength = best === undefined ? Number.POSITIVE_INFINITY : best.length - 1;
+    if (maxLength === 0 || paths.steps > MAX_STEPS) break;
     best =
       paths.from(
         start,
-        most,
+        maxLength,
         (node) => isInside(node, start),
         (node) => isEnd(node, start),
       ) ?? best;
@@ -56,18 +57,18 @@ export function shortest(
 }
 
 /** Breadth-first searches for paths with the fewest dependencies. One dependency may span several edges. */
-class Paths {
-  readonly #graph: OrderGraph;
+class PathSearch {
+  readonly #graph: DependencyGraph;
   /** For each node the search that last reached it, and by which edge from which node; -1 for a start. */
   readonly #reachedIn: Int32Array;
   readonly #edge: Int32Array;
   readonly #previous: Int32Array;
   /** The nodes that were reached with the same number of dependencies. */
-  #near: number[] = [];
+  #frontier: number[] = [];
   #searches = 0;
   steps = 0;
 
-  constructor(graph: OrderGraph) {
+  constructor(graph: DependencyGraph) {
     this.#graph = graph;
     this.#reachedIn = new Int32Array(graph.size);
     this.#edge = new Int32Array(graph.size);
@@ -75,26 +76,31 @@ class Paths {
   }
 
   /** @param maxLength the maximum number of dependencies */
-  from(start: number, most: number, isInside: Test, isEnd: Test): readonly Before[] | undefined {
+  from(
+    start: number,
+    maxLength: number,
+    isInside: NodePredicate,
+    isEnd: NodePredicate,
+  ): readonly Dependency[] | undefined {
     const { targets } = this.#graph;
     this.#searches++;
-    this.#near = [];
+    this.#frontier = [];
     this.#reach(start, -1, -1);
-    for (let length = 1; length <= most && this.#near.length > 0; length++) {
-      const next = this.#completing(isInside);
+    for (let length = 1; length <= maxLength && this.#frontier.length > 0; length++) {
+      const next = this.#completingEdges(isInside);
       const last = next.find(([edge]) => isEnd(targets[edge]!));
-      if (last !== undefined) return this.#ordersTo(...last);
-      this.#near = [];
+      if (last !== undefined) return this.#dependenciesTo(...last);
+      this.#frontier = [];
       for (const [edge, previous] of next) this.#reach(targets[edge]!, edge, previous);
     }
     return undefined;
   }
 
   /** The edges that complete one more dependency, each with its source node. Visits all nodes that lead to them. */
-  #completing(isInside: Test): readonly Step[] {
+  #completingEdges(isInside: NodePredicate): readonly EdgeFrom[] {
     const { starts, targets, about } = this.#graph;
-    const found: Step[] = [];
-    for (const node of this.#near)
+    const found: EdgeFrom[] = [];
+    for (const node of this.#frontier)
       for (let edge = starts[node]!; edge < starts[node + 1]!; edge++) {
         this.steps++;
         const target = targets[edge]!;
@@ -110,29 +116,29 @@ class Paths {
     this.#reachedIn[node] = this.#searches;
     this.#edge[node] = edge;
     this.#previous[node] = previous;
-    this.#near.push(node);
+    this.#frontier.push(node);
   }
 
   /** The dependencies on the path to a node, followed by one more edge. */
-  #ordersTo(end: number, last: number): readonly Before[] {
+  #dependenciesTo(end: number, last: number): readonly Dependency[] {
     const { about, transactions, targets } = this.#graph;
     const edges = [end];
     let node = last;
     for (; this.#edge[node]! >= 0; node = this.#previous[node]!) edges.push(this.#edge[node]!);
     let from = transactions[node]!;
-    let append: Before['append'];
+    let append: Dependency['append'];
     return edges.reverse().flatMap((edge) => {
-      const { reason, ...said } = about(edge);
-      append = said.append ?? append;
+      const { reason, ...label } = about(edge);
+      append = label.append ?? append;
       if (reason === undefined) return [];
-      const order: Before = { from, to: transactions[targets[edge]!]!, reason, append };
-      from = order.to;
+      const dependency: Dependency = { from, to: transactions[targets[edge]!]!, reason, append };
+      from = dependency.to;
       append = undefined;
-      return order;
+      return dependency;
     });
   }
 }
 
-type Test = (node: number) => boolean;
+type NodePredicate = (node: number) => boolean;
 
-type Step = readonly [edge: number, previous: number];
+type EdgeFrom = readonly [edge: number, previous: number];

@@ -14,7 +14,7 @@ export const LEVELS = [
 /** An isolation level. Databases name them differently: REPEATABLE READ in PostgreSQL is `snapshot isolation`. */
 export type Level = (typeof LEVELS)[number];
 
-interface Kind {
+interface AnomalyKind {
   /** Its name in the literature. */
   readonly alias?: string;
   /** The weakest level that forbids it. */
@@ -23,67 +23,67 @@ interface Kind {
   readonly hint: string;
 }
 
-const kind = (forbiddenBy: Level, hint: string, alias?: string): Kind => ({
+const anomalyKind = (forbiddenBy: Level, hint: string, alias?: string): AnomalyKind => ({
   forbiddenBy,
   hint,
   ...(alias !== undefined && { alias }),
 });
 
-const never = (
+const neverAllowed = (
   alias?: string,
   hint = 'Does your code run part of a transaction twice, or on another connection?',
-): Kind => kind('read committed', `No isolation level allows this. ${hint}`, alias);
-const uncommitted = (alias: string): Kind =>
-  kind(
+): AnomalyKind => anomalyKind('read committed', `No isolation level allows this. ${hint}`, alias);
+const allowedByReadUncommitted = (alias: string): AnomalyKind =>
+  anomalyKind(
     'read committed',
     'Only READ UNCOMMITTED allows this. Does your code run a statement on another connection?',
     alias,
   );
-const committed = (alias?: string): Kind =>
-  kind(
+const allowedByReadCommitted = (alias?: string): AnomalyKind =>
+  anomalyKind(
     'snapshot isolation',
     'READ COMMITTED allows this, but snapshot isolation (REPEATABLE READ in PostgreSQL) does not.',
     alias,
   );
 
 export const ANOMALIES = {
-  'unknown value': never(),
-  'repeated append': never('duplicate elements'),
-  'forgotten append': never('internal'),
-  'early append': never('internal'),
-  'two orders': never(
+  'unknown value': neverAllowed(),
+  'repeated append': neverAllowed('duplicate elements'),
+  'forgotten append': neverAllowed('internal'),
+  'early append': neverAllowed('internal'),
+  'two orders': neverAllowed(
     'incompatible order',
     'Does your code read a list and write it back, or run part of a transaction on another connection?',
   ),
-  'mixed writes': never('G0'),
-  'half a transaction': uncommitted('G1b'),
-  'dirty read': kind(
+  'mixed writes': neverAllowed('G0'),
+  'half a transaction': allowedByReadUncommitted('G1b'),
+  'dirty read': anomalyKind(
     'read committed',
     'Only READ UNCOMMITTED allows this. Did your code report an error for a transaction that committed?',
     'G1a',
   ),
-  'circular reads': uncommitted('G1c'),
-  'lost append': never(
+  'circular reads': allowedByReadUncommitted('G1c'),
+  'lost append': neverAllowed(
     undefined,
     'Does your code read a list and write it back? If not, a commit was lost, or it failed without an error.',
   ),
-  'lost update': committed(),
-  'read skew': committed('G-single'),
-  'long fork': committed('G-nonadjacent'),
-  'write skew': kind(
+  'lost update': allowedByReadCommitted(),
+  'read skew': allowedByReadCommitted('G-single'),
+  'long fork': allowedByReadCommitted('G-nonadjacent'),
+  'write skew': anomalyKind(
     'serializable',
     'Snapshot isolation (REPEATABLE READ in PostgreSQL) allows this, but SERIALIZABLE does not.',
     'G2-item',
   ),
-  'stale read': kind(
+  'stale read': anomalyKind(
     'strictly serializable',
     'SERIALIZABLE allows this if a transaction may read stale data, for example from a replica.',
   ),
-  'effect before its cause': kind(
+  'effect before its cause': anomalyKind(
     'strictly serializable',
     'Do all clients record their times with the same clock?',
   ),
-} satisfies Readonly<Record<string, Kind>>;
+} satisfies Readonly<Record<string, AnomalyKind>>;
 
 /** An anomaly, and the few transactions that prove it. */
 export interface Anomaly {

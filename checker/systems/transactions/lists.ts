@@ -13,11 +13,11 @@ export interface Append {
   readonly at: number;
   /** The same transaction's previous append to the list, and its latest read of the list. */
   readonly earlier: Append | undefined;
-  readonly read: Read | undefined;
+  readonly read: ListRead | undefined;
   /** The next append of the same transaction to the list. */
   later?: Append;
   /** Its predecessor in the list; `START` if it is the first element. */
-  previous?: Place | undefined;
+  previous?: ListPosition | undefined;
   /** A transaction that read it there. */
   reader?: number;
 }
@@ -26,51 +26,58 @@ export interface Append {
 export const START = 'start';
 
 /** A position in a list, identified by the append before it. */
-export type Place = Append | typeof START;
+export type ListPosition = Append | typeof START;
 
 /** A list that a transaction read. */
-export interface Read {
+export interface ListRead {
   readonly by: number;
   /** The index of the operation. */
   readonly at: number;
   readonly values: readonly number[];
   /** The transaction's own latest append to the list. */
-  readonly own: Append | undefined;
+  readonly ownAppend: Append | undefined;
   readonly isLast: boolean;
 }
 
 /** All appends to the list of a key, and all reads of it. */
-export interface List {
+export interface ListHistory {
   readonly key: string;
   readonly appends: ReadonlyMap<number, Append>;
-  readonly reads: readonly Read[];
+  readonly reads: readonly ListRead[];
 }
 
-interface Growing extends List {
+interface MutableListHistory extends ListHistory {
   readonly appends: Map<number, Append>;
-  readonly reads: Read[];
+  readonly reads: ListRead[];
 }
 
 /** @throws UsageError if a value was appended to a list twice, because its writer would be ambiguous */
-export function listsIn(history: readonly RecordedTransaction[]): readonly List[] {
-  const lists = new Map<string, Growing>();
-  for (const [by, { operations, answers, isLast = false }] of history.entries()) {
+export function indexLists(history: readonly RecordedTransaction[]): readonly ListHistory[] {
+  const lists = new Map<string, MutableListHistory>();
+  for (const [transaction, { operations, answers, isLast = false }] of history.entries()) {
     // The transaction's latest append to each list, and its latest read of it.
     const appended = new Map<string, Append>();
-    const read = new Map<string, Read>();
-    for (const [at, { key, value }] of operations.entries()) {
-      const list: Growing = lists.get(key) ?? { key, appends: new Map(), reads: [] };
+    const read = new Map<string, ListRead>();
+    for (const [operationIndex, { key, value }] of operations.entries()) {
+      const list: MutableListHistory = lists.get(key) ?? { key, appends: new Map(), reads: [] };
       lists.set(key, list);
-      const own = appended.get(key);
-      const values = answers?.[at];
+      const ownAppend = appended.get(key);
+      const values = answers?.[operationIndex];
       if (value !== undefined) {
-        const append: Append = { key, value, by, at, earlier: own, read: read.get(key) };
+        const append: Append = {
+          key,
+          value,
+          by: transaction,
+          at: operationIndex,
+          earlier: ownAppend,
+          read: read.get(key),
+        };
         addAppend(history, list, append);
         appended.set(key, append);
       } else if (values !== undefined) {
-        const one = { by, at, values, own, isLast };
-        list.reads.push(one);
-        read.set(key, one);
+        const listRead = { by: transaction, at: operationIndex, values, own: ownAppend, isLast };
+        list.reads.push(listRead);
+        read.set(key, listRead);
       }
     }
   }
@@ -79,14 +86,16 @@ export function listsIn(history: readonly RecordedTransaction[]): readonly List[
 
 function addAppend(
   history: readonly RecordedTransaction[],
-  { key, appends }: Growing,
+  { key, appends }: MutableListHistory,
   append: Append,
 ): void {
   const other = appends.get(append.value);
   if (other !== undefined) {
-    const [one, another] = [other, append].map(({ by }) => history[by]!.client);
+    const [first, second] = [other, append].map(
+      ({ by: transaction }) => history[transaction]!.client,
+    );
     throw new UsageError(
-      `${append.value} is appended to ${key} twice, by ${one} and ${another}. Append each value only once, because values identify the transaction that wrote them.`,
+      `${append.value} is appended to ${key} twice, by ${first} and ${second}. Append each value only once, because values identify the transaction that wrote them.`,
     );
   }
   if (append.earlier !== undefined) append.earlier.later = append;
@@ -94,5 +103,5 @@ function addAppend(
 }
 
 /** The position at the end of a list that was read. */
-export const endOf = ({ appends }: List, { values }: Read): Place =>
+export const endPosition = ({ appends }: ListHistory, { values }: ListRead): ListPosition =>
   appends.get(values.at(-1) ?? Number.NaN) ?? START;

@@ -2,36 +2,36 @@
 
 import type { Graph } from '../../search/liveness/graph.ts';
 import type { Append } from './lists.ts';
-import type { Before, OrderedList } from './orders.ts';
+import type { Dependency, OrderedList } from './orders.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /** Selects the dependencies of a graph: those that every isolation level respects, or also those of the stronger levels. */
-export type Demands = 'all levels' | 'snapshots' | 'serial';
+export type GraphLevel = 'all levels' | 'snapshots' | 'serial';
 
 /**
  * A transaction that read a list comes after all whose appends it read, and before all others that append to it. An edge for each such pair
  * would be too many, so the positions of a list are nodes too. A path from one transaction through positions to the next is one dependency.
  */
-export interface OrderGraph extends Graph {
+export interface DependencyGraph extends Graph {
   /**
    * The transaction of each node, or -1. With `snapshots` a transaction has two nodes, because it reads at one moment and appends at
    * another.
    */
   readonly transactions: Int32Array;
   /** The information that an edge contributes to its dependency. */
-  about(edge: number): Partial<Before>;
+  about(edge: number): Partial<Dependency>;
 }
 
-class Edges {
+class GraphBuilder {
   readonly #ends: (readonly [from: number, to: number])[] = [];
-  readonly #about: Partial<Before>[] = [];
+  readonly #about: Partial<Dependency>[] = [];
 
-  add(from: number, to: number, about: Partial<Before> = {}): void {
+  add(from: number, to: number, about: Partial<Dependency> = {}): void {
     this.#ends.push([from, to]);
     this.#about.push(about);
   }
 
-  graphOf(transactions: Int32Array): OrderGraph {
+  build(transactions: Int32Array): DependencyGraph {
     const size = transactions.length;
     const starts = new Int32Array(size + 1);
     for (const [from] of this.#ends) starts[from + 1]!++;
@@ -50,41 +50,44 @@ class Edges {
 }
 
 /** @param assumed additional dependencies */
-export function orderGraph(
+export function buildDependencyGraph(
   history: readonly RecordedTransaction[],
   lists: readonly OrderedList[],
-  demands: Demands,
-  more: readonly Before[] = [],
-): OrderGraph {
-  const edges = new Edges();
-  const moments = demands === 'snapshots' ? 2 : 1;
-  const readOf = (by: number) => moments * by;
-  const appendOf = (by: number) => moments * by + moments - 1;
-  let size = moments * history.length;
-  if (moments === 2) for (const by of history.keys()) edges.add(readOf(by), appendOf(by));
+  level: GraphLevel,
+  assumed: readonly Dependency[] = [],
+): DependencyGraph {
+  const edges = new GraphBuilder();
+  const nodesPerTransaction = level === 'snapshots' ? 2 : 1;
+  const readNode = (transaction: number) => nodesPerTransaction * transaction;
+  const appendNode = (transaction: number) =>
+    nodesPerTransaction * transaction + nodesPerTransaction - 1;
+  let size = nodesPerTransaction * history.length;
+  if (nodesPerTransaction === 2)
+    for (const transaction of history.keys())
+      edges.add(readNode(transaction), appendNode(transaction));
   for (const list of lists) {
-    const reads = list.reads.filter(({ isLast }) => isLast || demands !== 'all levels');
-    addAppends(edges, list, { readOf, appendOf, first: size });
+    const reads = list.reads.filter(({ isLast }) => isLast || level !== 'all levels');
+    addWriteDependencies(edges, list, { readNode, appendNode, first: size });
     size += list.order.length;
-    addUnseen(edges, { ...list, reads }, { readOf, appendOf, first: size });
+    addAntiDependencies(edges, { ...list, reads }, { readNode, appendNode, first: size });
     size += list.order.length + 1;
   }
   // Every committed transaction ended before the final reads.
   const end = size++;
-  for (const [by, { answers, isLast }] of history.entries())
-    if (isLast) edges.add(end, readOf(by), { reason: 'ended before' });
-    else if (answers) edges.add(appendOf(by), end);
-  for (const { from, to, ...about } of more) edges.add(appendOf(from), readOf(to), about);
+  for (const [transaction, { answers, isLast }] of history.entries())
+    if (isLast) edges.add(end, readNode(transaction), { reason: 'ended before' });
+    else if (answers) edges.add(appendNode(transaction), end);
+  for (const { from, to, ...about } of assumed) edges.add(appendNode(from), readNode(to), about);
   const transactions = Int32Array.from({ length: size }, (_, node) =>
-    node < moments * history.length ? Math.floor(node / moments) : -1,
+    node < nodesPerTransaction * history.length ? Math.floor(node / nodesPerTransaction) : -1,
   );
-  return edges.graphOf(transactions);
+  return edges.build(transactions);
 }
 
 /** The nodes for a list. */
 interface Nodes {
-  readonly readOf: (by: number) => number;
-  readonly appendOf: (by: number) => number;
+  readonly readNode: (transaction: number) => number;
+  readonly appendNode: (transaction: number) => number;
   /** The node of its first position; the others follow. */
   readonly first: number;
 }
@@ -93,42 +96,54 @@ interface Nodes {
  * Adds write-read and write-write dependencies: an appender precedes all transactions that read its value or append later. Each position
  * stands for the appends up to it.
  */
-function addAppends(edges: Edges, list: OrderedList, { readOf, appendOf, first }: Nodes): void {
+function addWriteDependencies(
+  edges: GraphBuilder,
+  list: OrderedList,
+  { readNode, appendNode, first }: Nodes,
+): void {
   const { order, unread, reads } = list;
   /** Adds an edge from the last position before `length` that another transaction appended. */
-  const addFrom = (length: number, by: number, append?: Append) => {
-    let place = length - 1;
-    while (order[place]?.by === by) place--;
-    if (place < 0) return;
+  const addFrom = (length: number, transaction: number, append?: Append) => {
+    let position = length - 1;
+    while (order[position]?.by === transaction) position--;
+    if (position < 0) return;
     // No read shows the order, but the first transaction had read the list without the other's append.
-    const reason = order[place]?.reader === undefined ? 'appended without' : 'appended before';
-    edges.add(first + place, readOf(by), append ? { reason, append } : { reason: 'read by' });
+    const reason = order[position]?.reader === undefined ? 'appended without' : 'appended before';
+    edges.add(
+      first + position,
+      readNode(transaction),
+      append ? { reason, append } : { reason: 'read by' },
+    );
   };
-  for (const [place, append] of order.entries()) {
-    edges.add(appendOf(append.by), first + place, { append });
-    if (place > 0) edges.add(first + place - 1, first + place);
-    addFrom(place, append.by, append);
+  for (const [position, append] of order.entries()) {
+    edges.add(appendNode(append.by), first + position, { append });
+    if (position > 0) edges.add(first + position - 1, first + position);
+    addFrom(position, append.by, append);
   }
   for (const append of unread) addFrom(order.length, append.by, append);
-  for (const { values, by } of reads) addFrom(values.length, by);
+  for (const { values, by: transaction } of reads) addFrom(values.length, transaction);
 }
 
 /**
  * Adds read-write anti-dependencies: a reader precedes all transactions whose appends it missed. Each position stands for the appends from
  * there on, and the last one for those that were never read.
  */
-function addUnseen(edges: Edges, list: OrderedList, { readOf, appendOf, first }: Nodes): void {
+function addAntiDependencies(
+  edges: GraphBuilder,
+  list: OrderedList,
+  { readNode, appendNode, first }: Nodes,
+): void {
   const { order, unread, reads } = list;
-  const addTo = (append: Append, place: number) =>
-    edges.add(first + place, appendOf(append.by), { reason: 'did not see', append });
-  for (const [place, append] of order.entries()) {
-    addTo(append, place);
-    edges.add(first + place, first + place + 1);
+  const addTo = (append: Append, position: number) =>
+    edges.add(first + position, appendNode(append.by), { reason: 'did not see', append });
+  for (const [position, append] of order.entries()) {
+    addTo(append, position);
+    edges.add(first + position, first + position + 1);
   }
   for (const append of unread) addTo(append, order.length);
-  for (const { values, by } of reads) {
-    let place = values.length;
-    while (order[place]?.by === by) place++;
-    edges.add(readOf(by), first + place);
+  for (const { values, by: transaction } of reads) {
+    let position = values.length;
+    while (order[position]?.by === transaction) position++;
+    edges.add(readNode(transaction), first + position);
   }
 }

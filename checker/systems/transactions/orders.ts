@@ -3,7 +3,7 @@
  * search.
  */
 
-import type { Append, List, Read } from './lists.ts';
+import type { Append, ListHistory, ListRead } from './lists.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
@@ -21,7 +21,7 @@ type Reason =
   | 'ended before';
 
 /** One transaction precedes another in every serial order that is consistent with the responses. */
-export interface Before {
+export interface Dependency {
   readonly from: number;
   readonly to: number;
   readonly reason: Reason;
@@ -35,47 +35,51 @@ export interface OrderedList {
   /** The appends that took effect later and were never read, so that their order is unknown. */
   readonly unread: readonly Append[];
   /** Each of them returned a prefix of `order`. */
-  readonly reads: readonly Read[];
+  readonly reads: readonly ListRead[];
 }
 
 /** Infers the order of each list. It requires that `findInvalidRead` found nothing, so that each read is a prefix of the longest one. */
-export function orderedLists(
+export function inferVersionOrders(
   history: readonly RecordedTransaction[],
-  lists: readonly List[],
+  lists: readonly ListHistory[],
 ): readonly OrderedList[] {
   const seen = new Set<number>();
   for (const { appends } of lists)
-    for (const { by, reader } of appends.values()) if (reader !== undefined) seen.add(by);
-  const endOf = ({ by }: Append) => history[by]!.to ?? Number.POSITIVE_INFINITY;
-  const isUnread = ({ by, reader }: Append) =>
-    reader === undefined && (history[by]!.answers !== undefined || seen.has(by));
+    for (const { by: transaction, reader } of appends.values())
+      if (reader !== undefined) seen.add(transaction);
+  const completionTime = ({ by: transaction }: Append) =>
+    history[transaction]!.to ?? Number.POSITIVE_INFINITY;
+  const isUnread = ({ by: transaction, reader }: Append) =>
+    reader === undefined && (history[transaction]!.answers !== undefined || seen.has(transaction));
   return lists.map(({ key, appends, reads }) => {
     const longest = reads.reduce<readonly number[]>(
-      (most, { values }) => (values.length > most.length ? values : most),
+      (best, { values }) => (values.length > best.length ? values : best),
       [],
     );
     const unread = [...appends.values()].filter(isUnread);
-    unread.sort((one, other) => endOf(one) - endOf(other));
+    unread.sort((a, b) => completionTime(a) - completionTime(b));
     return { key, order: longest.map((value) => appends.get(value)!), unread, reads };
   });
 }
 
 /** Finds a transaction that read its own append followed by another transaction's. */
-export function readBehindOwn(lists: readonly OrderedList[]): readonly Before[] | undefined {
+export function findReadPastOwnAppend(
+  lists: readonly OrderedList[],
+): readonly Dependency[] | undefined {
   for (const { order, reads } of lists)
-    for (const { by, own, values } of reads) {
+    for (const { by: transaction, ownAppend, values } of reads) {
       const last = order[values.length - 1];
-      if (own !== undefined && last !== undefined && last.by !== by)
+      if (ownAppend !== undefined && last !== undefined && last.by !== transaction)
         return [
-          { from: by, to: last.by, reason: 'appended before', append: last },
-          { from: last.by, to: by, reason: 'read by', append: last },
+          { from: transaction, to: last.by, reason: 'appended before', append: last },
+          { from: last.by, to: transaction, reason: 'read by', append: last },
         ];
     }
   return undefined;
 }
 
 /** Finds a transaction that read a list and then appended to it, although another one had appended in between. */
-export function appendAfterOther(lists: readonly OrderedList[]): readonly Before[] | undefined {
+export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependency[] | undefined {
   for (const { order, unread } of lists) {
     const updates = [...order, ...unread].flatMap((append) =>
       append.earlier === undefined && append.read
@@ -101,10 +105,11 @@ export function appendAfterOther(lists: readonly OrderedList[]): readonly Before
  * Extends each order with the unread appends of the transactions that made or read its last known append. It requires that `findLostUpdate`
  * found nothing.
  */
-export const extended = (lists: readonly OrderedList[]): readonly OrderedList[] =>
+export const extendVersionOrders = (lists: readonly OrderedList[]): readonly OrderedList[] =>
   lists.map((list) => {
     const next = list.unread.find(({ earlier, read }) => earlier === undefined && read)?.by;
-    const isNext = ({ by }: Append) => by === next || by === list.order.at(-1)?.by;
+    const isNext = ({ by: transaction }: Append) =>
+      transaction === next || transaction === list.order.at(-1)?.by;
     const order = [...list.order, ...list.unread.filter(isNext).sort((a, b) => a.at - b.at)];
-    return { ...list, order, unread: list.unread.filter((one) => !isNext(one)) };
+    return { ...list, order, unread: list.unread.filter((append) => !isNext(append)) };
   });

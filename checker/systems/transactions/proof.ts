@@ -3,73 +3,92 @@
  */
 
 import type { Anomaly } from './levels.ts';
-import type { Before } from './orders.ts';
+import type { Dependency } from './orders.ts';
 
 /** The anomaly that a cycle proves: each of its transactions would have to precede itself. */
-export function proofOf(orders: readonly Before[]): Anomaly {
-  const ended = orders.findIndex(({ reason }) => reason === 'ended before');
-  if (ended >= 0) return lostAppend([...orders.slice(ended + 1), ...orders.slice(0, ended)]);
-  const transactions = transactionsOf(orders);
+export function explainCycle(dependencies: readonly Dependency[]): Anomaly {
+  const ended = dependencies.findIndex(({ reason }) => reason === 'ended before');
+  if (ended >= 0)
+    return explainLostAppend([...dependencies.slice(ended + 1), ...dependencies.slice(0, ended)]);
+  const transactions = transactionsOf(dependencies);
   const each = transactions.length === 2 ? 'the other' : 'the others';
-  const why = reasons(orders, transactions);
+  const why = describeDependencies(dependencies, transactions);
   return {
-    name: nameOf(orders),
+    name: classifyCycle(dependencies),
     transactions,
     why: [...why, `So each would have to come before ${each}.`],
   };
 }
 
 /** @param dependencies a path from the final read that missed an append to a transaction that had ended before it */
-function lostAppend(orders: readonly Before[]): Anomaly {
-  const transactions = transactionsOf(orders);
-  const [{ append } = {}, ...others] = orders;
+function explainLostAppend(dependencies: readonly Dependency[]): Anomaly {
+  const transactions = transactionsOf(dependencies);
+  const [{ append } = {}, ...others] = dependencies;
   const why = `T2 appended ${append?.value} to ${append?.key}, but the value is missing from T1's final read.`;
-  return { name: 'lost append', transactions, why: [...reasons(others, transactions), why] };
+  return {
+    name: 'lost append',
+    transactions,
+    why: [...describeDependencies(others, transactions), why],
+  };
 }
 
 /** The anomaly that a path proves if its last transaction had ended before its first began. */
-export function lateProof(orders: readonly Before[]): Anomaly {
-  const transactions = transactionsOf(orders);
+export function explainRealTimeViolation(dependencies: readonly Dependency[]): Anomaly {
+  const transactions = transactionsOf(dependencies);
   const last = `T${transactions.length}`;
   return {
-    name: orders.some(isUnseen) ? 'stale read' : 'effect before its cause',
+    name: dependencies.some(isAntiDependency) ? 'stale read' : 'effect before its cause',
     transactions,
     why: [
-      ...reasons(orders, transactions),
+      ...describeDependencies(dependencies, transactions),
       `So T1 would have to come before ${last}, which ended before T1 began.`,
     ],
   };
 }
 
-const transactionsOf = (orders: readonly Before[]): readonly number[] => [
-  ...new Set(orders.flatMap(({ from, to }) => [from, to])),
+const transactionsOf = (dependencies: readonly Dependency[]): readonly number[] => [
+  ...new Set(dependencies.flatMap(({ from, to }) => [from, to])),
 ];
 
-const isUnseen = ({ reason }: Before): boolean => reason === 'did not see';
-const isAppend = ({ reason }: Before): boolean => reason === 'appended before';
-const isEitherWay = ({ reason }: Before): boolean => reason === 'either way';
+const isAntiDependency = ({ reason }: Dependency): boolean => reason === 'did not see';
+const isWriteDependency = ({ reason }: Dependency): boolean => reason === 'appended before';
+const isUnorderedWrite = ({ reason }: Dependency): boolean => reason === 'either way';
 
-function nameOf(orders: readonly Before[]): Anomaly['name'] {
-  if (orders.every(isAppend)) return 'mixed writes';
-  if (orders.some(isEitherWay)) return 'read skew';
-  const unseen = orders.filter(isUnseen).length;
-  if (unseen === 0 && !orders.some(({ reason }) => reason === 'appended without'))
+function classifyCycle(dependencies: readonly Dependency[]): Anomaly['name'] {
+  if (dependencies.every(isWriteDependency)) return 'mixed writes';
+  if (dependencies.some(isUnorderedWrite)) return 'read skew';
+  const antiDependencies = dependencies.filter(isAntiDependency).length;
+  if (antiDependencies === 0 && !dependencies.some(({ reason }) => reason === 'appended without'))
     return 'circular reads';
-  const isOneList = new Set(orders.map(({ append }) => append?.key)).size === 1;
-  if (isOneList && orders.length === 2 && orders.every((one) => isUnseen(one) || isAppend(one)))
+  const isOneList = new Set(dependencies.map(({ append }) => append?.key)).size === 1;
+  if (
+    isOneList &&
+    dependencies.length === 2 &&
+    dependencies.every(
+      (dependency) => isAntiDependency(dependency) || isWriteDependency(dependency),
+    )
+  )
     return 'lost update';
-  if (unseen < 2) return 'read skew';
-  const isSkew = orders.some((one, at) => isUnseen(one) && isUnseen(orders.at(at - 1)!));
+  if (antiDependencies < 2) return 'read skew';
+  const isSkew = dependencies.some(
+    (dependency, index) =>
+      isAntiDependency(dependency) && isAntiDependency(dependencies.at(index - 1)!),
+  );
   return isSkew ? 'write skew' : 'long fork';
 }
 
-const reasons = (orders: readonly Before[], transactions: readonly number[]): readonly string[] =>
-  orders.map((order) => {
-    const [first, second] = [order.from, order.to].map((at) => `T${transactions.indexOf(at) + 1}`);
-    return reasonOf(order, `${first}`, `${second}`);
+const describeDependencies = (
+  dependencies: readonly Dependency[],
+  transactions: readonly number[],
+): readonly string[] =>
+  dependencies.map((dependency) => {
+    const [first, second] = [dependency.from, dependency.to].map(
+      (index) => `T${transactions.indexOf(index) + 1}`,
+    );
+    return describeDependency(dependency, `${first}`, `${second}`);
   });
 
-function reasonOf({ reason, append }: Before, first: string, second: string): string {
+function describeDependency({ reason, append }: Dependency, first: string, second: string): string {
   const { value, key, reader } = append ?? {};
   if (reason === 'read by') return `${second} read ${first}'s append of ${value} to ${key}.`;
   if (reason === 'did not see')

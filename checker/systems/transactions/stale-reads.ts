@@ -1,7 +1,7 @@
-import { shortest } from './cycles.ts';
+import { findShortestPath } from './cycles.ts';
 import type { Anomaly } from './levels.ts';
-import type { OrderGraph } from './order-graph.ts';
-import { lateProof } from './proof.ts';
+import type { DependencyGraph } from './order-graph.ts';
+import { explainRealTimeViolation } from './proof.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
@@ -9,27 +9,27 @@ import type { RecordedTransaction } from './transaction.ts';
  * had ended. Returns undefined if all dependencies agree with real time.
  * @param graph must be acyclic
  */
-export function againstTime(
+export function findRealTimeViolation(
   history: readonly RecordedTransaction[],
-  graph: OrderGraph,
+  graph: DependencyGraph,
 ): Anomaly | undefined {
   const { size, starts, targets } = graph;
-  const waiting = new Int32Array(size);
-  for (const target of targets) waiting[target]!++;
-  const ready = [...waiting.keys()].filter((at) => waiting[at] === 0);
+  const inDegree = new Int32Array(size);
+  for (const target of targets) inDegree[target]!++;
+  const ready = [...inDegree.keys()].filter((node) => inDegree[node] === 0);
   // For each node, the transaction that began last among itself and all its predecessors.
-  const latest = Int32Array.from({ length: size }, (_, at) => at);
-  const beginOf = (at: number) => history[at]?.from ?? Number.NEGATIVE_INFINITY;
-  const hadEnded = (at: number, other: number) =>
-    (history[at]?.to ?? Number.POSITIVE_INFINITY) < beginOf(other);
-  for (const at of ready)
-    for (let edge = starts[at]!; edge < starts[at + 1]!; edge++) {
+  const latest = Int32Array.from({ length: size }, (_, node) => node);
+  const startTime = (node: number) => history[node]?.from ?? Number.NEGATIVE_INFINITY;
+  const hadEnded = (node: number, other: number) =>
+    (history[node]?.to ?? Number.POSITIVE_INFINITY) < startTime(other);
+  for (const node of ready)
+    for (let edge = starts[node]!; edge < starts[node + 1]!; edge++) {
       const target = targets[edge]!;
-      if (beginOf(latest[at]!) > beginOf(latest[target]!)) latest[target] = latest[at]!;
-      waiting[target]!--;
-      if (waiting[target] === 0) ready.push(target);
+      if (startTime(latest[node]!) > startTime(latest[target]!)) latest[target] = latest[node]!;
+      inDegree[target]!--;
+      if (inDegree[target] === 0) ready.push(target);
     }
-  const late = latest.filter((one, at) => hadEnded(at, one));
-  const orders = shortest(graph, [...new Set(late)], () => true, hadEnded);
-  return orders && lateProof(orders);
+  const late = latest.filter((transaction, node) => hadEnded(node, transaction));
+  const path = findShortestPath(graph, [...new Set(late)], () => true, hadEnded);
+  return path && explainRealTimeViolation(path);
 }

@@ -3,48 +3,57 @@
  * strictest does.
  */
 
-import { cycleIn } from './cycles.ts';
+import { findCycle } from './cycles.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
-import { listsIn } from './lists.ts';
-import { orderGraph } from './order-graph.ts';
-import { appendAfterOther, extended, orderedLists, readBehindOwn } from './orders.ts';
-import { proofOf } from './proof.ts';
-import { snapshotConflict } from './snapshots.ts';
-import { againstTime } from './stale-reads.ts';
+import { indexLists } from './lists.ts';
+import { buildDependencyGraph } from './order-graph.ts';
+import {
+  extendVersionOrders,
+  findLostUpdate,
+  findReadPastOwnAppend,
+  inferVersionOrders,
+} from './orders.ts';
+import { explainCycle } from './proof.ts';
+import { findSnapshotAnomaly } from './snapshots.ts';
+import { findRealTimeViolation } from './stale-reads.ts';
 import type { RecordedTransaction } from './transaction.ts';
-import { wrongAnswer } from './wrong-answers.ts';
+import { findInvalidRead } from './wrong-answers.ts';
 
-export interface Verdict {
+export interface IsolationVerdict {
   /** The strongest level that the history certainly satisfies; undefined if there is none. */
   readonly strongest: Level | undefined;
   /** An anomaly that a stronger level forbids, usually the next one; undefined if the history satisfies all levels. */
   readonly anomaly: Anomaly | undefined;
 }
 
-const upTo = (anomaly: Anomaly): Verdict => ({
+const verdictFor = (anomaly: Anomaly): IsolationVerdict => ({
   strongest: LEVELS[LEVELS.indexOf(ANOMALIES[anomaly.name].forbiddenBy) - 1],
   anomaly,
 });
 
 /** Finds the strongest level that a history satisfies, and an anomaly that the next one forbids. */
-export function strongestLevel(history: readonly RecordedTransaction[]): Verdict {
-  const lists = listsIn(history);
-  const wrong = wrongAnswer(history, lists);
-  if (wrong !== undefined) return upTo(wrong);
-  const read = orderedLists(history, lists);
-  const circle = readBehindOwn(read) ?? cycleIn(orderGraph(history, read, 'all levels'));
-  if (circle !== undefined) return upTo(proofOf(circle));
-  const update = appendAfterOther(read);
-  if (update !== undefined) return upTo(proofOf(update));
-  const ordered = extended(read);
-  const skew = snapshotConflict(history, ordered);
-  if (skew !== undefined && skew !== 'undecided') return upTo(skew);
-  const serial = orderGraph(history, ordered, 'serial');
-  const cycle = cycleIn(serial);
+export function strongestLevel(history: readonly RecordedTransaction[]): IsolationVerdict {
+  const lists = indexLists(history);
+  const invalidRead = findInvalidRead(history, lists);
+  if (invalidRead !== undefined) return verdictFor(invalidRead);
+  const observed = inferVersionOrders(history, lists);
+  const basicCycle =
+    findReadPastOwnAppend(observed) ??
+    findCycle(buildDependencyGraph(history, observed, 'all levels'));
+  if (basicCycle !== undefined) return verdictFor(explainCycle(basicCycle));
+  const lostUpdate = findLostUpdate(observed);
+  if (lostUpdate !== undefined) return verdictFor(explainCycle(lostUpdate));
+  const ordered = extendVersionOrders(observed);
+  const skew = findSnapshotAnomaly(history, ordered);
+  if (skew !== undefined && skew !== 'undecided') return verdictFor(skew);
+  const serial = buildDependencyGraph(history, ordered, 'serial');
+  const cycle = findCycle(serial);
   if (cycle !== undefined) {
-    const verdict = upTo(proofOf(cycle));
+    const verdict = verdictFor(explainCycle(cycle));
     return skew === undefined ? verdict : { ...verdict, strongest: 'read committed' };
   }
-  const late = againstTime(history, serial);
-  return late ? upTo(late) : { strongest: LEVELS.at(-1), anomaly: undefined };
+  const realTimeViolation = findRealTimeViolation(history, serial);
+  return realTimeViolation
+    ? verdictFor(realTimeViolation)
+    : { strongest: LEVELS.at(-1), anomaly: undefined };
 }

@@ -23,5 +23,5 @@ export interface RecordedTransaction extends Pick<RecordedCall, 'client' | 'from
 }
 
 /** Whether a transaction certainly had no effect. */
-export const isRefused = ({ to, answers }: RecordedTransaction): boolean =>
+export const isAborted = ({ to, answers }: RecordedTransaction): boolean =>
   to !== undefined && answers === undefined;

@@ -2,14 +2,14 @@
 
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
-import { type Entry, entriesIn, readingOf } from '../histories/entries-in.ts';
-import { pairedEntries, timed } from '../histories/paired-entries.ts';
+import { createLineGuard, type HistoryEntry, parseEntries } from '../histories/entries-in.ts';
+import { pairEntries, withLogicalTimes } from '../histories/paired-entries.ts';
 import { aLevel } from './check-transactions.ts';
 import { LEVELS, type Level } from './levels.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 
 /** The level that a module exports for `holds history`, as in `export const isolation = 'serializable';`. Undefined if it exports none. */
-export function isolationIn(path: string, exported: object = {}): Level | undefined {
+export function exportedIsolationLevel(path: string, exported: object = {}): Level | undefined {
   const { isolation }: { readonly isolation?: unknown } = exported;
   if (isolation === undefined) return undefined;
   validateArguments(path, { isolation: aLevel }, { isolation });
@@ -20,21 +20,22 @@ export function isolationIn(path: string, exported: object = {}): Level | undefi
  * Reads the transactions in a file. Their times are the positions of their entries.
  * @throws UsageError with the position and text of an unreadable entry
  */
-export function transactionsIn(
+export function readTransactions(
   file: string,
   lines: readonly string[],
 ): readonly RecordedTransaction[] {
-  const reading = readingOf(file, lines);
-  const history = pairedEntries(timed(entriesIn(file, lines).entries), reading).map(
-    ({ begun, ended }): RecordedTransaction => {
-      const { process, line, at: from } = begun;
+  const guard = createLineGuard(file, lines);
+  const history = pairEntries(withLogicalTimes(parseEntries(file, lines).entries), guard).map(
+    ({ begun: invocation, completion }): RecordedTransaction => {
+      const { process, line, at: from } = invocation;
       const client = typeof process === 'number' ? `process ${process}` : process;
-      const operations = reading(line, () => stepsOf(begun).map(operationOf));
+      const operations = guard(line, () => microOperations(invocation).map(parseOperation));
       // A call of type info may have taken effect at any time after it began, or not at all.
-      if (ended === undefined || ended.type === 'info') return { client, operations, from };
-      const { type, at: to } = ended;
+      if (completion === undefined || completion.type === 'info')
+        return { client, operations, from };
+      const { type, at: to } = completion;
       if (type === 'fail') return { client, operations, from, to };
-      const answers = reading(ended.line, () => stepsOf(ended).map(answerOf));
+      const answers = guard(completion.line, () => microOperations(completion).map(parseResponse));
       return { client, operations, from, to, answers };
     },
   );
@@ -46,16 +47,16 @@ export function transactionsIn(
 }
 
 /** `["append", key, value]`, or `["r", key, list]`. */
-type Step = readonly unknown[];
+type MicroOperation = readonly unknown[];
 
-function stepsOf({ value }: Entry): readonly Step[] {
+function microOperations({ value }: HistoryEntry): readonly MicroOperation[] {
   if (Array.isArray(value) && value.every((step) => Array.isArray(step))) return value;
   throw new Error(
     'its value must be a list of operations such as [["append", "x", 1], ["r", "y", null]]',
   );
 }
 
-function operationOf([f, name, value]: Step): Operation {
+function parseOperation([f, name, value]: MicroOperation): Operation {
   const key = String(name);
   if (f === 'r') return { kind: 'read', key };
   if (f === 'append' && typeof value === 'number') return { kind: 'append', key, value };
@@ -66,9 +67,9 @@ function operationOf([f, name, value]: Step): Operation {
   );
 }
 
-function answerOf([f, , value]: Step): Answer {
+function parseResponse([f, , value]: MicroOperation): Answer {
   if (f !== 'r') return undefined;
   const list = value ?? [];
-  if (Array.isArray(list) && list.every((one) => typeof one === 'number')) return list;
+  if (Array.isArray(list) && list.every((element) => typeof element === 'number')) return list;
   throw new Error('a read must return a list of numbers');
 }

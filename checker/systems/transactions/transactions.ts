@@ -40,14 +40,17 @@ const EXPECTED = {
 };
 
 /** Exponential backoff after errors, in milliseconds, so that some transactions remain for when a server has restarted. */
-const SHORTEST_PAUSE = 100;
-const LONGEST_PAUSE = 1000;
+const MIN_BACKOFF = 100;
+const MAX_BACKOFF = 1000;
 
 /** How many milliseconds the final reads wait for a server to restart. */
-const LONGEST_RESTART = 30_000;
+const RESTART_TIMEOUT = 30_000;
 
 /** Runs operations in one transaction, and returns a response for each. */
-type Run = (operations: readonly Operation[], client: string) => Promise<readonly unknown[]>;
+type RunTransaction = (
+  operations: readonly Operation[],
+  client: string,
+) => Promise<readonly unknown[]>;
 
 /**
  * Runs random transactions from concurrent clients, and records the responses for `checkTransactions` and `toBeSerializable`.
@@ -61,11 +64,11 @@ type Run = (operations: readonly Operation[], client: string) => Promise<readonl
  * @throws the first error of `run` if no transaction with an append committed, or its last error if the final reads fail
  */
 export async function transactions(
-  run: Run,
+  run: RunTransaction,
   options: TransactionOptions = {},
 ): Promise<readonly RecordedTransaction[]> {
   validateArguments('transactions', EXPECTED, { run, options });
-  const { clients = 10, transactions: most = 1000, lists = 3, seed = 1, isRefusal } = options;
+  const { clients = 10, transactions: total = 1000, lists = 3, seed = 1, isRefusal } = options;
   // A random prefix, because the lists of an earlier test may still exist.
   const next = randomTransactions(lists, Math.random().toString(36).slice(2, 7), seed);
   const history: RecordedTransaction[] = [];
@@ -74,56 +77,57 @@ export async function transactions(
   let now = 0;
   /** Runs and records a transaction, and returns whether it committed. */
   const record = async (client: string, operations: readonly Operation[]): Promise<boolean> => {
-    const at = history.length;
-    const begun = { client, operations, from: now++ };
-    history.push(begun);
-    let given: readonly unknown[];
+    const index = history.length;
+    const invocation = { client, operations, from: now++ };
+    history.push(invocation);
+    let results: readonly unknown[];
     try {
-      given = await run(operations, client);
+      results = await run(operations, client);
     } catch (error) {
       errors.push(error);
-      if (isRefusal?.(error)) history[at] = { ...begun, to: now++ };
+      if (isRefusal?.(error)) history[index] = { ...invocation, to: now++ };
       return false;
     }
-    history[at] = { ...begun, to: now++, answers: answersIn(given, operations) };
+    history[index] = { ...invocation, to: now++, answers: parseResponses(results, operations) };
     return true;
   };
-  const isAnswered = (kind: Operation['kind']) =>
+  const hasCommitted = (kind: Operation['kind']) =>
     history.some(
-      ({ answers, operations }) => answers && operations.some((one) => one.kind === kind),
+      ({ answers, operations }) =>
+        answers && operations.some((operation) => operation.kind === kind),
     );
-  let left = most;
+  let remaining = total;
   const recordAll = async (client: string): Promise<void> => {
     try {
-      for (let time = SHORTEST_PAUSE; left-- > 0; ) {
-        if (await record(client, next())) time = SHORTEST_PAUSE;
-        else if (isAnswered('append')) {
-          await pause(time);
-          time = Math.min(2 * time, LONGEST_PAUSE);
+      for (let backoff = MIN_BACKOFF; remaining-- > 0; ) {
+        if (await record(client, next())) backoff = MIN_BACKOFF;
+        else if (hasCommitted('append')) {
+          await pause(backoff);
+          backoff = Math.min(2 * backoff, MAX_BACKOFF);
         }
       }
     } catch (error) {
-      left = 0;
+      remaining = 0;
       throw error;
     }
   };
-  const names = Array.from({ length: clients }, (_, at) => `client ${at + 1}`);
+  const names = Array.from({ length: clients }, (_, index) => `client ${index + 1}`);
   // Waits for all clients, so that none outlives the test.
   for (const one of await Promise.allSettled(names.map(recordAll)))
     if (one.status === 'rejected') throw one.reason;
-  if (!isAnswered('append') && errors.length > 0) throw errors[0];
+  if (!hasCommitted('append') && errors.length > 0) throw errors[0];
   // Only final reads show that an append was lost.
   const used = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
-  const until = isAnswered('read') ? Date.now() + LONGEST_RESTART : 0;
+  const deadline = hasCommitted('read') ? Date.now() + RESTART_TIMEOUT : 0;
   for (const key of used) {
-    const begun = {
+    const invocation = {
       client: 'at the end',
       operations: [{ kind: 'read', key }],
       from: now++,
     } as const;
-    const given = await repeated(() => run(begun.operations, begun.client), until);
-    const answers = answersIn(given, begun.operations);
-    history.push({ ...begun, to: now++, answers, isLast: true });
+    const results = await retryUntil(() => run(invocation.operations, invocation.client), deadline);
+    const answers = parseResponses(results, invocation.operations);
+    history.push({ ...invocation, to: now++, answers, isLast: true });
   }
   return history;
 }
@@ -132,29 +136,31 @@ const pause = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Calls a function until it succeeds or the deadline passes. */
-async function repeated<Result>(run: () => Promise<Result>, until: number): Promise<Result> {
+async function retryUntil<Result>(run: () => Promise<Result>, deadline: number): Promise<Result> {
   for (;;)
     try {
       return await run();
     } catch (error) {
-      if (Date.now() > until) throw error;
-      await pause(SHORTEST_PAUSE);
+      if (Date.now() > deadline) throw error;
+      await pause(MIN_BACKOFF);
     }
 }
 
 /** @throws ModelError unless `run` returned a response for each operation, and a list for each `read` */
-function answersIn(given: unknown, operations: readonly Operation[]): readonly Answer[] {
-  if (!Array.isArray(given) || given.length !== operations.length) {
-    const what = Array.isArray(given) ? counted(given.length, 'result') : describeValue(given);
+function parseResponses(results: unknown, operations: readonly Operation[]): readonly Answer[] {
+  if (!Array.isArray(results) || results.length !== operations.length) {
+    const description = Array.isArray(results)
+      ? counted(results.length, 'result')
+      : describeValue(results);
     throw new ModelError(
-      `transactions: run returned ${what}; it must return an array with one result for each of the ${operations.length} operations. The result of an append is ignored.`,
+      `transactions: run returned ${description}; it must return an array with one result for each of the ${operations.length} operations. The result of an append is ignored.`,
     );
   }
-  return operations.map(({ kind }, at) => {
+  return operations.map(({ kind }, index) => {
     if (kind === 'append') return undefined;
     // A missing row is an empty list, and some database clients return numbers as strings.
-    const list: unknown = given[at] ?? [];
-    if (Array.isArray(list) && list.every((one) => /^-?\d+$/.test(String(one))))
+    const list: unknown = results[index] ?? [];
+    if (Array.isArray(list) && list.every((element) => /^-?\d+$/.test(String(element))))
       return list.map(Number);
     throw new ModelError(
       `transactions: run returned ${describeValue(list)} for a read; it must return a list of numbers, such as [1, 2], or undefined if the list does not exist.`,

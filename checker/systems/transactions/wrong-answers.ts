@@ -4,121 +4,142 @@
  */
 
 import type { Anomaly } from './levels.ts';
-import { type Append, endOf, type List, type Place, type Read, START } from './lists.ts';
-import { isRefused, type RecordedTransaction } from './transaction.ts';
+import {
+  type Append,
+  endPosition,
+  type ListHistory,
+  type ListPosition,
+  type ListRead,
+  START,
+} from './lists.ts';
+import { isAborted, type RecordedTransaction } from './transaction.ts';
 
 /** Finds a read that is invalid in every order of the transactions. As a side effect, records the position of each append that was read. */
-export function wrongAnswer(
+export function findInvalidRead(
   history: readonly RecordedTransaction[],
-  lists: readonly List[],
+  lists: readonly ListHistory[],
 ): Anomaly | undefined {
   for (const list of lists) {
-    const next = new Map<Place, Append>();
+    const next = new Map<ListPosition, Append>();
     for (const read of list.reads) {
-      const wrong = wrongPlace(history, list, read, next) ?? wrongEnd(list, read);
-      if (wrong !== undefined) return wrong;
+      const anomaly = checkElements(history, list, read, next) ?? checkEnd(list, read);
+      if (anomaly !== undefined) return anomaly;
     }
   }
   return undefined;
 }
 
 /** @param next the append that follows each position, as far as reads show it */
-function wrongPlace(
+function checkElements(
   history: readonly RecordedTransaction[],
-  { key, appends }: List,
-  read: Read,
-  next: Map<Place, Append>,
+  { key, appends }: ListHistory,
+  read: ListRead,
+  next: Map<ListPosition, Append>,
 ): Anomaly | undefined {
-  let previous: Place = START;
+  let previous: ListPosition = START;
   for (const value of read.values) {
     const append = appends.get(value);
     if (append === undefined) {
       const why = `T1 read ${value} in ${key}, but no transaction appended it.`;
       return wrong('unknown value', [read.by], why);
     }
-    const found = wrongAppend(history, append, read) ?? misplaced(append, previous, read, next);
+    const found = checkWriter(history, append, read) ?? checkPosition(append, previous, read, next);
     if (found !== undefined) return found;
     previous = append;
   }
   return undefined;
 }
 
-function wrongAppend(
+function checkWriter(
   history: readonly RecordedTransaction[],
   { key, value, by: writer, at: appended }: Append,
-  { by, at }: Read,
+  { by: transaction, at: operationIndex }: ListRead,
 ): Anomaly | undefined {
-  if (writer === by && appended > at)
-    return wrong('early append', [by], `T1 read ${value} in ${key} before appending it.`);
-  if (!isRefused(history[writer]!)) return undefined;
+  if (writer === transaction && appended > operationIndex)
+    return wrong('early append', [transaction], `T1 read ${value} in ${key} before appending it.`);
+  if (!isAborted(history[writer]!)) return undefined;
   const why = `T1 read ${value} in ${key}, but T2, which appended it, was aborted.`;
-  return wrong('dirty read', [by, writer], why);
+  return wrong('dirty read', [transaction, writer], why);
 }
 
 /** Records the position of an append. It must be the same in all reads, and the appends of one transaction must be adjacent. */
-function misplaced(
+function checkPosition(
   append: Append,
-  previous: Place,
-  read: Read,
-  next: Map<Place, Append>,
+  previous: ListPosition,
+  read: ListRead,
+  next: Map<ListPosition, Append>,
 ): Anomaly | undefined {
-  const { by } = read;
+  const { by: transaction } = read;
   append.previous ??= previous;
-  append.reader ??= by;
-  if (append.previous !== previous) return otherPlace(append, previous, read);
+  append.reader ??= transaction;
+  if (append.previous !== previous) return conflictingPositions(append, previous, read);
   if (append.earlier !== undefined)
-    return append.earlier === previous ? undefined : half(by, append.earlier, append);
-  if (previous !== START && previous.later) return half(by, previous, previous.later);
+    return append.earlier === previous
+      ? undefined
+      : intermediateRead(transaction, append.earlier, append);
+  if (previous !== START && previous.later)
+    return intermediateRead(transaction, previous, previous.later);
   const other = next.get(previous) ?? append;
   next.set(previous, other);
-  return other === append ? undefined : twoNext(append, other, previous, read);
+  return other === append ? undefined : conflictingSuccessors(append, other, previous, read);
 }
 
-function otherPlace({ key, value, ...known }: Append, previous: Place, { by, values }: Read) {
+function conflictingPositions(
+  { key, value, ...known }: Append,
+  previous: ListPosition,
+  { by: transaction, values }: ListRead,
+) {
   if (values.indexOf(value) < values.lastIndexOf(value))
     return wrong(
       'repeated append',
-      [by],
+      [transaction],
       `T1 read ${value} in ${key} twice, but it was appended only once.`,
     );
-  const [one, other] = [previous, known.previous].map((place) =>
-    typeof place === 'object' ? `after ${place.value}` : 'first',
+  const [first, second] = [previous, known.previous].map((position) =>
+    typeof position === 'object' ? `after ${position.value}` : 'first',
   );
-  const who = known.reader === by ? 'T1' : 'T2';
+  const who = known.reader === transaction ? 'T1' : 'T2';
   return wrong(
     'two orders',
-    [by, known.reader ?? by],
-    `In ${key}, T1 read ${value} ${one}, and ${who} read it ${other}.`,
+    [transaction, known.reader ?? transaction],
+    `In ${key}, T1 read ${value} ${first}, and ${who} read it ${second}.`,
   );
 }
 
-function twoNext({ key, value }: Append, other: Append, previous: Place, { by }: Read): Anomaly {
+function conflictingSuccessors(
+  { key, value }: Append,
+  other: Append,
+  previous: ListPosition,
+  { by: transaction }: ListRead,
+): Anomaly {
   const where = previous === START ? 'first' : `after ${previous.value}`;
   return wrong(
     'two orders',
-    [by, other.reader ?? by],
+    [transaction, other.reader ?? transaction],
     `In ${key}, T1 read ${value} ${where}, and T2 read ${other.value} there.`,
   );
 }
 
-function wrongEnd(list: List, read: Read): Anomaly | undefined {
-  const { by, values, own } = read;
-  if (own !== undefined && !values.includes(own.value))
+function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
+  const { by: transaction, values, ownAppend } = read;
+  if (ownAppend !== undefined && !values.includes(ownAppend.value))
     return wrong(
       'forgotten append',
-      [by],
-      `T1 appended ${own.value} to ${list.key}, but its next read did not contain that value.`,
+      [transaction],
+      `T1 appended ${ownAppend.value} to ${list.key}, but its next read did not contain that value.`,
     );
-  const end = endOf(list, read);
-  return end !== START && end.by !== by && end.later ? half(by, end, end.later) : undefined;
+  const end = endPosition(list, read);
+  return end !== START && end.by !== transaction && end.later
+    ? intermediateRead(transaction, end, end.later)
+    : undefined;
 }
 
-function half(by: number, one: Append, other: Append): Anomaly {
-  const who = one.by === by ? 'T1' : 'T2';
+function intermediateRead(transaction: number, first: Append, second: Append): Anomaly {
+  const who = first.by === transaction ? 'T1' : 'T2';
   return wrong(
     'half a transaction',
-    [by, one.by],
-    `${who} appended ${one.value} and then ${other.value} to ${one.key}, but T1 did not read them next to each other.`,
+    [transaction, first.by],
+    `${who} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`,
   );
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { casRegister, keyValueMap, lock, register } from '../../../checker/index.ts';
-import { checkFile } from '../../../checker/systems/histories/check-file.ts';
+import { checkHistoryFile } from '../../../checker/systems/histories/check-file.ts';
 import type { HistoryModule } from '../../../checker/systems/histories/history-in.ts';
 
 /** The outcome for the lines of a file, each with its end. */
 function checked(module: unknown, ...lines: readonly string[]) {
-  const { outcome, text } = checkFile('one.log', [...lines, ''], module as HistoryModule);
+  const { outcome, text } = checkHistoryFile('one.log', [...lines, ''], module as HistoryModule);
   return `${outcome}: ${text}`;
 }
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { entriesIn } from '../../../checker/systems/histories/entries-in.ts';
+import { parseEntries } from '../../../checker/systems/histories/entries-in.ts';
 
-const read = (text: string) => entriesIn('one.log', text.split('\n'));
+const read = (text: string) => parseEntries('one.log', text.split('\n'));
 const entries = (text: string) => read(text).entries;
 
 const WRITE = { process: 1, type: 'invoke', f: 'write', value: 3, isClient: true };

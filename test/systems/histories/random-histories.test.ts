@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Call } from '../../../checker/index.ts';
 import { MemoisedObject } from '../../../checker/search/linearizability/memoised-object.ts';
-import { idOf, type RecordedCall } from '../../../checker/systems/histories/called-object.ts';
-import { contradictionIn } from '../../../checker/systems/histories/contradiction-in.ts';
-import { Contradictions } from '../../../checker/systems/histories/contradictions.ts';
-import { firstUnexplained } from '../../../checker/systems/histories/first-unexplained.ts';
-import { endOf } from '../../../checker/systems/histories/timeline.ts';
+import { clientId, type RecordedCall } from '../../../checker/systems/histories/called-object.ts';
+import { findContradiction } from '../../../checker/systems/histories/contradiction-in.ts';
+import { ContradictionFinder } from '../../../checker/systems/histories/contradictions.ts';
+import { findFirstNonLinearizable } from '../../../checker/systems/histories/first-unexplained.ts';
+import { completionTime } from '../../../checker/systems/histories/timeline.ts';
 import { canBeExplained } from '../../search/linearizability/brute-force.ts';
 import { type Run, runs } from '../../search/linearizability/random-runs.ts';
 
@@ -29,25 +29,25 @@ test('recorded calls have an order exactly if one of their permutations explains
   fc.assert(
     fc.property(runs, (run) => {
       const history = historyOf(run);
-      const found = contradictionIn(history, run.object, 10_000);
+      const found = findContradiction(history, run.object, 10_000);
       const holds = canBeExplained(run, 'real-time');
       verdicts[holds ? 'holds' : 'violated']++;
       expect(found?.length === 0).toBe(holds);
-      const calls = history.map((one) => ({ ...one, client: idOf(one.client) }));
-      const [first] = firstUnexplained(calls, new MemoisedObject(run.object), 1e6) ?? [];
+      const calls = history.map((one) => ({ ...one, client: clientId(one.client) }));
+      const [first] = findFirstNonLinearizable(calls, new MemoisedObject(run.object), 1e6) ?? [];
       expect(first === undefined).toBe(holds);
       if (first !== undefined) {
         // Without its answer, and those that came later, there is an order.
         const before = history.map(({ to = Infinity, answer, ...one }) =>
-          to < endOf(first) ? { ...one, to, answer } : one,
+          to < completionTime(first) ? { ...one, to, answer } : one,
         );
-        expect(contradictionIn(before, run.object, 10_000)).toEqual([]);
+        expect(findContradiction(before, run.object, 10_000)).toEqual([]);
       }
       // A look at a few successive calls finds no contradiction where there is none.
       // It needs an object with few states.
       if (/queue|counter/.test(run.object.name)) return;
       const object = new MemoisedObject(run.object);
-      const local = new Contradictions(calls, object).local();
+      const local = new ContradictionFinder(calls, object).findInWindows();
       if (local !== undefined) verdicts.local++;
       expect(holds && local !== undefined).toBe(false);
     }),

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Call, casRegister, lock, type SequentialObject } from '../../../checker/index.ts';
-import { checkFile } from '../../../checker/systems/histories/check-file.ts';
+import { checkHistoryFile } from '../../../checker/systems/histories/check-file.ts';
 
 /** Histories that others recorded; not part of the project. */
 const FOLDER = process.env['HOLDS_REAL_LOGS'] ?? '';
@@ -31,7 +31,7 @@ describe.skipIf(!existsSync(FOLDER))('histories of real systems', () => {
     const files = readdirSync(`${FOLDER}/${folder}`);
     const checked = files.map((file) => {
       const lines = readFileSync(`${FOLDER}/${folder}/${file}`, 'utf8').split('\n');
-      return { file, ...checkFile(file, lines, { object }) };
+      return { file, ...checkHistoryFile(file, lines, { object }) };
     });
     expect(checked.map(({ file, outcome }) => `${file} ${outcome}`)).toEqual(
       files.map((file) => `${file} ${LINEARIZABLE.test(file) ? 'holds' : 'violated'}`),
@@ -48,7 +48,7 @@ describe.skipIf(!existsSync(FOLDER))('histories of real systems', () => {
     const object = one as SequentialObject<Call, unknown>;
     for (const file of readdirSync(`${FOLDER}/knossos/${folder}`)) {
       const lines = readFileSync(`${FOLDER}/knossos/${folder}/${file}`, 'utf8').split('\n');
-      const { outcome, text } = checkFile(file, lines, { object });
+      const { outcome, text } = checkHistoryFile(file, lines, { object });
       // A copy of the lock's history ends before its contradiction.
       const isCut = text.includes('Line 1041 is not terminated');
       expect(`${file} ${outcome}`).toBe(`${file} ${isCut ? 'holds' : right}`);
