@@ -4,12 +4,12 @@ import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
 import { checkHistoryFile } from '../../systems/histories/check-file.ts';
 import type { CheckedHistory } from '../../systems/histories/check-history.ts';
-import { validateHistoryModule } from '../../systems/histories/history-in.ts';
+import { validateHistoryModule } from '../../systems/histories/read-history.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import {
   exportedIsolationLevel,
   readTransactions,
-} from '../../systems/transactions/transactions-in.ts';
+} from '../../systems/transactions/read-transactions.ts';
 import type { Io } from '../outside/io.ts';
 import { folderOf, save } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';

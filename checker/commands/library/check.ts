@@ -51,13 +51,13 @@ import { STRATEGIES, type StrategyName } from '../../search/engine/strategies.ts
 import type { Trace } from '../../search/trace/trace.ts';
 import { files } from '../outside/files.ts';
 
-export type { RecordedCall } from '../../systems/histories/called-object.ts';
 export {
   type CheckedHistory,
   checkHistory,
   type HistoryOptions,
 } from '../../systems/histories/check-history.ts';
-export type { HistoryLine } from '../../systems/histories/entries-in.ts';
+export type { HistoryLine } from '../../systems/histories/parse-entries.ts';
+export type { RecordedCall } from '../../systems/histories/recorded-call.ts';
 export { type Recorder, recorder } from '../../systems/histories/recorder.ts';
 
 export {

@@ -20,12 +20,12 @@ import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { RecordedCall } from '../../systems/histories/called-object.ts';
 import {
   type CheckedHistory,
   checkHistory,
   type HistoryOptions,
 } from '../../systems/histories/check-history.ts';
+import type { RecordedCall } from '../../systems/histories/recorded-call.ts';
 import { compareLog } from '../../systems/log/compare.ts';
 import { LINE_END } from '../../systems/log/entries.ts';
 import { LogLines } from '../../systems/log/lines.ts';

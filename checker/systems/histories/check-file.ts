@@ -1,8 +1,8 @@
 import { counted } from '../../output/report/numbers.ts';
 import { keyOf } from '../../search/linearizability/equality.ts';
-import type { RecordedCall } from './called-object.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
-import { type FileHistory, type HistoryModule, readHistory } from './history-in.ts';
+import { type FileHistory, type HistoryModule, readHistory } from './read-history.ts';
+import type { RecordedCall } from './recorded-call.ts';
 
 /** Checks a history file for linearizability, for `holds history`. The result includes notes on its keys, ignored lines and truncation. */
 export function checkHistoryFile(

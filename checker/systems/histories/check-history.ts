@@ -20,11 +20,11 @@ import { count, counted } from '../../output/report/numbers.ts';
 import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
-import type { RecordedCall } from './called-object.ts';
-import { anObject, type SomeObject } from './called-object.ts';
-import { findContradiction } from './contradiction-in.ts';
-import { drawContradiction } from './contradiction-picture.ts';
-import { normalizeCall, normalizeObject } from './real-answers.ts';
+import { drawContradiction } from './contradiction-diagram.ts';
+import { findContradiction } from './find-contradiction.ts';
+import { normalizeCall, normalizeObject } from './normalize-responses.ts';
+import type { RecordedCall } from './recorded-call.ts';
+import { anObject, type SomeObject } from './recorded-call.ts';
 
 /** Options of `checkHistory`. */
 export interface HistoryOptions {

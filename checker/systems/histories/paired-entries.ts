@@ -1,6 +1,6 @@
 /** Pairs each invocation in a history file with its completion, which is the next entry of the same process. */
 
-import type { HistoryEntry, LineGuard } from './entries-in.ts';
+import type { HistoryEntry, LineGuard } from './parse-entries.ts';
 
 /** An entry with its logical time: its line number, or its entry number if lines have several entries. */
 export interface TimedEntry extends HistoryEntry {

@@ -1,8 +1,8 @@
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
-import { anObject, type RecordedCall, type SomeObject } from './called-object.ts';
-import { normalizeResponse, toPlainData } from './real-answers.ts';
+import { normalizeResponse, toPlainData } from './normalize-responses.ts';
+import { anObject, type RecordedCall, type SomeObject } from './recorded-call.ts';
 
 /** Records the calls that the clients of a test make to a real system, as a history to check for linearizability. */
 export interface Recorder<C extends Call, Answer> {

@@ -4,8 +4,8 @@
  */
 
 import { StrongComponents } from '../../search/liveness/strong-components.ts';
-import type { DependencyGraph } from './order-graph.ts';
-import type { Dependency } from './orders.ts';
+import type { DependencyGraph } from './dependency-graph.ts';
+import type { Dependency } from './version-order.ts';
 
 /** The step limit of the search for a shorter cycle. Whether a cycle exists does not depend on it. */
 const MAX_STEPS = 20_000_000;

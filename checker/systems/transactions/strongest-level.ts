@@ -4,20 +4,20 @@
  */
 
 import { findCycle } from './cycles.ts';
+import { buildDependencyGraph } from './dependency-graph.ts';
+import { explainCycle } from './explain-cycle.ts';
+import { findInvalidRead } from './invalid-reads.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
 import { indexLists } from './lists.ts';
-import { buildDependencyGraph } from './order-graph.ts';
+import { findRealTimeViolation } from './real-time-order.ts';
+import { findSnapshotAnomaly } from './snapshot-isolation.ts';
+import type { RecordedTransaction } from './transaction.ts';
 import {
   extendVersionOrders,
   findLostUpdate,
   findReadPastOwnAppend,
   inferVersionOrders,
-} from './orders.ts';
-import { explainCycle } from './proof.ts';
-import { findSnapshotAnomaly } from './snapshots.ts';
-import { findRealTimeViolation } from './stale-reads.ts';
-import type { RecordedTransaction } from './transaction.ts';
-import { findInvalidRead } from './wrong-answers.ts';
+} from './version-order.ts';
 
 export interface IsolationVerdict {
   /** The strongest level that the history certainly satisfies; undefined if there is none. */

@@ -1,6 +1,6 @@
 /** The types of a recorded list-append history, which `checkTransactions` checks for isolation anomalies. */
 
-import type { RecordedCall } from '../histories/called-object.ts';
+import type { RecordedCall } from '../histories/recorded-call.ts';
 
 /** A step of a transaction: it appends a value to the list of a key, or reads the list. */
 export type Operation =

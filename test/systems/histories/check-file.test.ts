@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { casRegister, keyValueMap, lock, register } from '../../../checker/index.ts';
 import { checkHistoryFile } from '../../../checker/systems/histories/check-file.ts';
-import type { HistoryModule } from '../../../checker/systems/histories/history-in.ts';
+import type { HistoryModule } from '../../../checker/systems/histories/read-history.ts';
 
 /** The outcome for the lines of a file, each with its end. */
 function checked(module: unknown, ...lines: readonly string[]) {

@@ -8,8 +8,8 @@ import {
   type SequentialObject,
 } from '../../../checker/index.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
-import type { RecordedCall } from '../../../checker/systems/histories/called-object.ts';
 import { checkHistory } from '../../../checker/systems/histories/check-history.ts';
+import type { RecordedCall } from '../../../checker/systems/histories/recorded-call.ts';
 import { object, STALE } from './example.ts';
 
 type SomeObject = SequentialObject<Call, unknown>;

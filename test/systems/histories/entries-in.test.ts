@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseEntries } from '../../../checker/systems/histories/entries-in.ts';
+import { parseEntries } from '../../../checker/systems/histories/parse-entries.ts';
 
 const read = (text: string) => parseEntries('one.log', text.split('\n'));
 const entries = (text: string) => read(text).entries;

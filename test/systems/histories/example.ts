@@ -1,5 +1,5 @@
 import { type Call, register } from '../../../checker/index.ts';
-import type { RecordedCall } from '../../../checker/systems/histories/called-object.ts';
+import type { RecordedCall } from '../../../checker/systems/histories/recorded-call.ts';
 
 export const object = register<number | null>(0);
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { checkTransactions } from '../../../checker/systems/transactions/check-transactions.ts';
-import { readTransactions } from '../../../checker/systems/transactions/transactions-in.ts';
+import { readTransactions } from '../../../checker/systems/transactions/read-transactions.ts';
 
 /** Histories that others recorded; not part of the project. */
 const { HOLDS_REAL_LOGS = '' } = process.env;

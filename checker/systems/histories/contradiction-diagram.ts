@@ -13,8 +13,8 @@ import { diagramToSvg } from '../../output/render/diagram-svg.ts';
 import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
 import { formatCall, formatCompletedCall } from '../../search/linearizability/format-call.ts';
-import type { RecordedCall } from './called-object.ts';
-import { overlappingCalls } from './contradictions.ts';
+import { overlappingCalls } from './contradiction-finder.ts';
+import type { RecordedCall } from './recorded-call.ts';
 import { completionTime } from './timeline.ts';
 
 const LANE = 30;

@@ -13,7 +13,7 @@ import { ProcessId } from '../../language/values/process-id.ts';
 import { formatCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
-import { clientId, type RecordedCall, type SomeObject } from './called-object.ts';
+import { clientId, type RecordedCall, type SomeObject } from './recorded-call.ts';
 
 /** Whether the object responds to a call with 'ok', which means that the call returns no value. */
 export function returnsOk({ initial, apply }: SomeObject, call: Call): boolean {

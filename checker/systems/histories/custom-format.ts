@@ -8,7 +8,7 @@ import {
   type HistoryLine,
   type ParsedEntries,
   validateEntry,
-} from './entries-in.ts';
+} from './parse-entries.ts';
 
 /** Converts a line of a custom format to a history line; undefined if the line is irrelevant. */
 export type ReadLine = (line: unknown) => HistoryLine | undefined;

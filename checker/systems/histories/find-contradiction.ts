@@ -7,10 +7,10 @@ import { keyOf } from '../../search/linearizability/equality.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
-import type { RecordedCall } from './called-object.ts';
-import { clientId, type SomeObject, validateKeyFunction } from './called-object.ts';
-import { ContradictionFinder } from './contradictions.ts';
-import { findFirstNonLinearizable } from './first-unexplained.ts';
+import { ContradictionFinder } from './contradiction-finder.ts';
+import { findFirstNonLinearizable } from './just-in-time.ts';
+import type { RecordedCall } from './recorded-call.ts';
+import { clientId, type SomeObject, validateKeyFunction } from './recorded-call.ts';
 import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
 
 /**

@@ -2,7 +2,7 @@
 
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
-import type { HistoryEntry, HistoryLine } from './entries-in.ts';
+import type { HistoryEntry, HistoryLine } from './parse-entries.ts';
 
 export const isInvocation = ({ isClient, type }: HistoryEntry): boolean =>
   isClient && type === 'invoke';

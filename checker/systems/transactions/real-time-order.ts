@@ -1,7 +1,7 @@
 import { findShortestPath } from './cycles.ts';
+import type { DependencyGraph } from './dependency-graph.ts';
+import { explainRealTimeViolation } from './explain-cycle.ts';
 import type { Anomaly } from './levels.ts';
-import type { DependencyGraph } from './order-graph.ts';
-import { explainRealTimeViolation } from './proof.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**

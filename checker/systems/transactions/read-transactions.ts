@@ -2,8 +2,8 @@
 
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
-import { createLineGuard, type HistoryEntry, parseEntries } from '../histories/entries-in.ts';
 import { pairEntries, withLogicalTimes } from '../histories/paired-entries.ts';
+import { createLineGuard, type HistoryEntry, parseEntries } from '../histories/parse-entries.ts';
 import { aLevel } from './check-transactions.ts';
 import { LEVELS, type Level } from './levels.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';

@@ -4,17 +4,17 @@ import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { Call } from '../../search/linearizability/sequential-object.ts';
-import { anObject, clientId, type RecordedCall, type SomeObject } from './called-object.ts';
+import { parseCustomEntries, type ReadLine } from './custom-format.ts';
+import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conventions.ts';
+import { returnsOk } from './normalize-responses.ts';
+import { type PairedEntries, pairEntries, withLogicalTimes } from './paired-entries.ts';
 import {
   createLineGuard,
   type HistoryEntry,
   type HistoryLine,
   parseEntries,
-} from './entries-in.ts';
-import { parseCustomEntries, type ReadLine } from './own-lines.ts';
-import { type PairedEntries, pairEntries, withLogicalTimes } from './paired-entries.ts';
-import { returnsOk } from './real-answers.ts';
-import { isInvocation, parseCall, parseResponse, withKeys } from './usual-lines.ts';
+} from './parse-entries.ts';
+import { anObject, clientId, type RecordedCall, type SomeObject } from './recorded-call.ts';
 
 /** The exports of the user's module. */
 export interface HistoryModule {

@@ -2,8 +2,8 @@
 
 import type { Graph } from '../../search/liveness/graph.ts';
 import type { Append } from './lists.ts';
-import type { Dependency, OrderedList } from './orders.ts';
 import type { RecordedTransaction } from './transaction.ts';
+import type { Dependency, OrderedList } from './version-order.ts';
 
 /** Selects the dependencies of a graph: those that every isolation level respects, or also those of the stronger levels. */
 export type GraphLevel = 'all levels' | 'snapshots' | 'serial';

@@ -3,7 +3,7 @@
  */
 
 import type { Anomaly } from './levels.ts';
-import type { Dependency } from './orders.ts';
+import type { Dependency } from './version-order.ts';
 
 /** The anomaly that a cycle proves: each of its transactions would have to precede itself. */
 export function explainCycle(dependencies: readonly Dependency[]): Anomaly {

@@ -1,10 +1,10 @@
 import { findCycle } from './cycles.ts';
+import { buildDependencyGraph } from './dependency-graph.ts';
+import { explainCycle } from './explain-cycle.ts';
 import type { Anomaly } from './levels.ts';
 import type { Append } from './lists.ts';
-import { buildDependencyGraph } from './order-graph.ts';
-import type { Dependency, OrderedList } from './orders.ts';
-import { explainCycle } from './proof.ts';
 import type { RecordedTransaction } from './transaction.ts';
+import type { Dependency, OrderedList } from './version-order.ts';
 
 /** The limit on the orders of unread appends that are tried. */
 const MAX_ATTEMPTS = 1000;
