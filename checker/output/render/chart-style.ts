@@ -111,7 +111,7 @@ export function stepStyle(transition: Transition): BoxStyle {
 
 /** The style of the box of an abstract system's step. */
 export const abstractStyle = (kind: AbstractDisplayStep['kind']): BoxStyle =>
-  kind === 'astray' ? { ...BAD, thickness: 3 } : { fill: '#F3EAF7', border: '#6A3D8F' };
+  kind === 'unmatched' ? { ...BAD, thickness: 3 } : { fill: '#F3EAF7', border: '#6A3D8F' };
 
 export const UNLINEARIZABLE: TextStyle = { size: 10.5, colour: VERMILION, bold: true };
 export const RANK_TEXT: TextStyle = { size: 10.5, colour: '#FFFFFF', bold: true };

@@ -150,7 +150,7 @@ function abstractStep({ abstract }: Trace, scene: DisplayStep): readonly string[
   const { kind, title, changes } = scene.abstract;
   if (kind === 'stutters') return [];
   const detail = changes.length === 0 ? '' : ` (${changes.join(', ')})`;
-  return [`${kind === 'astray' ? '≠' : '='} ${abstract.system}: ${title}${detail}`];
+  return [`${kind === 'unmatched' ? '≠' : '='} ${abstract.system}: ${title}${detail}`];
 }
 
 /** A step without its process: `receives vote {term 1} from server-2 (step 3)`. */

@@ -1,3 +1,8 @@
+/**
+ * The audit guards against bugs in the fast engine. After a search, it explores the model again with the slow reference semantics, within a
+ * budget, and compares the two.
+ */
+
 import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
@@ -14,7 +19,7 @@ import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { AuditedGraph, type Missed, type Node, WORK_OF_TRANSITION } from './audited-graph.ts';
 import { walkAnyNetwork } from './covering-walks.ts';
 
-/** The work that any audit may do, and how much more for each transition of the search. Only counts decide, never the clock. */
+/** The audit's budget: a fixed amount of work, plus some for each transition of the search. It never depends on the clock. */
 const BASE_WORK = 300_000;
 const WORK_PER_TRANSITION = 0.1;
 const WORK_PER_COVERING_TRANSITION = 3;
@@ -24,7 +29,7 @@ const WALKS = 0.55;
 /** The factor by which the budget may be exceeded to finish a search that seemed to fit, or the transitions of one state. */
 const SLACK = 1.25;
 
-/** The extent of the audit of a pass; or the exploration that replaces one that has missed a violation. */
+/** How much the audit of a pass covered; or a corrected exploration, if the engine missed a violation. */
 type AuditResult = { readonly audit?: Audit | undefined; readonly corrected?: Exploration };
 
 /**
@@ -122,7 +127,7 @@ function walk(graph: AuditedGraph, budget: number, length: number): void {
   }
 }
 
-/** How the totals of a whole state graph differ from the engine's, if they do. Reductions leave only some of them comparable. */
+/** Describes how the totals of the whole state graph differ from the engine's, if they do. With reductions, only some are comparable. */
 function otherCounts(graph: AuditedGraph, exploration: Exploration): string | undefined {
   const { states, transitions, symmetry, rising } = exploration;
   if (rising) return undefined;
@@ -132,7 +137,7 @@ function otherCounts(graph: AuditedGraph, exploration: Exploration): string | un
   return `${graph.transitions} transitions, not ${transitions}`;
 }
 
-/** An exploration with the violation that it missed. Its other passes are void, since the engine is known to be wrong about this model. */
+/** Adds a missed violation to an exploration. Its other passes become undecided, since the engine is known to be wrong about this model. */
 function corrected(
   exploration: Exploration,
   properties: Configuration['properties'],

@@ -1,3 +1,5 @@
+/** The state graph that the audit builds with the reference semantics, checking each state and transition against the fast engine's. */
+
 import { callNamed, FunctionFailed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
@@ -31,11 +33,11 @@ export interface Missed {
 /** Any other difference between the engine and the reference semantics, with the execution that leads to it. */
 export interface Disagreement {
   readonly run: ModelExecution;
-  /** What the reference semantics finds, as a clause. */
+  /** A clause that describes the reference semantics' result. */
   readonly finding: string;
 }
 
-/** The part of the state graph that an audit has explored with the reference semantics, and compared with a search of the engine. */
+/** The part of the state graph that an audit has explored so far. */
 export class AuditedGraph {
   readonly initial: Node[] = [];
   /** By canonical key, in order of discovery. */
@@ -48,7 +50,7 @@ export class AuditedGraph {
   readonly #system: TransitionSystem;
   readonly #open: readonly Property<Subject>[];
 
-  /** @param open the safety properties and witnesses for which the engine found nothing */
+  /** @param unrefuted the safety properties and witnesses for which the engine found nothing */
   constructor(
     configuration: Configuration,
     system: TransitionSystem,
@@ -162,7 +164,7 @@ export class AuditedGraph {
     }
   }
 
-  /** Runs work in the last state of an execution. An exception of the model there is a violation that the engine has missed. */
+  /** Calls `work` for the last state of an execution. An exception of the model there is a violation that the engine has missed. */
   catching<Result>(at: ReachedState | ModelExecution, work: () => Result): Result | undefined {
     try {
       return work();

@@ -9,8 +9,8 @@ import { statesOf } from '../trace/execution.ts';
 import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
 
 /**
- * Audits a covering search with seeded random executions of the reference semantics, whose states are endless in such a network. The search
- * must have covered every combination of local states and history on them.
+ * Audits a covering search, which over-approximates all contents of an unbounded network. The reference semantics has infinitely many
+ * states there, so this takes seeded random walks, and checks that the search covered each combination of local states and history.
  * @returns the number of distinct states that were checked
  */
 export function walkAnyNetwork(
@@ -20,7 +20,7 @@ export function walkAnyNetwork(
   { budget, length }: { readonly budget: number; readonly length: number },
 ): number {
   const { environment } = configuration;
-  // Losing a message leads to no local state that never receiving it does not lead to.
+  // A lost message leads to the same local states as one that is never received.
   const lossless = { ...environment, budget: { ...environment.budget, loss: 0 } };
   const system = transitionSystemOf({ ...configuration, environment: lossless });
   const random = randomNumbers(1);

@@ -1,3 +1,5 @@
+/** Translates a temporal formula (LTL) into a Büchi automaton, which the liveness search multiplies with the state graph. */
+
 import { ModelError } from '../../language/errors.ts';
 import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
 import {
@@ -8,18 +10,18 @@ import {
   recurrenceOf,
 } from './recurrence.ts';
 
-/** A move of an automaton. It reads a state of a run and the step from it. */
+/** A transition (move) of the automaton. It reads one state of an execution and the step from that state. */
 export interface Move {
   readonly to: number;
-  /** What must be so in the state. */
+  /** The literals that must hold in the state. */
   readonly now: readonly Literal[];
-  /** What must be so of the step, if it changes the state. */
+  /** The literals that must hold for the step, if it changes the state. */
   readonly every: readonly Literal[];
-  /** What must be so of the step, which must change the state. */
+  /** The literals that must hold for the step, which must change the state. */
   readonly some: readonly Literal[];
-  /** The eventualities that the move leaves for later. */
+  /** The eventualities that the move postpones. */
   readonly postponed: readonly number[];
-  /** The eventualities that it leaves for later unless a literal is so, in the state or of a step that changes it. */
+  /** The eventualities that it postpones unless one of their literals holds, in the state or for a step that changes it. */
   readonly awaited: readonly Awaited<number>[];
 }
 
@@ -32,15 +34,15 @@ interface Awaited<Name> extends Recurrence {
  * first state is initial.
  */
 export interface Automaton {
-  /** For each state its moves. */
+  /** The moves from each state. */
   readonly moves: readonly (readonly Move[])[];
   readonly eventualities: number;
 }
 
-/** More states than any formula needs that a person can read. */
+/** No formula that a person can read needs more states than this. */
 const MOST = 4096;
 
-/** A move while its parts are collected. */
+/** A move under construction. */
 type Draft = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] } & {
   readonly postponed: readonly string[];
   readonly awaited: readonly Awaited<string>[];
@@ -59,12 +61,11 @@ const NOTHING: Draft = {
 };
 
 /**
- * The automaton that accepts the runs of which a formula is true. Each of its states is a set of formulas that must be true from now on
- * (Gerth, Peled, Vardi and Wolper, "Simple On-the-fly Automatic Verification of Linear Temporal Logic", 1995; with conditions on moves
- * in place of states, as by Couvreur, 1999). What must be so again and again (`[]<>P`) needs no states or moves of its own. Yields now and
- * then.
- * @param name that of the property
- * @throws ModelError if it has too many states
+ * Builds the automaton that accepts the executions that satisfy a formula. Each of its states is a set of formulas that must hold from now
+ * on (Gerth, Peled, Vardi and Wolper, "Simple On-the-fly Automatic Verification of Linear Temporal Logic", 1995; with acceptance conditions
+ * on transitions instead of states, as in Couvreur, 1999). A recurrence (`[]<>P`) needs no states or moves of its own. Yields periodically.
+ * @param name the name of the property
+ * @throws ModelError if the automaton has too many states
  */
 export function* automatonOf(formula: Formula, name: string): Generator<void, Automaton, void> {
   const predicates = predicatesIn(formula);
@@ -111,13 +112,13 @@ export function* automatonOf(formula: Formula, name: string): Generator<void, Au
   return { moves, eventualities: eventualities.length };
 }
 
-/** The texts and numbers that stand for the parts of a formula. */
+/** Encodes subformulas as keys, and predicates as numbered literals. */
 interface Names {
   readonly keyOf: (one: Formula) => string;
   readonly literal: (one: Predicated) => Literal;
 }
 
-/** The ways to make all formulas of a list true, together with a draft. */
+/** The tableau expansion: all extensions of a draft that make every formula of a list true. */
 function ways(names: Names, [first, ...rest]: readonly Formula[], draft: Draft): readonly Draft[] {
   if (first === undefined) return [draft];
   const key = names.keyOf(first);
@@ -170,7 +171,7 @@ function withoutImpossible(draft: Draft): Draft {
 const isConsistent = ({ now, every, some }: Draft): boolean =>
   !clash(now, now) && !clash(some, [...some, ...every]);
 
-/** Whether some predicate must be true in one list, and false in another. */
+/** Whether some predicate must be true in one list and false in the other. */
 const clash = (ones: readonly Literal[], others: readonly Literal[]): boolean =>
   ones.some(({ predicate, wanted }) =>
     others.some((other) => other.predicate === predicate && other.wanted !== wanted),

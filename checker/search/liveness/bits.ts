@@ -1,4 +1,4 @@
-/** A set of integers from 0 to `size` - 1, with one bit for each. */
+/** A bit set of the integers from 0 to `size` - 1. The liveness search stores a predicate's value in each state in one of these. */
 export class Bits {
   readonly #bytes: Uint8Array;
 

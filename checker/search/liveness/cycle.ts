@@ -1,3 +1,5 @@
+/** Constructs the cycle of a liveness counterexample, once a fair component is known. */
+
 import {
   classesAt,
   enables,
@@ -9,15 +11,14 @@ import {
 import { ShortestPaths } from './shortest-paths.ts';
 import { Tally } from './tally.ts';
 
-/** What a cycle lacks: a state to visit, or fairness to a class. */
+/** A requirement that a cycle does not meet yet: fairness to a class, or a visit to an accepting state. */
 type Lack = { readonly fairClass: number } | 'visit';
 
 /**
- * The transitions of a short fair cycle through a state of a fair component: the shortest cycle if it is fair, otherwise
- * one with detours to what it lacked, the nearest first.
- *
+ * Finds a short fair cycle through a state of a fair component, as a list of transitions. This is the shortest cycle if that is fair, and
+ * otherwise one with detours that meet the missing requirements, nearest first.
  * @param isInside whether a state belongs to the component
- * @param isVisited the cycle visits at least one state that this accepts
+ * @param isAccepting the cycle must visit at least one such state
  */
 export function fairCycle(
   graph: Graph,

@@ -7,9 +7,9 @@ import { type Letters, movesAt, type Product, productOf, STAYING } from './produ
 import { ShortestPaths } from './shortest-paths.ts';
 
 /**
- * Decides whether a formula is true of every fair run of a graph: whether no fair run is accepted by the automaton of the negated formula
- * (Vardi and Wolper, 1986). Yields now and then.
- * @param name that of the property
+ * Model-checks a temporal formula: it holds if the automaton of its negation accepts no fair execution of the graph (Vardi and Wolper,
+ * 1986). Yields periodically.
+ * @param name the name of the property
  * @throws ModelError if the formula is too large
  */
 export function* decideFormula(
@@ -34,7 +34,7 @@ export function* decideFormula(
 
 const any = () => true;
 
-/** The nearest accepted run, without the moves in which it stays in its state. */
+/** The nearest accepted execution, without its stuttering steps. */
 function acceptedLasso({ graph, fairness, states, edges }: Product): Lasso | undefined {
   const paths = new ShortestPaths(graph, (edge) => edges[edge] === STAYING);
   const region = {

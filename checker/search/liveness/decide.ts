@@ -1,3 +1,5 @@
+/** Decides the built-in liveness properties, such as `eventually` and `leadsTo`, by searching the state graph for a fair lasso. */
+
 import { fairCycle } from './cycle.ts';
 import type { Demand } from './demand.ts';
 import { fairComponents } from './fair-components.ts';
@@ -5,7 +7,7 @@ import { type Fairness, type Graph, isCut, isStop } from './graph.ts';
 import { type Region, regionOf } from './region.ts';
 import type { Path } from './shortest-paths.ts';
 
-/** An infinite run: a path from a reachable state, then a cycle for ever; with an empty cycle the run stops. */
+/** An infinite execution: a path from a reachable state, then a cycle forever. If the cycle is empty, the execution stops. */
 export interface Lasso extends Path {
   /** The transitions of the cycle, by index. */
   readonly cycle: readonly number[];
@@ -14,12 +16,12 @@ export interface Lasso extends Path {
 export type Decision =
   | { readonly verdict: 'holds' }
   | { readonly verdict: 'violated'; readonly lasso: Lasso }
-  /** No run of the graph violates the demand, but where it may be open a transition was cut. */
+  /** No execution of the graph violates the obligation, but a transition was pruned where it may be pending. */
   | { readonly verdict: 'undecided'; readonly isEverRaised: boolean };
 
 /**
- * Decides whether every fair run of a graph meets a demand. Sound and complete: it finds a violation if there is one,
- * either a fair lasso or a state in which a fair run may stop for ever.
+ * Decides whether every fair execution of a graph meets an obligation. It is sound and complete: if there is a violation, it finds either a
+ * fair lasso or a state in which a fair execution may stop forever.
  */
 export function decide(graph: Graph, fairness: Fairness, demand: Demand): Decision {
   const region = regionOf(graph, demand);
@@ -31,8 +33,8 @@ export function decide(graph: Graph, fairness: Fairness, demand: Demand): Decisi
 }
 
 /**
- * The nearest fair run that stays in a region for ever; undefined if there is none.
- * @param isVisited the cycle visits at least one state that this accepts, or the run stops in one
+ * The nearest fair execution that stays in a region forever; undefined if there is none.
+ * @param isAccepting the cycle must visit at least one such state, or the execution must stop in one
  */
 export function nearestLasso(
   graph: Graph,

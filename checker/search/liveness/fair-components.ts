@@ -3,14 +3,15 @@ import { StrongComponents } from './strong-components.ts';
 import { Tally } from './tally.ts';
 
 /**
- * The fair components of a part of a graph: sets of states that a fair run can visit all infinitely often.
+ * Finds the fair components of a subgraph: sets of states that a fair execution can all visit infinitely often. A liveness
+ * counterexample loops inside one of them.
  *
  * A strongly connected component in which a weakly fair class is enabled everywhere and never taken has no fair
  * cycle. One in which a strongly fair class is enabled and never taken has no fair cycle through the states that enable
  * it: these are removed, and the rest is decomposed again, until nothing is removed (as for Streett automata).
  *
  * @param states the states of the part
- * @param isVisited each component has at least one state that this accepts
+ * @param isAccepting each component must contain at least one such state
  * @returns for each state of the graph the id of its component, or 0
  */
 export function fairComponents(

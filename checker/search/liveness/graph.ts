@@ -1,4 +1,6 @@
-/** The target of a transition that a bound cut, or whose target state was not explored. */
+/** The input of the liveness search: the state graph in compressed sparse row form, and the fairness assumptions on its transitions. */
+
+/** The target of a transition that a bound pruned, or whose target state was not explored. */
 export const BEYOND = -1;
 
 /**
@@ -11,7 +13,7 @@ export interface Graph {
   readonly roots: Int32Array;
   /** For each state the index of its first transition; its last one is before the first of the next state. */
   readonly starts: Int32Array;
-  /** For each transition its target state, or BEYOND. */
+  /** The target state of each transition, or PRUNED. */
   readonly targets: Int32Array;
   /** For each transition its label, an index into `Fairness.classesOf`. */
   readonly labels: Int32Array;
@@ -40,18 +42,18 @@ export interface Fairness {
 
 const NO_CLASSES: readonly number[] = [];
 
-/** The classes of a transition, given by index. */
+/** The fairness classes of the transition with this index. */
 export const classesAt = (graph: Graph, { classesOf }: Fairness, edge: number): readonly number[] =>
   classesOf[graph.labels[edge]!] ?? NO_CLASSES;
 
-/** Whether some transition from a state was cut. */
+/** Whether some transition from a state was pruned. */
 export function isCut({ starts, targets }: Graph, state: number): boolean {
   for (let edge = starts[state]!; edge < starts[state + 1]!; edge++)
     if (targets[edge] === BEYOND) return true;
   return false;
 }
 
-/** Whether a state has a transition of a wanted class; cut transitions count. */
+/** Whether a state has a transition of a wanted class. Pruned transitions count. */
 export function enables(
   graph: Graph,
   fairness: Fairness,
@@ -63,7 +65,7 @@ export function enables(
   return false;
 }
 
-/** Whether a fair run may stop in a state: no fair class is enabled there, and no transition was cut. */
+/** Whether a fair execution may stop in a state: no fair class is enabled there, and no transition was pruned. */
 export const isStop = (graph: Graph, fairness: Fairness, state: number): boolean =>
   !isCut(graph, state) && !enables(graph, fairness, state, () => true);
 

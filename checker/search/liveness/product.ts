@@ -1,29 +1,31 @@
+/** Builds the product of a state graph and the Büchi automaton of a negated formula. A fair cycle in the product is a counterexample. */
+
 import type { Automaton, Move } from './automaton.ts';
 import { BEYOND, classesAt, type Fairness, type Graph, isStop, risesIn } from './graph.ts';
 import type { Literal } from './recurrence.ts';
 
-/** Whether the predicates of a formula are as wanted, in the states and transitions of a graph. */
+/** Evaluates the literals of a formula in the states and transitions of a graph. */
 export interface Letters {
   now(literal: Literal, state: number): boolean;
   step(literal: Literal, edge: number): boolean;
 }
 
 /**
- * A graph and an automaton that read the same runs, as one graph. To accept is one more fairness: each eventuality is a class that is
- * always enabled, and taken by the moves that do not postpone it. So the fair runs of the product are the fair runs that the automaton
- * accepts.
+ * The synchronous product of a graph and an automaton. Acceptance is encoded as fairness: each eventuality is a class that is always
+ * enabled, and is taken by the moves that do not postpone it. The fair executions of the product are therefore the fair executions that the
+ * automaton accepts.
  */
 export interface Product {
   readonly graph: Graph;
   readonly fairness: Fairness;
-  /** For each state of the product that of the graph, and that of the automaton. */
+  /** For each state of the product, the state of the graph and the state of the automaton. */
   readonly states: readonly number[];
   readonly places: readonly number[];
-  /** For each transition that of the graph, or STAYING. */
+  /** For each transition of the product, the transition of the graph, or STUTTER. */
   readonly edges: readonly number[];
 }
 
-/** In place of a transition of the graph, if a run stays in its state. */
+/** Replaces the index of a transition when an execution stays in its state. */
 export const STAYING = -1;
 
 /** States expanded between two checks of the clock. */
@@ -53,7 +55,7 @@ class Builder {
   readonly #labels: number[] = [];
   readonly #rises: number[] = [];
   readonly #edges: number[] = [];
-  /** For each state of the automaton the numbers of its states of the product, plus one, by those of the graph. */
+  /** The number of each product state plus one, indexed by the automaton's state and then the graph's. */
   readonly #numbers: Int32Array[] = [];
   readonly #names: Labels;
   readonly #graph: Graph;
@@ -86,7 +88,7 @@ class Builder {
         this.#add(this.#numberOf(state, move.to), STAYING, this.#postponed(move, state, STAYING));
   }
 
-  /** The eventualities that a move leaves for later if it reads a state and a transition from it. */
+  /** The eventualities that a move postpones when it reads a state and a transition from it. */
   #postponed({ postponed, awaited }: Move, state: number, edge: number): readonly number[] {
     const letters = this.#letters;
     const open = awaited.filter(
@@ -109,7 +111,7 @@ class Builder {
         this.#add(this.#numberOf(target, move.to), edge, this.#postponed(move, state, edge));
   }
 
-  /** @param postponed the eventualities that a move leaves for later. Default: there is no move */
+  /** @param postponed the eventualities that the move postpones; omitted if there is no move */
   #add(target: number, edge: number, postponed?: readonly number[]): void {
     const label = edge === STAYING ? -1 : this.#graph.labels[edge]!;
     this.#targets.push(target);
@@ -167,7 +169,7 @@ class Labels {
     this.#eventualities = Array.from({ length: eventualities }, (_, one) => one);
   }
 
-  /** @param postponed the eventualities that a move leaves for later. Default: there is no move */
+  /** @param postponed the eventualities that the move postpones; omitted if there is no move */
   idOf(label: number, postponed: readonly number[] = this.#eventualities): number {
     const key = `${label} ${postponed.join()}`;
     const known = this.#ids.get(key);

@@ -1,3 +1,5 @@
+/** Explains an undecided liveness property with an example: an execution that a bound prunes while the property is still pending. */
+
 import type { Subject } from '../../language/model/subject.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
 import type { Configuration, Limit } from '../../language/spec/configuration.ts';
@@ -21,7 +23,7 @@ export interface Pruned {
   readonly isShortest: boolean;
 }
 
-/** A state, and for each process or pair whether the property still waits for something there. */
+/** A state, and for each process or pair whether the property is still pending there. */
 interface Node extends ReachedState {
   readonly open: readonly boolean[];
 }
@@ -46,7 +48,7 @@ export function prunedExecution(
   for (const state of system.initial) add({ state, view: system.view(state) });
   let found: Pruned | undefined;
   let effort = 0;
-  /** Returns whether a bound prunes a step here while the property is open. */
+  /** Returns whether a bound prunes a step here while the property is pending. */
   const expand = (from: Node): boolean => {
     const isShortest = effort < EFFORT;
     const isOpen = from.open.includes(true);
@@ -84,7 +86,7 @@ export const prunedFinding = (
   reason: `the bound ${bound.name} ≤ ${bound.limit} prunes the next step (${descriptionOf(transition)})`,
 });
 
-/** Only `eventually` and `leadsTo` can be settled by a finite execution. */
+/** For each process or pair, whether the property is pending. Only `eventually` and `leadsTo` can be settled by a finite execution. */
 function openIn(
   { kind, predicate, trigger }: Property<Subject>,
   state: StateView,

@@ -1,21 +1,23 @@
+/** Recognises the `[]<>` and `<>[]` patterns that fairness conditions produce in a formula, so that its Büchi automaton stays small. */
+
 import type { Formula } from '../../language/property/formula.ts';
 
-/** What a predicate must be, by its number in `predicatesIn`. */
+/** A predicate, by its index in `predicatesIn`, and the truth value that it must have. */
 export interface Literal {
   readonly predicate: number;
   readonly wanted: boolean;
 }
 
-/** A part of a formula that is a predicate. */
+/** An atomic subformula. */
 export type Predicated = Extract<Formula, { readonly predicate: unknown }>;
 
-/** What must be so again and again: one of these literals, in a state or of a step. */
+/** A requirement that one of these literals holds infinitely often, in a state (`now`) or for a step (`some`). */
 export interface Recurrence {
   readonly now: readonly Literal[];
   readonly some: readonly Literal[];
 }
 
-/** The literals of which one must be so again and again for a formula to be true, if it says no more: `[]<>P \/ []<><<A>>_vars`. */
+/** The recurrence that a formula expresses, if it has the form `[]<>P \/ []<><<A>>_vars`; otherwise undefined. */
 export function recurrenceOf(
   formula: Formula,
   literal: (one: Predicated) => Literal,
@@ -31,7 +33,7 @@ export function recurrenceOf(
   return isState ? { now: [literal(formula.of.of)], some: [] } : undefined;
 }
 
-/** Joins the parts of conjunctions that must be true from some state on for ever: `<>[]P /\ <>[]Q` is `<>[](P /\ Q)`. */
+/** Merges the conjuncts that must eventually hold forever: `<>[]P /\ <>[]Q` becomes `<>[](P /\ Q)`. */
 export function joined(formula: Formula): Formula {
   switch (formula.is) {
     case 'always':
@@ -52,6 +54,6 @@ export function joined(formula: Formula): Formula {
   }
 }
 
-/** What must be true from some state on for ever for a formula to be true; undefined if it says something else. */
+/** Returns `P` for a formula `<>[]P`, and undefined for any other. */
 const lastingPart = (formula: Formula): Formula | undefined =>
   formula.is === 'eventually' && formula.of.is === 'always' ? formula.of.of : undefined;

@@ -2,20 +2,20 @@ import type { Demand } from './demand.ts';
 import type { Graph } from './graph.ts';
 import { type Path, ShortestPaths } from './shortest-paths.ts';
 
-/** The part of a graph where runs may violate a demand. */
+/** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */
 export interface Region {
   /** The states in which a violating run may stay for ever, nearest first. */
   readonly states: Int32Array;
-  /** The states in which the demand may be open: raised and not met. */
+  /** The states in which the obligation may be pending: triggered and not yet met. */
   readonly open: Int32Array;
   /** The path of a violating run to one of `states`, from a reachable state. */
   pathTo(state: number): Path;
 }
 
 /**
- * The region of a demand. For `eventually`: the states of runs that have not met it since their start. For `leads-to`: the
- * states of runs that have not met it since it was raised; if no state raises it, all states, since a bound may have cut
- * one that does. The other demands are open in all states, since no finite part of a run meets them for good.
+ * Computes the region of an obligation. For `eventually`, it has the states of executions that have not met it since their start. For
+ * `leads-to`, it has those that have not met it since it was triggered; if no state triggers it, all states count as pending, since a bound
+ * may have pruned one that does. The other obligations are pending in all states, since no finite prefix settles them.
  */
 export function regionOf(graph: Graph, demand: Demand): Region {
   const { operator, isMet, isRaised, isEverRaised } = demand;

@@ -1,3 +1,5 @@
+/** Finds shortest paths in the state graph, from which the prefix and the cycle of a liveness counterexample are built. */
+
 import type { Graph } from './graph.ts';
 
 type Test = (state: number) => boolean;
@@ -22,7 +24,7 @@ export class ShortestPaths {
   #reached = 0;
   #searches = 0;
 
-  /** @param isFree whether a transition has no length. Default: each counts */
+  /** @param isFree whether a transition has length zero; by default every transition has length one */
   constructor(graph: Graph, isFree?: (edge: number) => boolean) {
     this.#graph = graph;
     this.#isFree = isFree;
@@ -32,7 +34,7 @@ export class ShortestPaths {
     this.#queue = new Int32Array(graph.size);
   }
 
-  /** The states reachable from some sources through states inside, nearest first; the sources are among them. */
+  /** The states reachable from the sources through states that satisfy `isInside`, nearest first, including the sources. */
   reachable(sources: Int32Array, isInside: Test): Int32Array {
     this.#search(sources, isInside, () => false);
     return this.#queue.slice(0, this.#reached);
@@ -48,7 +50,7 @@ export class ShortestPaths {
   }
 
   /**
-   * The transitions of a shortest path from a state through states inside, at least one, up to one that ends it.
+   * A shortest non-empty path from a state, through states that satisfy `isInside`, whose last transition satisfies `isEnd`.
    * @throws Error if there is none
    */
   pathFrom(
@@ -82,7 +84,7 @@ export class ShortestPaths {
     return undefined;
   }
 
-  /** Adds a state, and at once those as near as it is. */
+  /** Enqueues a state, and all states that transitions of length zero reach from it. */
   #reach(state: number, edge: number, previous: number, isInside: Test): void {
     if (this.#reachedIn[state] === this.#searches) return;
     this.#reachedIn[state] = this.#searches;

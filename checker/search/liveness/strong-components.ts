@@ -2,12 +2,12 @@ import type { Graph } from './graph.ts';
 
 type Edges = Pick<Graph, 'size' | 'starts' | 'targets'>;
 
-/** In place of the index of a state whose component is complete; larger than any index. */
+/** Replaces the index of a state whose component is complete. It is larger than any index. */
 const DONE = 0x7fffffff;
 
 /**
  * Finds the strongly connected components of parts of a graph (Tarjan, "Depth-First Search and Linear Graph Algorithms",
- * 1972), without recursion, so the depth of the graph is not limited.
+ * 1972), without recursion, so the depth of the graph is not limited. The liveness search looks for fair cycles in them.
  */
 export class StrongComponents {
   readonly #graph: Edges;

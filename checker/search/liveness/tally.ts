@@ -1,12 +1,15 @@
 import { classesAt, type Fairness, type Graph, isTriviallyFair, risesIn } from './graph.ts';
 
-/** Counts in how many states of a set each fair class is enabled, and notes which classes are taken within it. */
+/**
+ * Finds the fairness classes that an execution would starve if it stayed in a set of states forever, by counting where each class is
+ * enabled and whether it is taken within the set.
+ */
 export class Tally {
   readonly #graph: Graph;
   readonly #fairness: Fairness;
   /** For each class the number of states that enable it. */
   readonly #enabled: Int32Array;
-  /** For each class the last state that was counted, plus fairClass; 0 if none was. */
+  /** For each class, the last state that was counted, plus one; 0 if none was. */
   readonly #counted: Int32Array;
   readonly #taken: Uint8Array;
   /** The classes that are enabled in some state. */
@@ -59,8 +62,8 @@ export class Tally {
   }
 
   /**
-   * The classes to which a run through the whole set is unfair: they are enabled in every state, or if strongly fair in some, and never taken. A
-   * weakly fair one is broken by every subset too.
+   * The classes to which an execution through the whole set is unfair: those never taken, although enabled in every state (weak fairness)
+   * or in some state (strong fairness). A weakly fair class is then starved in every subset, too.
    */
   get broken(): readonly number[] {
     return this.#classes.filter(

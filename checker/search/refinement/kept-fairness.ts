@@ -1,3 +1,7 @@
+/**
+ * Implements the `keeps` option of `refines`: turns the fairness conditions of the abstract system into a temporal formula on the model.
+ */
+
 import { type Fairness, type FairTerm, termName } from '../../language/property/fairness.ts';
 import type { Formula, StateAtom, StepAtom } from '../../language/property/formula.ts';
 import type { Refinement } from '../../language/property/property.ts';
@@ -11,15 +15,15 @@ import { FairTerms } from '../semantics/fairness-class.ts';
 import { transitionOf } from '../semantics/state-machine.ts';
 import type { Transition } from '../semantics/transition.ts';
 
-/** Abstract transitions that are fair as one, with a name for reports. */
+/** A fairness class of abstract transitions, with a name for reports. */
 interface AbstractClass {
   readonly name: string;
   readonly includes: (transition: Transition) => boolean;
 }
 
 /**
- * The formula that is true of a run exactly if the abstract run to which it is mapped is fair. For a class A this is, in the words of
- * TLA+, `[]<>~ENABLED <<A>>_v \/ []<><<A>>_v`; where the fairness is strong, `<>[]~ENABLED <<A>>_v \/ []<><<A>>_v`.
+ * The formula that an execution satisfies exactly if the abstract execution to which it is mapped is fair. For a class A this is, in TLA+
+ * notation, `[]<>~ENABLED <<A>>_v \/ []<><<A>>_v` for weak fairness and `<>[]~ENABLED <<A>>_v \/ []<><<A>>_v` for strong.
  */
 export function keptFairness(refinement: Refinement, fairness: readonly Fairness[]): Formula {
   const terms = new FairTerms(refinement.abstract);

@@ -1,3 +1,5 @@
+/** The public `refines` property, which checks that a model implements a simpler, abstract system. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
@@ -30,9 +32,9 @@ interface RefinementDefinition<S extends Subject, Parameters, State, AbstractPar
   readonly parameters?: (parameters: Parameters) => Partial<NoInfer<AbstractParameters>>;
   /** The refinement mapping: the abstract state that a state of the model stands for. */
   readonly map: (view: S['view'], world: S['world']) => NoInfer<State>;
-  /** The fairness of the abstract system, which every fair run of the model must keep. Default: none */
+  /** The fairness conditions of the abstract system that every fair execution of the model must preserve. Default: none */
   readonly keeps?: Fairness | readonly Fairness[];
-  /** The fairness of the model that is assumed for this. */
+  /** The fairness of the model that is assumed when checking `keeps`. */
   readonly fairness?: Fairness | readonly Fairness[];
 }
 
@@ -105,12 +107,12 @@ const REFINEMENT = {
   }),
 };
 
-/** The abstract system with the given parameters, and defaults for the others. */
+/** The abstract system with some parameters overridden, and defaults for the others. */
 function instanceOf<State, Parameters>(
   { parameters, instantiate }: System<State, Parameters>,
   given: object,
 ): SystemInstance {
-  // By the type of `refines`, `given` has parameter values only.
+  // The type of `refines` ensures that `overrides` has only parameter values.
   const chosen: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(given));
   const values = Object.entries(parameters).map(([name, declaration]) => {
     const parameter = parameterOf(declaration);

@@ -74,7 +74,7 @@ export class ReadTracker {
  */
 export function formatReads(
   state: StateView,
-  evaluate: (view: unknown, world: unknown, track: ReadTracker['watched']) => unknown,
+  evaluate: (view: unknown, world: unknown, track: ReadTracker['track']) => unknown,
 ): readonly string[] {
   const tracker = new ReadTracker();
   const { view, world } = tracker.of(state);
