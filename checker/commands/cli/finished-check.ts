@@ -28,7 +28,7 @@ import { Deadline } from '../../search/engine/limits/deadline.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
-import { type Pruned, prunedExecution } from '../../search/liveness/pruned-execution.ts';
+import { findPrunedExecution, type Pruned } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { optionBeyond } from '../../search/widening/raisable.ts';
 import type { Widened } from '../../search/widening/widen.ts';
@@ -193,7 +193,7 @@ async function prunedOf(
   return stoppable(io, (signal) => {
     const deadline = new Deadline((limits.seconds ?? Infinity) - result.seconds, signal);
     return runInMacrotask(
-      () => deadline.attempt(() => prunedExecution(configuration, property)).result,
+      () => deadline.attempt(() => findPrunedExecution(configuration, property)).result,
     );
   });
 }

@@ -177,7 +177,7 @@ function fitColumns(
     if (sum([...widths.values(), ...groupWidths]) > width) continue;
     for (const [index, column] of group.entries()) widths.set(column, groupWidths[index]!);
   }
-  return new Map([...widths].sort(([one], [other]) => one.place - other.place));
+  return new Map([...widths].sort(([one], [other]) => one.ownerIndex - other.ownerIndex));
 }
 
 const headerOf = ({ field, isRead }: Column): readonly Paragraph[] =>

@@ -16,16 +16,21 @@ import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';
-import { AuditedGraph, type Missed, type Node, WORK_OF_TRANSITION } from './audited-graph.ts';
-import { walkAnyNetwork } from './covering-walks.ts';
+import {
+  AuditedGraph,
+  type AuditNode,
+  type MissedViolation,
+  WORK_OF_TRANSITION,
+} from './audited-graph.ts';
+import { auditCoveringSearch } from './covering-walks.ts';
 
 /** The audit's budget: a fixed amount of work, plus some for each transition of the search. It never depends on the clock. */
 const BASE_WORK = 300_000;
 const WORK_PER_TRANSITION = 0.1;
 const WORK_PER_COVERING_TRANSITION = 3;
 /** If the whole search does not fit the budget, these shares of it are spent breadth-first and on random walks. */
-const BREADTH = 0.2;
-const WALKS = 0.55;
+const BREADTH_FIRST_SHARE = 0.2;
+const RANDOM_WALK_SHARE = 0.55;
 /** The factor by which the budget may be exceeded to finish a search that seemed to fit, or the transitions of one state. */
 const SLACK = 1.25;
 
@@ -48,7 +53,7 @@ export function auditSearch(
   setActivity('auditing the search');
   const { spec, properties } = configuration;
   const { decisions } = exploration;
-  const open = properties.filter(
+  const unrefuted = properties.filter(
     ({ kind }, at) => decisions[at]?.kind === 'nothing' && !isLiveness(kind),
   );
   const isPass = properties.every(
@@ -56,18 +61,18 @@ export function auditSearch(
   );
   return runAttributed(`${spec}: a function of the model or a property`, () => {
     const system = transitionSystemOf(configuration);
-    const graph = new AuditedGraph(configuration, system, [...open, ...unreached]);
+    const graph = new AuditedGraph(configuration, system, [...unrefuted, ...unreached]);
     // A breadth-first search goes first, because it finds the shorter counterexample.
     const audit = isPass ? explore(configuration, graph, exploration) : undefined;
-    for (const run of samples) graph.follow(run);
+    for (const execution of samples) graph.follow(execution);
     const { missed, disagreement } = graph;
     // An impure function is the more likely cause, and this names it.
     const suspect = missed ?? disagreement;
-    if (suspect !== undefined) refuseImpurityIn(configuration, [suspect.run]);
+    if (suspect !== undefined) refuseImpurityIn(configuration, [suspect.execution]);
     if (missed !== undefined) return { corrected: corrected(exploration, properties, missed) };
     if (disagreement !== undefined)
-      throw auditFailure(spec, disagreement.finding, disagreement.run);
-    const counts = audit?.isWhole && otherCounts(graph, exploration);
+      throw auditFailure(spec, disagreement.description, disagreement.execution);
+    const counts = audit?.isWhole && describeCountMismatch(graph, exploration);
     if (counts) throw auditFailure(spec, counts, undefined);
     return { audit };
   });
@@ -85,7 +90,7 @@ function explore(
   }
   const budget = BASE_WORK + WORK_PER_COVERING_TRANSITION * transitions;
   // A covering state also stands for the silent steps that follow it.
-  const states = walkAnyNetwork(configuration, graph, isCovered, {
+  const states = auditCoveringSearch(configuration, graph, isCovered, {
     budget,
     length: 20 + 3 * depth,
   });
@@ -104,31 +109,31 @@ function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
     }
     return hasAllInitial;
   };
-  if (breadthFirst(BREADTH * budget)) return true;
+  if (breadthFirst(BREADTH_FIRST_SHARE * budget)) return true;
   const unreduced = transitions * (symmetry ? symmetry.unreduced / states : 1);
   const estimate = (graph.work / Math.max(1, graph.transitions)) * unreduced;
   if (estimate <= budget && breadthFirst(SLACK * budget)) return true;
-  walk(graph, (BREADTH + WALKS) * budget, 2 * depth + 1);
+  walkRandomly(graph, (BREADTH_FIRST_SHARE + RANDOM_WALK_SHARE) * budget, 2 * depth + 1);
   return false;
 }
 
 /** Takes seeded random walks of some length, which prefer states that have not been expanded. */
-function walk(graph: AuditedGraph, budget: number, length: number): void {
+function walkRandomly(graph: AuditedGraph, budget: number, length: number): void {
   const random = randomNumbers(1);
   const canContinue = () => graph.work < budget && graph.missed === undefined;
   // A walk through known states does no work, so the number of walks is limited too.
   for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
-    let choices: readonly Node[] = graph.initial;
+    let choices: readonly AuditNode[] = graph.initial;
     for (let at = 0; at < length && choices.length > 0 && canContinue(); at++) {
       const fresh = choices.filter(({ next }) => next === undefined);
-      const among = fresh.length > 0 ? fresh : choices;
-      choices = graph.expand(among[random(among.length)]!, SLACK * budget) ?? [];
+      const candidates = fresh.length > 0 ? fresh : choices;
+      choices = graph.expand(candidates[random(candidates.length)]!, SLACK * budget) ?? [];
     }
   }
 }
 
 /** Describes how the totals of the whole state graph differ from the engine's, if they do. With reductions, only some are comparable. */
-function otherCounts(graph: AuditedGraph, exploration: Exploration): string | undefined {
+function describeCountMismatch(graph: AuditedGraph, exploration: Exploration): string | undefined {
   const { states, transitions, symmetry, rising } = exploration;
   if (rising) return undefined;
   const counted = symmetry ? symmetry.unreduced : states;
@@ -141,9 +146,9 @@ function otherCounts(graph: AuditedGraph, exploration: Exploration): string | un
 function corrected(
   exploration: Exploration,
   properties: Configuration['properties'],
-  { run, cause }: Missed,
+  { execution, cause }: MissedViolation,
 ): Exploration {
-  const path = pathOf(run);
+  const path = pathOf(execution);
   return {
     ...exploration,
     complete: false,
@@ -166,10 +171,16 @@ export const markMissed = (
       : result,
   );
 
-function auditFailure(spec: string, finding: string, run: ModelExecution | undefined): ModelError {
-  const steps = (run?.steps ?? []).map(({ transition }) => `\n  ${descriptionOf(transition)}`);
+function auditFailure(
+  spec: string,
+  description: string,
+  execution: ModelExecution | undefined,
+): ModelError {
+  const steps = (execution?.steps ?? []).map(
+    ({ transition }) => `\n  ${descriptionOf(transition)}`,
+  );
   const where = steps.length === 0 ? '' : ` It gets there by these steps:${steps.join('')}`;
   return new ModelError(
-    `${spec}: the audit does not confirm the search. The reference semantics finds ${finding}.${where}\n${IMPURE_OR_BUG}`,
+    `${spec}: the audit does not confirm the search. The reference semantics finds ${description}.${where}\n${IMPURE_OR_BUG}`,
   );
 }

@@ -17,48 +17,48 @@ import { executionTo, type ModelExecution, type ReachedState } from '../trace/ex
 /** The work of a transition is this plus the length of its target's canonical key, which predicts its time well. */
 export const WORK_OF_TRANSITION = 200;
 
-export interface Node extends ReachedState {
+export interface AuditNode extends ReachedState {
   /** The same state in the engine; undefined if the engine cannot represent it. */
   readonly searched: SearchedState | undefined;
   /** The other states that it leads to, once it has been expanded. */
-  next?: readonly Node[];
+  next?: readonly AuditNode[];
 }
 
 /** An execution that the engine has missed. It ends in a violation of `cause`, or in a state in which a function throws `cause`. */
-export interface Missed {
-  readonly run: ModelExecution;
+export interface MissedViolation {
+  readonly execution: ModelExecution;
   readonly cause: Property<Subject> | FunctionFailed;
 }
 
 /** Any other difference between the engine and the reference semantics, with the execution that leads to it. */
 export interface Disagreement {
-  readonly run: ModelExecution;
+  readonly execution: ModelExecution;
   /** A clause that describes the reference semantics' result. */
-  readonly finding: string;
+  readonly description: string;
 }
 
 /** The part of the state graph that an audit has explored so far. */
 export class AuditedGraph {
-  readonly initial: Node[] = [];
+  readonly initial: AuditNode[] = [];
   /** By canonical key, in order of discovery. */
-  readonly nodes = new Map<string, Node>();
+  readonly nodes = new Map<string, AuditNode>();
   transitions = 0;
   work = 0;
-  missed: Missed | undefined;
+  missed: MissedViolation | undefined;
   disagreement: Disagreement | undefined;
   readonly #configuration: Configuration;
   readonly #system: TransitionSystem;
-  readonly #open: readonly Property<Subject>[];
+  readonly #unrefuted: readonly Property<Subject>[];
 
   /** @param unrefuted the safety properties and witnesses for which the engine found nothing */
   constructor(
     configuration: Configuration,
     system: TransitionSystem,
-    open: readonly Property<Subject>[],
+    unrefuted: readonly Property<Subject>[],
   ) {
     this.#configuration = configuration;
     this.#system = system;
-    this.#open = open;
+    this.#unrefuted = unrefuted;
   }
 
   /** Checks the properties along an execution that the engine has sampled. Its states are not stored, since the engine chose them. */
@@ -67,7 +67,7 @@ export class AuditedGraph {
     this.#check('state', from, { state: from.view });
     for (const successor of steps) {
       checkDeadline();
-      const to = this.#arrival(from, successor);
+      const to = this.#reach(from, successor);
       this.#check('state', to, { state: to.view });
       if (this.#system.key(to.state) !== this.#system.key(from.state)) this.#checkStep(to);
       from = to;
@@ -89,20 +89,20 @@ export class AuditedGraph {
   }
 
   /** Checks the transitions of a state and their targets. Returns undefined if the work exceeds `limit` before all are checked. */
-  expand(from: Node, limit: number): readonly Node[] | undefined {
+  expand(from: AuditNode, limit: number): readonly AuditNode[] | undefined {
     if (from.next !== undefined) return from.next;
-    const successors = this.catching(from, () => this.#system.successors(from.state));
+    const successors = this.catchFailure(from, () => this.#system.successors(from.state));
     if (successors === undefined) return undefined;
     if (isDeadlock(successors)) this.#check('deadlock', from, { state: from.view });
     const searched = from.searched?.successors();
     const counterparts = searched && new Counterparts(searched);
-    const next: Node[] = [];
+    const next: AuditNode[] = [];
     for (const successor of successors) {
       if (this.work >= limit) return undefined;
       const key = this.#keyOf(successor.target);
       const known = this.nodes.get(key);
       // A step property gets the target itself and not an equal state, so that it shares the parts that did not change.
-      const to = this.#arrival(from, successor);
+      const to = this.#reach(from, successor);
       if (known === undefined && exceededBound(this.#configuration, to.state, to.view)) continue;
       next.push(known ?? this.#add(key, to, counterparts, next.length));
       if (known !== from) this.#checkStep(to);
@@ -121,7 +121,7 @@ export class AuditedGraph {
     return key;
   }
 
-  #arrival(from: ReachedState, successor: Successor): ReachedState {
+  #reach(from: ReachedState, successor: Successor): ReachedState {
     const state = successor.target;
     return { state, view: this.#system.view(state), incoming: { from, successor } };
   }
@@ -132,7 +132,7 @@ export class AuditedGraph {
     to: ReachedState,
     counterparts: Counterparts | undefined,
     position: number,
-  ): Node {
+  ): AuditNode {
     this.#check('state', to, { state: to.view });
     const searched = counterparts?.find(this.#system.form(to.state), position);
     if (counterparts !== undefined && searched === undefined)
@@ -148,51 +148,54 @@ export class AuditedGraph {
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(by: DecidedBy, at: ReachedState, moment: PredicateInput): void {
-    for (const property of this.#open) {
+  #check(by: DecidedBy, at: ReachedState, input: PredicateInput): void {
+    for (const property of this.#unrefuted) {
       const { kind, name } = property;
       if (DECIDED_BY[kind] !== by) continue;
-      const place = () => `property "${name}"`;
+      const describe = () => `property "${name}"`;
       // An exception on a step belongs to the state in which the step is taken.
       const source = by === 'step' ? (at.incoming?.from ?? at) : at;
-      const reason = this.catching(source, () =>
-        callNamed(place, () => reasonOf(property, moment)),
+      const reason = this.catchFailure(source, () =>
+        callNamed(describe, () => reasonOf(property, input)),
       );
       if (reason === undefined) continue;
       if (isWitness(kind)) this.#disagree(at, `a witness of "${name}", which the engine missed`);
-      else this.missed ??= { run: executionTo(this.#system, at), cause: property };
+      else this.missed ??= { execution: executionTo(this.#system, at), cause: property };
     }
   }
 
   /** Calls `work` for the last state of an execution. An exception of the model there is a violation that the engine has missed. */
-  catching<Result>(at: ReachedState | ModelExecution, work: () => Result): Result | undefined {
+  catchFailure<Result>(at: ReachedState | ModelExecution, work: () => Result): Result | undefined {
     try {
       return work();
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
-      this.missed ??= { run: 'steps' in at ? at : executionTo(this.#system, at), cause: error };
+      this.missed ??= {
+        execution: 'steps' in at ? at : executionTo(this.#system, at),
+        cause: error,
+      };
       return undefined;
     }
   }
 
-  #disagree(at: ReachedState, finding: string): void {
-    this.disagreement ??= { run: executionTo(this.#system, at), finding };
+  #disagree(at: ReachedState, description: string): void {
+    this.disagreement ??= { execution: executionTo(this.#system, at), description };
   }
 }
 
 /** Finds states of the reference semantics among those of the engine, which usually lists them in the same order. */
 class Counterparts {
   readonly #states: readonly SearchedState[];
-  #byText: ReadonlyMap<string, SearchedState> | undefined;
+  #byForm: ReadonlyMap<string, SearchedState> | undefined;
 
   constructor(states: readonly SearchedState[]) {
     this.#states = states;
   }
 
   find(form: StateForm, position: number): SearchedState | undefined {
-    const likely = this.#byText ? undefined : this.#states[position];
+    const likely = this.#byForm ? undefined : this.#states[position];
     if (likely && areEqualForms(likely.form(), form)) return likely;
-    this.#byText ??= new Map(this.#states.map((one) => [stringifyForm(one.form()), one]));
-    return this.#byText.get(stringifyForm(form));
+    this.#byForm ??= new Map(this.#states.map((one) => [stringifyForm(one.form()), one]));
+    return this.#byForm.get(stringifyForm(form));
   }
 }

@@ -13,7 +13,7 @@ import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
  * states there, so this takes seeded random walks, and checks that the search covered each combination of local states and history.
  * @returns the number of distinct states that were checked
  */
-export function walkAnyNetwork(
+export function auditCoveringSearch(
   configuration: Configuration,
   graph: AuditedGraph,
   isCovered: (state: ProtocolState) => boolean,
@@ -39,32 +39,34 @@ export function walkAnyNetwork(
         ((kind === 'duplication' || kind === 'crash') && random(4) === 0),
     );
     // Crashes and timeouts are always possible, and would keep a walk from making progress.
-    const calm = useful.filter(({ transition: { kind }, step }) => !step || kind === 'deliver');
-    const among = calm.length > 0 && random(4) > 0 ? calm : useful;
-    const first = random(Math.max(1, among.length));
-    return [...among.slice(first), ...among.slice(0, first), ...useful].find(
+    const progressing = useful.filter(
+      ({ transition: { kind }, step }) => !step || kind === 'deliver',
+    );
+    const candidates = progressing.length > 0 && random(4) > 0 ? progressing : useful;
+    const first = random(Math.max(1, candidates.length));
+    return [...candidates.slice(first), ...candidates.slice(0, first), ...useful].find(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
   };
   while (work < budget && graph.missed === undefined) {
-    const run = {
+    const execution = {
       system,
       start: system.initial[random(system.initial.length)]!,
       steps: [] as Successor[],
     };
-    graph.catching(run, () => {
-      for (let step = stepFrom(run.start); step !== undefined; step = stepFrom(step.target))
-        if (run.steps.push(step) >= length) break;
+    graph.catchFailure(execution, () => {
+      for (let step = stepFrom(execution.start); step !== undefined; step = stepFrom(step.target))
+        if (execution.steps.push(step) >= length) break;
     });
-    graph.follow(run);
-    for (const [at, state] of statesOf(run).entries()) {
+    graph.follow(execution);
+    for (const [at, state] of statesOf(execution).entries()) {
       work += system.key(state).length;
       checked.add(system.key(state));
       // Only a protocol has a network.
       if (!isCovered(state as ProtocolState))
         graph.disagreement ??= {
-          run: { ...run, steps: run.steps.slice(0, at) },
-          finding: 'local states that no covering state stands for',
+          execution: { ...execution, steps: execution.steps.slice(0, at) },
+          description: 'local states that no covering state stands for',
         };
     }
   }

@@ -33,8 +33,8 @@ function openSubjects(
   const open = new Set<string>();
   for (const [at, state] of states.entries()) {
     const triggers = trigger === undefined ? [] : [...casesOf(trigger, { state })];
-    const raised = triggers.filter(({ verdict }) => verdict === true).map(({ who }) => who);
-    for (const { who, verdict } of casesOf(goal, { state })) {
+    const raised = triggers.filter(({ verdict }) => verdict === true).map(({ label: who }) => who);
+    for (const { label: who, verdict } of casesOf(goal, { state })) {
       // Either predicate may be over the whole state, and then concerns every process.
       const isRaised =
         trigger === undefined

@@ -86,7 +86,7 @@ function prefixOfVisibleSteps(configuration: Configuration, trace: Trace): Searc
   const replayed = replayTrace(trace, configuration);
   if (replayed.verdict === 'confirmed') return prefixOf(configuration, replayed.trace);
   let longest = -1;
-  for (const { run, matched, loop } of findMatches(trace, configuration)) {
+  for (const { execution: run, matched, loop } of findMatches(trace, configuration)) {
     if (matched === trace.steps.length) return pathWith(run, loop);
     longest = Math.max(longest, matched);
   }

@@ -3,15 +3,15 @@
 import { ModelError } from '../../language/errors.ts';
 import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
 import {
-  joined,
+  type AtomicFormula,
   type Literal,
-  type Predicated,
+  mergePersistent,
   type Recurrence,
   recurrenceOf,
 } from './recurrence.ts';
 
 /** A transition (move) of the automaton. It reads one state of an execution and the step from that state. */
-export interface Move {
+export interface AutomatonMove {
   readonly to: number;
   /** The literals that must hold in the state. */
   readonly now: readonly Literal[];
@@ -22,10 +22,10 @@ export interface Move {
   /** The eventualities that the move postpones. */
   readonly postponed: readonly number[];
   /** The eventualities that it postpones unless one of their literals holds, in the state or for a step that changes it. */
-  readonly awaited: readonly Awaited<number>[];
+  readonly awaited: readonly AwaitedEventuality<number>[];
 }
 
-interface Awaited<Name> extends Recurrence {
+interface AwaitedEventuality<Name> extends Recurrence {
   readonly eventuality: Name;
 }
 
@@ -35,22 +35,22 @@ interface Awaited<Name> extends Recurrence {
  */
 export interface Automaton {
   /** The moves from each state. */
-  readonly moves: readonly (readonly Move[])[];
+  readonly moves: readonly (readonly AutomatonMove[])[];
   readonly eventualities: number;
 }
 
 /** No formula that a person can read needs more states than this. */
-const MOST = 4096;
+const MAX_STATES = 4096;
 
 /** A move under construction. */
 type Draft = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] } & {
   readonly postponed: readonly string[];
-  readonly awaited: readonly Awaited<string>[];
+  readonly awaited: readonly AwaitedEventuality<string>[];
   readonly next: ReadonlyMap<string, Formula>;
   readonly seen: ReadonlySet<string>;
 };
 
-const NOTHING: Draft = {
+const EMPTY_DRAFT: Draft = {
   now: [],
   every: [],
   some: [],
@@ -67,9 +67,9 @@ const NOTHING: Draft = {
  * @param name the name of the property
  * @throws ModelError if the automaton has too many states
  */
-export function* automatonOf(formula: Formula, name: string): Generator<void, Automaton, void> {
+export function* buildAutomaton(formula: Formula, name: string): Generator<void, Automaton, void> {
   const predicates = predicatesIn(formula);
-  const names: Names = {
+  const encoder: Encoder = {
     keyOf: (one) => formatFormula(one, (predicate) => `${predicates.indexOf(predicate)}`),
     literal: ({ predicate, wanted }) => ({ predicate: predicates.indexOf(predicate), wanted }),
   };
@@ -79,7 +79,7 @@ export function* automatonOf(formula: Formula, name: string): Generator<void, Au
     const key = [...all.keys()].sort().join();
     const known = numbers.get(key);
     if (known !== undefined) return known;
-    if (states.length === MOST)
+    if (states.length === MAX_STATES)
       throw new ModelError(`formula "${name}" is too large. Split it into several properties.`);
     numbers.set(key, states.length);
     return states.push([...all.values()]) - 1;
@@ -89,14 +89,14 @@ export function* automatonOf(formula: Formula, name: string): Generator<void, Au
     const known = eventualities.indexOf(key);
     return known >= 0 ? known : eventualities.push(key) - 1;
   };
-  const moves: (readonly Move[])[] = [];
-  const whole = joined(formula);
-  numberOf(new Map([[names.keyOf(whole), whole]]));
+  const moves: (readonly AutomatonMove[])[] = [];
+  const normalised = mergePersistent(formula);
+  numberOf(new Map([[encoder.keyOf(normalised), normalised]]));
   for (let state = 0; state < states.length; state++) {
     yield;
     moves.push(
       distinct(
-        ways(names, states[state]!, NOTHING)
+        expand(encoder, states[state]!, EMPTY_DRAFT)
           .map(withoutImpossible)
           .map(({ now, every, some, postponed, awaited, next }) => ({
             to: numberOf(next),
@@ -113,28 +113,42 @@ export function* automatonOf(formula: Formula, name: string): Generator<void, Au
 }
 
 /** Encodes subformulas as keys, and predicates as numbered literals. */
-interface Names {
+interface Encoder {
   readonly keyOf: (one: Formula) => string;
-  readonly literal: (one: Predicated) => Literal;
+  readonly literal: (one: AtomicFormula) => Literal;
 }
 
 /** The tableau expansion: all extensions of a draft that make every formula of a list true. */
-function ways(names: Names, [first, ...rest]: readonly Formula[], draft: Draft): readonly Draft[] {
+function expand(
+  encoder: Encoder,
+  [first, ...rest]: readonly Formula[],
+  draft: Draft,
+): readonly Draft[] {
   if (first === undefined) return [draft];
-  const key = names.keyOf(first);
-  const go = (formulas: readonly Formula[], to: Draft) => ways(names, formulas, to);
-  if (draft.seen.has(key)) return go(rest, draft);
+  const key = encoder.keyOf(first);
+  const continueWith = (formulas: readonly Formula[], to: Draft) => expand(encoder, formulas, to);
+  if (draft.seen.has(key)) return continueWith(rest, draft);
   const seen = new Set([...draft.seen, key]);
   const next = new Map([...draft.next, [key, first]]);
-  const recurrence = recurrenceOf(first, names.literal);
+  const recurrence = recurrenceOf(first, encoder.literal);
   if (recurrence !== undefined) {
     const awaited = [...draft.awaited, { ...recurrence, eventuality: key }];
-    return go(rest, { ...draft, seen, next, awaited });
+    return continueWith(rest, { ...draft, seen, next, awaited });
   }
-  const later = () => go(rest, { ...draft, seen, next, postponed: [...draft.postponed, key] });
-  const require = (part: 'now' | 'every' | 'some', one: Predicated, kept = draft.next) => {
-    const all = { ...draft, seen, next: kept, [part]: [...draft[part], names.literal(one)] };
-    return isConsistent(all) ? go(rest, all) : [];
+  const postpone = () =>
+    continueWith(rest, { ...draft, seen, next, postponed: [...draft.postponed, key] });
+  const require = (
+    part: 'now' | 'every' | 'some',
+    one: AtomicFormula,
+    obligations = draft.next,
+  ) => {
+    const all = {
+      ...draft,
+      seen,
+      next: obligations,
+      [part]: [...draft[part], encoder.literal(one)],
+    };
+    return isConsistent(all) ? continueWith(rest, all) : [];
   };
   switch (first.is) {
     case 'now':
@@ -142,15 +156,15 @@ function ways(names: Names, [first, ...rest]: readonly Formula[], draft: Draft):
     case 'every step':
       return require('every', first, next);
     case 'some step':
-      return [...require('some', first), ...later()];
+      return [...require('some', first), ...postpone()];
     case 'and':
-      return go([...first.of, ...rest], { ...draft, seen });
+      return continueWith([...first.of, ...rest], { ...draft, seen });
     case 'or':
-      return first.of.flatMap((one) => go([one, ...rest], { ...draft, seen }));
+      return first.of.flatMap((one) => continueWith([one, ...rest], { ...draft, seen }));
     case 'always':
-      return go([first.of, ...rest], { ...draft, seen, next });
+      return continueWith([first.of, ...rest], { ...draft, seen, next });
     case 'eventually':
-      return [...go([first.of, ...rest], { ...draft, seen }), ...later()];
+      return [...continueWith([first.of, ...rest], { ...draft, seen }), ...postpone()];
   }
 }
 
@@ -159,8 +173,8 @@ function withoutImpossible(draft: Draft): Draft {
   const { now, every, some, postponed } = draft;
   const all = draft.awaited.map((one) => ({
     ...one,
-    now: one.now.filter((literal) => !clash([literal], now)),
-    some: one.some.filter((literal) => !clash([literal], [...some, ...every])),
+    now: one.now.filter((literal) => !contradicts([literal], now)),
+    some: one.some.filter((literal) => !contradicts([literal], [...some, ...every])),
   }));
   const isPossible = (one: Recurrence) => one.now.length + one.some.length > 0;
   const others = all.filter((one) => !isPossible(one)).map(({ eventuality }) => eventuality);
@@ -169,14 +183,14 @@ function withoutImpossible(draft: Draft): Draft {
 
 /** Whether no predicate must be both true and false, in the state or of a step that changes it. */
 const isConsistent = ({ now, every, some }: Draft): boolean =>
-  !clash(now, now) && !clash(some, [...some, ...every]);
+  !contradicts(now, now) && !contradicts(some, [...some, ...every]);
 
 /** Whether some predicate must be true in one list and false in the other. */
-const clash = (ones: readonly Literal[], others: readonly Literal[]): boolean =>
-  ones.some(({ predicate, wanted }) =>
+const contradicts = (left: readonly Literal[], others: readonly Literal[]): boolean =>
+  left.some(({ predicate, wanted }) =>
     others.some((other) => other.predicate === predicate && other.wanted !== wanted),
   );
 
-const distinct = (moves: readonly Move[]): readonly Move[] => [
+const distinct = (moves: readonly AutomatonMove[]): readonly AutomatonMove[] => [
   ...new Map(moves.map((move) => [JSON.stringify(move), move])).values(),
 ];

@@ -1,5 +1,5 @@
 /** A bit set of the integers from 0 to `size` - 1. The liveness search stores a predicate's value in each state in one of these. */
-export class Bits {
+export class BitSet {
   readonly #bytes: Uint8Array;
 
   constructor(size: number) {

@@ -3,16 +3,16 @@
 import {
   classesAt,
   enables,
-  type Fairness,
+  type FairnessConstraints,
   type Graph,
   isTriviallyFair,
   risesIn,
 } from './graph.ts';
 import { ShortestPaths } from './shortest-paths.ts';
-import { Tally } from './tally.ts';
+import { FairnessTally } from './tally.ts';
 
 /** A requirement that a cycle does not meet yet: fairness to a class, or a visit to an accepting state. */
-type Lack = { readonly fairClass: number } | 'visit';
+type Requirement = { readonly fairClass: number } | 'visit';
 
 /**
  * Finds a short fair cycle through a state of a fair component, as a list of transitions. This is the shortest cycle if that is fair, and
@@ -20,56 +20,56 @@ type Lack = { readonly fairClass: number } | 'visit';
  * @param isInside whether a state belongs to the component
  * @param isAccepting the cycle must visit at least one such state
  */
-export function fairCycle(
+export function findFairCycle(
   graph: Graph,
-  fairness: Fairness,
+  fairness: FairnessConstraints,
   start: number,
   isInside: (state: number) => boolean,
-  isVisited: (state: number) => boolean,
+  isAccepting: (state: number) => boolean,
 ): readonly number[] {
   const paths = new ShortestPaths(graph);
-  const tally = new Tally(graph, fairness);
+  const tally = new FairnessTally(graph, fairness);
   /** A class is satisfied by taking it, by a state that disables it if it is weakly fair, or trivially. */
-  const satisfies = (edge: number, lack: Lack): boolean => {
+  const satisfies = (edge: number, requirement: Requirement): boolean => {
     const target = graph.targets[edge]!;
-    if (lack === 'visit') return isVisited(target);
-    const { fairClass } = lack;
+    if (requirement === 'visit') return isAccepting(target);
+    const { fairClass } = requirement;
     return (
       classesAt(graph, fairness, edge).includes(fairClass) ||
       isTriviallyFair(fairness, fairClass, risesIn(graph, edge)) ||
       (!fairness.strong[fairClass] && !enables(graph, fairness, target, (one) => one === fairClass))
     );
   };
-  const lacks: Lack[] = [];
+  const requirements: Requirement[] = [];
   for (;;) {
     const cycle: number[] = [];
-    let at = start;
-    let open: readonly Lack[] = lacks;
-    while (open.length > 0) {
-      const path = paths.pathFrom(at, isInside, (edge) =>
-        open.some((lack) => satisfies(edge, lack)),
+    let current = start;
+    let unmet: readonly Requirement[] = requirements;
+    while (unmet.length > 0) {
+      const path = paths.pathFrom(current, isInside, (edge) =>
+        unmet.some((requirement) => satisfies(edge, requirement)),
       );
       cycle.push(...path);
-      at = graph.targets[path.at(-1)!]!;
-      open = open.filter((lack) => !path.some((edge) => satisfies(edge, lack)));
+      current = graph.targets[path.at(-1)!]!;
+      unmet = unmet.filter((requirement) => !path.some((edge) => satisfies(edge, requirement)));
     }
-    if (at !== start || cycle.length === 0)
-      cycle.push(...paths.pathFrom(at, isInside, (_, target) => target === start));
-    const missing = lacksOf(graph, tally, cycle, isVisited);
+    if (current !== start || cycle.length === 0)
+      cycle.push(...paths.pathFrom(current, isInside, (_, target) => target === start));
+    const missing = unmetRequirements(graph, tally, cycle, isAccepting);
     if (missing.length === 0) return cycle;
-    lacks.push(...missing);
+    requirements.push(...missing);
   }
 }
 
-function lacksOf(
+function unmetRequirements(
   graph: Graph,
-  tally: Tally,
+  tally: FairnessTally,
   cycle: readonly number[],
-  isVisited: (state: number) => boolean,
-): readonly Lack[] {
+  isAccepting: (state: number) => boolean,
+): readonly Requirement[] {
   const edges = new Set(cycle);
   const states = Int32Array.from(new Set(cycle.map((edge) => graph.targets[edge]!)));
   tally.count(states, (edge) => edges.has(edge));
-  const lacks = tally.broken.map((fairClass): Lack => ({ fairClass }));
-  return states.some(isVisited) ? lacks : [...lacks, 'visit'];
+  const requirements = tally.broken.map((fairClass): Requirement => ({ fairClass }));
+  return states.some(isAccepting) ? requirements : [...requirements, 'visit'];
 }

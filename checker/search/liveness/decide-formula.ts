@@ -1,9 +1,9 @@
 import { type Formula, negate } from '../../language/property/formula.ts';
-import { type Automaton, automatonOf } from './automaton.ts';
-import { type Decision, type Lasso, nearestLasso } from './decide.ts';
-import { fairComponents } from './fair-components.ts';
-import { type Fairness, type Graph, isCut } from './graph.ts';
-import { type Letters, movesAt, type Product, productOf, STAYING } from './product.ts';
+import { type Automaton, buildAutomaton } from './automaton.ts';
+import { type Lasso, type LivenessVerdict, nearestLasso } from './decide.ts';
+import { findFairComponents } from './fair-components.ts';
+import { type FairnessConstraints, type Graph, hasPrunedTransition } from './graph.ts';
+import { buildProduct, movesAt, type Product, STUTTER, type Valuation } from './product.ts';
 import { ShortestPaths } from './shortest-paths.ts';
 
 /**
@@ -14,58 +14,70 @@ import { ShortestPaths } from './shortest-paths.ts';
  */
 export function* decideFormula(
   graph: Graph,
-  fairness: Fairness,
+  fairness: FairnessConstraints,
   name: string,
   formula: Formula,
-  letters: Letters,
-): Generator<void, Decision, void> {
-  const automaton = yield* automatonOf(negate(formula), name);
-  const product = yield* productOf(graph, fairness, automaton, letters);
-  const lasso = acceptedLasso(product);
+  valuation: Valuation,
+): Generator<void, LivenessVerdict, void> {
+  const automaton = yield* buildAutomaton(negate(formula), name);
+  const product = yield* buildProduct(graph, fairness, automaton, valuation);
+  const lasso = findAcceptedLasso(product);
   if (lasso !== undefined) return { verdict: 'violated', lasso };
   const isLive = yield* liveStatesOf(automaton);
   const isOpen = product.states.some(
     (state, number) =>
-      isCut(graph, state) &&
-      movesAt(automaton, letters, state, product.places[number]!).some(({ to }) => isLive.has(to)),
+      hasPrunedTransition(graph, state) &&
+      movesAt(automaton, valuation, state, product.automatonStates[number]!).some(({ to }) =>
+        isLive.has(to),
+      ),
   );
-  return isOpen ? { verdict: 'undecided', isEverRaised: true } : { verdict: 'holds' };
+  return isOpen ? { verdict: 'undecided', isEverTriggered: true } : { verdict: 'holds' };
 }
 
-const any = () => true;
+const alwaysTrue = () => true;
 
 /** The nearest accepted execution, without its stuttering steps. */
-function acceptedLasso({ graph, fairness, states, edges }: Product): Lasso | undefined {
-  const paths = new ShortestPaths(graph, (edge) => edges[edge] === STAYING);
+function findAcceptedLasso({ graph, fairness, states, edges }: Product): Lasso | undefined {
+  const paths = new ShortestPaths(graph, (edge) => edges[edge] === STUTTER);
   const region = {
-    states: paths.reachable(graph.roots, any),
+    states: paths.reachable(graph.roots, alwaysTrue),
     pathTo: (state: number) => paths.pathTo(state),
   };
-  const lasso = nearestLasso(graph, fairness, region, any);
+  const lasso = nearestLasso(graph, fairness, region, alwaysTrue);
   if (lasso === undefined) return undefined;
-  const steps = (some: readonly number[]) =>
-    some.map((edge) => edges[edge]!).filter((edge) => edge !== STAYING);
+  const steps = (productEdges: readonly number[]) =>
+    productEdges.map((edge) => edges[edge]!).filter((edge) => edge !== STUTTER);
   return { source: states[lasso.source]!, stem: steps(lasso.stem), cycle: steps(lasso.cycle) };
 }
 
 /** The states from which an automaton accepts some sequence of states and steps, of whatever model. */
 function* liveStatesOf(automaton: Automaton): Generator<void, ReadonlySet<number>, void> {
-  const anything = {
+  const singleLoop = {
     size: 1,
     roots: Int32Array.of(0),
     starts: Int32Array.of(0, 1),
     targets: Int32Array.of(0),
     labels: Int32Array.of(0),
   };
-  const letters = { now: any, step: any };
-  const none = { classesOf: [], strong: [] };
-  const { graph, fairness, places } = yield* productOf(anything, none, automaton, letters);
-  const fair = fairComponents(graph, fairness, Int32Array.from(places.keys()), any);
-  const live = new Set(places.filter((_, number) => fair[number] !== 0));
+  const valuation = { now: alwaysTrue, step: alwaysTrue };
+  const noFairness = { classesOf: [], strong: [] };
+  const { graph, fairness, automatonStates } = yield* buildProduct(
+    singleLoop,
+    noFairness,
+    automaton,
+    valuation,
+  );
+  const fair = findFairComponents(
+    graph,
+    fairness,
+    Int32Array.from(automatonStates.keys()),
+    alwaysTrue,
+  );
+  const live = new Set(automatonStates.filter((_, number) => fair[number] !== 0));
   for (let before = -1; before < live.size; ) {
     before = live.size;
-    for (const [place, moves] of automaton.moves.entries())
-      if (moves.some(({ to }) => live.has(to))) live.add(place);
+    for (const [automatonState, moves] of automaton.moves.entries())
+      if (moves.some(({ to }) => live.has(to))) live.add(automatonState);
   }
   return live;
 }

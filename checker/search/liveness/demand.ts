@@ -2,14 +2,14 @@
  * A liveness obligation: what a property such as `leadsTo` requires of the executions of a state graph, for one process or for the whole
  * system. It is a temporal operator over predicates on state numbers.
  */
-export interface Demand {
+export interface Obligation {
   readonly operator: Operator;
   /** The predicate that must become true. */
   readonly isMet: (state: number) => boolean;
   /** For `leads-to`, the predicate after which `isMet` must become true. */
-  readonly isRaised: (state: number) => boolean;
+  readonly isTriggered: (state: number) => boolean;
   /** For `leads-to`, whether any state triggers the obligation. If none does, it holds vacuously. */
-  readonly isEverRaised: boolean;
+  readonly isEverTriggered: boolean;
 }
 
 /** `isMet` must hold in some state; in infinitely many; from some state on forever; or after each state that triggers it. */
@@ -18,11 +18,11 @@ export type Operator = 'eventually' | 'always-eventually' | 'eventually-always' 
 /**
  * Whether an obligation may be pending in a state, regardless of the path to it. Only the transitions of such states matter to `decide`.
  */
-export const mayBeOpen = (
-  { operator, isMet, isEverRaised }: Omit<Demand, 'isTriggered'>,
+export const mayBePending = (
+  { operator, isMet, isEverTriggered }: Omit<Obligation, 'isTriggered'>,
   state: number,
 ): boolean =>
   operator === 'always-eventually' ||
   operator === 'eventually-always' ||
-  !isEverRaised ||
+  !isEverTriggered ||
   !isMet(state);

@@ -1,6 +1,6 @@
-import { enables, type Fairness, type Graph } from './graph.ts';
+import { enables, type FairnessConstraints, type Graph } from './graph.ts';
 import { StrongComponents } from './strong-components.ts';
-import { Tally } from './tally.ts';
+import { FairnessTally } from './tally.ts';
 
 /**
  * Finds the fair components of a subgraph: sets of states that a fair execution can all visit infinitely often. A liveness
@@ -14,41 +14,41 @@ import { Tally } from './tally.ts';
  * @param isAccepting each component must contain at least one such state
  * @returns for each state of the graph the id of its component, or 0
  */
-export function fairComponents(
+export function findFairComponents(
   graph: Graph,
-  fairness: Fairness,
+  fairness: FairnessConstraints,
   states: Int32Array,
-  isVisited: (state: number) => boolean,
+  isAccepting: (state: number) => boolean,
 ): Int32Array {
   const components = new StrongComponents(graph);
-  const tally = new Tally(graph, fairness);
+  const tally = new FairnessTally(graph, fairness);
   const part = new Int32Array(graph.size);
   const fair = new Int32Array(graph.size);
   let parts = 0;
   /** Marks a component as fair, or returns the rest of it that must be decomposed again. */
-  const refined = (component: Int32Array): readonly Int32Array[] => {
+  const refine = (component: Int32Array): readonly Int32Array[] => {
     setAll(part, component, ++parts);
-    if (!component.some(isVisited)) return [];
+    if (!component.some(isAccepting)) return [];
     tally.count(component, (edge) => {
       const target = graph.targets[edge]!;
       return target >= 0 && part[target] === parts;
     });
-    const broken = new Set(tally.broken);
-    if ([...broken].some((fairClass) => !fairness.strong[fairClass])) return [];
-    if (broken.size === 0) {
+    const unfair = new Set(tally.broken);
+    if ([...unfair].some((fairClass) => !fairness.strong[fairClass])) return [];
+    if (unfair.size === 0) {
       setAll(fair, component, parts);
       return [];
     }
-    const isBroken = (one: number) => broken.has(one);
-    const isRemoved = (state: number) => enables(graph, fairness, state, isBroken);
+    const isUnfair = (one: number) => unfair.has(one);
+    const isRemoved = (state: number) => enables(graph, fairness, state, isUnfair);
     setAll(part, component.filter(isRemoved), 0);
     return [component.filter((state) => part[state] !== 0)];
   };
   setAll(part, states, ++parts);
   const pending: Int32Array[] = [states];
-  for (let some = pending.pop(); some !== undefined; some = pending.pop())
-    for (const component of components.within(some, part, part[some[0] ?? 0]!))
-      pending.push(...refined(component));
+  for (let subgraph = pending.pop(); subgraph !== undefined; subgraph = pending.pop())
+    for (const component of components.within(subgraph, part, part[subgraph[0] ?? 0]!))
+      pending.push(...refine(component));
   return fair;
 }
 

@@ -1,7 +1,7 @@
 /** The input of the liveness search: the state graph in compressed sparse row form, and the fairness assumptions on its transitions. */
 
 /** The target of a transition that a bound pruned, or whose target state was not explored. */
-export const BEYOND = -1;
+export const PRUNED = -1;
 
 /**
  * The state graph for liveness, with states from 0 to `size` - 1. All states are reachable. Transitions that change
@@ -28,7 +28,7 @@ export interface Graph {
  * Fairness assumptions about classes of transitions. Weakly fair: a class that stays enabled for ever is taken infinitely
  * often. Strongly fair: a class that is enabled infinitely often is taken infinitely often.
  */
-export interface Fairness {
+export interface FairnessConstraints {
   /** For each label the classes of its transitions. */
   readonly classesOf: readonly (readonly number[])[];
   /** For each class whether it is strongly fair. */
@@ -43,20 +43,23 @@ export interface Fairness {
 const NO_CLASSES: readonly number[] = [];
 
 /** The fairness classes of the transition with this index. */
-export const classesAt = (graph: Graph, { classesOf }: Fairness, edge: number): readonly number[] =>
-  classesOf[graph.labels[edge]!] ?? NO_CLASSES;
+export const classesAt = (
+  graph: Graph,
+  { classesOf }: FairnessConstraints,
+  edge: number,
+): readonly number[] => classesOf[graph.labels[edge]!] ?? NO_CLASSES;
 
 /** Whether some transition from a state was pruned. */
-export function isCut({ starts, targets }: Graph, state: number): boolean {
+export function hasPrunedTransition({ starts, targets }: Graph, state: number): boolean {
   for (let edge = starts[state]!; edge < starts[state + 1]!; edge++)
-    if (targets[edge] === BEYOND) return true;
+    if (targets[edge] === PRUNED) return true;
   return false;
 }
 
 /** Whether a state has a transition of a wanted class. Pruned transitions count. */
 export function enables(
   graph: Graph,
-  fairness: Fairness,
+  fairness: FairnessConstraints,
   state: number,
   isWanted: (fairClass: number) => boolean,
 ): boolean {
@@ -66,15 +69,15 @@ export function enables(
 }
 
 /** Whether a fair execution may stop in a state: no fair class is enabled there, and no transition was pruned. */
-export const isStop = (graph: Graph, fairness: Fairness, state: number): boolean =>
-  !isCut(graph, state) && !enables(graph, fairness, state, () => true);
+export const canStop = (graph: Graph, fairness: FairnessConstraints, state: number): boolean =>
+  !hasPrunedTransition(graph, state) && !enables(graph, fairness, state, () => true);
 
 /** Whether a class is fair wherever the minima of these families rise for ever. */
 export const isTriviallyFair = (
-  { families }: Fairness,
+  { families }: FairnessConstraints,
   fairClass: number,
-  risen: number,
-): boolean => risen !== 0 && ((families?.[fairClass] ?? 0) & risen) !== 0;
+  risingFamilies: number,
+): boolean => risingFamilies !== 0 && ((families?.[fairClass] ?? 0) & risingFamilies) !== 0;
 
 /** The families of rising numbers whose minimum a transition raises, as bits. */
 export const risesIn = ({ rises }: Graph, edge: number): number => rises?.[edge] ?? 0;

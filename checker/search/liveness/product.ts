@@ -1,11 +1,18 @@
 /** Builds the product of a state graph and the Büchi automaton of a negated formula. A fair cycle in the product is a counterexample. */
 
-import type { Automaton, Move } from './automaton.ts';
-import { BEYOND, classesAt, type Fairness, type Graph, isStop, risesIn } from './graph.ts';
+import type { Automaton, AutomatonMove } from './automaton.ts';
+import {
+  canStop,
+  classesAt,
+  type FairnessConstraints,
+  type Graph,
+  PRUNED,
+  risesIn,
+} from './graph.ts';
 import type { Literal } from './recurrence.ts';
 
 /** Evaluates the literals of a formula in the states and transitions of a graph. */
-export interface Letters {
+export interface Valuation {
   now(literal: Literal, state: number): boolean;
   step(literal: Literal, edge: number): boolean;
 }
@@ -17,38 +24,38 @@ export interface Letters {
  */
 export interface Product {
   readonly graph: Graph;
-  readonly fairness: Fairness;
+  readonly fairness: FairnessConstraints;
   /** For each state of the product, the state of the graph and the state of the automaton. */
   readonly states: readonly number[];
-  readonly places: readonly number[];
+  readonly automatonStates: readonly number[];
   /** For each transition of the product, the transition of the graph, or STUTTER. */
   readonly edges: readonly number[];
 }
 
 /** Replaces the index of a transition when an execution stays in its state. */
-export const STAYING = -1;
+export const STUTTER = -1;
 
 /** States expanded between two checks of the clock. */
-const SLICE = 2048;
+const STATES_PER_YIELD = 2048;
 
 /** Builds the reachable part of a product, nearest states first. Yields now and then. */
-export function* productOf(
+export function* buildProduct(
   graph: Graph,
-  fairness: Fairness,
+  fairness: FairnessConstraints,
   automaton: Automaton,
-  letters: Letters,
+  valuation: Valuation,
 ): Generator<void, Product, void> {
-  const builder = new Builder(graph, fairness, automaton, letters);
+  const builder = new ProductBuilder(graph, fairness, automaton, valuation);
   for (let number = 0; number < builder.states.length; number++) {
-    if (number % SLICE === 0) yield;
+    if (number % STATES_PER_YIELD === 0) yield;
     builder.expand(number);
   }
   return builder.product;
 }
 
-class Builder {
+class ProductBuilder {
   readonly states: number[] = [];
-  readonly #places: number[] = [];
+  readonly #automatonStates: number[] = [];
   readonly #roots: Int32Array;
   readonly #starts: number[] = [];
   readonly #targets: number[] = [];
@@ -57,18 +64,23 @@ class Builder {
   readonly #edges: number[] = [];
   /** The number of each product state plus one, indexed by the automaton's state and then the graph's. */
   readonly #numbers: Int32Array[] = [];
-  readonly #names: Labels;
+  readonly #labelTable: LabelTable;
   readonly #graph: Graph;
-  readonly #fairness: Fairness;
+  readonly #fairness: FairnessConstraints;
   readonly #automaton: Automaton;
-  readonly #letters: Letters;
+  readonly #valuation: Valuation;
 
-  constructor(graph: Graph, fairness: Fairness, automaton: Automaton, letters: Letters) {
+  constructor(
+    graph: Graph,
+    fairness: FairnessConstraints,
+    automaton: Automaton,
+    valuation: Valuation,
+  ) {
     this.#graph = graph;
     this.#fairness = fairness;
     this.#automaton = automaton;
-    this.#letters = letters;
-    this.#names = new Labels(fairness, automaton.eventualities);
+    this.#valuation = valuation;
+    this.#labelTable = new LabelTable(fairness, automaton.eventualities);
     this.#roots = Int32Array.from(graph.roots, (root) => this.#numberOf(root, 0));
   }
 
@@ -76,55 +88,59 @@ class Builder {
   expand(number: number): void {
     const graph = this.#graph;
     const state = this.states[number]!;
-    const moves = movesAt(this.#automaton, this.#letters, state, this.#places[number]!);
+    const moves = movesAt(this.#automaton, this.#valuation, state, this.#automatonStates[number]!);
     this.#starts.push(this.#edges.length);
     // An eventuality can be met everywhere.
-    this.#add(BEYOND, STAYING, []);
+    this.#add(PRUNED, STUTTER, []);
     for (let edge = graph.starts[state]!; edge < graph.starts[state + 1]!; edge++)
       this.#follow(state, edge, moves);
-    if (!isStop(graph, this.#fairness, state)) return;
+    if (!canStop(graph, this.#fairness, state)) return;
     for (const move of moves)
       if (move.some.length === 0)
-        this.#add(this.#numberOf(state, move.to), STAYING, this.#postponed(move, state, STAYING));
+        this.#add(this.#numberOf(state, move.to), STUTTER, this.#postponed(move, state, STUTTER));
   }
 
   /** The eventualities that a move postpones when it reads a state and a transition from it. */
-  #postponed({ postponed, awaited }: Move, state: number, edge: number): readonly number[] {
-    const letters = this.#letters;
-    const open = awaited.filter(
+  #postponed(
+    { postponed, awaited }: AutomatonMove,
+    state: number,
+    edge: number,
+  ): readonly number[] {
+    const valuation = this.#valuation;
+    const unmet = awaited.filter(
       ({ now, some }) =>
-        !now.some((one) => letters.now(one, state)) &&
-        !(edge !== STAYING && some.some((one) => letters.step(one, edge))),
+        !now.some((one) => valuation.now(one, state)) &&
+        !(edge !== STUTTER && some.some((one) => valuation.step(one, edge))),
     );
-    return open.length === 0
+    return unmet.length === 0
       ? postponed
-      : [...postponed, ...open.map(({ eventuality }) => eventuality)];
+      : [...postponed, ...unmet.map(({ eventuality }) => eventuality)];
   }
 
-  #follow(state: number, edge: number, moves: readonly Move[]): void {
+  #follow(state: number, edge: number, moves: readonly AutomatonMove[]): void {
     // A class is enabled where the graph enables it, whether or not the automaton has a move.
-    if (classesAt(this.#graph, this.#fairness, edge).length > 0) this.#add(BEYOND, edge);
+    if (classesAt(this.#graph, this.#fairness, edge).length > 0) this.#add(PRUNED, edge);
     const target = this.#graph.targets[edge]!;
     if (target < 0) return;
     for (const move of moves)
-      if ([...move.every, ...move.some].every((one) => this.#letters.step(one, edge)))
+      if ([...move.every, ...move.some].every((one) => this.#valuation.step(one, edge)))
         this.#add(this.#numberOf(target, move.to), edge, this.#postponed(move, state, edge));
   }
 
   /** @param postponed the eventualities that the move postpones; omitted if there is no move */
   #add(target: number, edge: number, postponed?: readonly number[]): void {
-    const label = edge === STAYING ? -1 : this.#graph.labels[edge]!;
+    const label = edge === STUTTER ? -1 : this.#graph.labels[edge]!;
     this.#targets.push(target);
-    this.#labels.push(this.#names.idOf(label, postponed));
-    this.#rises.push(edge === STAYING ? 0 : risesIn(this.#graph, edge));
+    this.#labels.push(this.#labelTable.idOf(label, postponed));
+    this.#rises.push(edge === STUTTER ? 0 : risesIn(this.#graph, edge));
     this.#edges.push(edge);
   }
 
-  #numberOf(state: number, place: number): number {
-    this.#numbers[place] ??= new Int32Array(this.#graph.size);
-    const numbers = this.#numbers[place];
+  #numberOf(state: number, automatonState: number): number {
+    this.#numbers[automatonState] ??= new Int32Array(this.#graph.size);
+    const numbers = this.#numbers[automatonState];
     if (numbers[state] === 0) {
-      this.#places.push(place);
+      this.#automatonStates.push(automatonState);
       numbers[state] = this.states.push(state);
     }
     return numbers[state]! - 1;
@@ -140,9 +156,9 @@ class Builder {
         labels: Int32Array.from(this.#labels),
         ...(this.#graph.rises && { rises: Int32Array.from(this.#rises) }),
       },
-      fairness: this.#names.fairness,
+      fairness: this.#labelTable.fairness,
       states: this.states,
-      places: this.#places,
+      automatonStates: this.#automatonStates,
       edges: this.#edges,
     };
   }
@@ -151,20 +167,20 @@ class Builder {
 /** The moves of an automaton that a state of the graph allows. */
 export const movesAt = (
   { moves }: Automaton,
-  letters: Letters,
+  valuation: Valuation,
   state: number,
-  place: number,
-): readonly Move[] =>
-  moves[place]!.filter(({ now }) => now.every((literal) => letters.now(literal, state)));
+  automatonState: number,
+): readonly AutomatonMove[] =>
+  moves[automatonState]!.filter(({ now }) => now.every((literal) => valuation.now(literal, state)));
 
 /** The labels of a product: each is a label of the graph with the eventualities that are not postponed. */
-class Labels {
-  readonly #fairness: Fairness;
+class LabelTable {
+  readonly #fairness: FairnessConstraints;
   readonly #eventualities: readonly number[];
   readonly #ids = new Map<string, number>();
   readonly #classesOf: (readonly number[])[] = [];
 
-  constructor(fairness: Fairness, eventualities: number) {
+  constructor(fairness: FairnessConstraints, eventualities: number) {
     this.#fairness = fairness;
     this.#eventualities = Array.from({ length: eventualities }, (_, one) => one);
   }
@@ -181,7 +197,7 @@ class Labels {
     return this.#classesOf.push(classes) - 1;
   }
 
-  get fairness(): Fairness {
+  get fairness(): FairnessConstraints {
     const { strong, families = [] } = this.#fairness;
     return {
       classesOf: this.#classesOf,

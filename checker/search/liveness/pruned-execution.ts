@@ -14,7 +14,7 @@ import { executionTo, type ReachedState } from '../trace/execution.ts';
 import type { Trace } from '../trace/trace.ts';
 
 /** The reference semantics is slow. After this many transitions the search continues depth-first, and after twice as many it gives up. */
-const EFFORT = 20_000;
+const MAX_BREADTH_FIRST = 20_000;
 
 /** An execution whose next step a bound prunes. */
 export interface Pruned {
@@ -32,50 +32,50 @@ interface Node extends ReachedState {
  * An execution that a bound prunes before a liveness property is settled. If there is none, because nothing within the bounds triggers the
  * property, any pruned execution. Undefined if the search gives up.
  */
-export function prunedExecution(
+export function findPrunedExecution(
   configuration: Configuration,
   property: Property<Subject>,
 ): Pruned | undefined {
   const system = transitionSystemOf(configuration);
   const seen = new Set<string>();
   const queue: Node[] = [];
-  const add = (arrival: ReachedState, before?: Node) => {
-    const open = openIn(property, arrival.view, before?.open);
-    const key = `${open} ${system.key(arrival.state)}`;
-    if (!seen.has(key)) queue.push({ ...arrival, open });
+  const add = (reached: ReachedState, before?: Node) => {
+    const pending = pendingIn(property, reached.view, before?.open);
+    const key = `${pending} ${system.key(reached.state)}`;
+    if (!seen.has(key)) queue.push({ ...reached, open: pending });
     seen.add(key);
   };
   for (const state of system.initial) add({ state, view: system.view(state) });
   let found: Pruned | undefined;
-  let effort = 0;
+  let transitions = 0;
   /** Returns whether a bound prunes a step here while the property is pending. */
   const expand = (from: Node): boolean => {
-    const isShortest = effort < EFFORT;
-    const isOpen = from.open.includes(true);
+    const isShortest = transitions < MAX_BREADTH_FIRST;
+    const isPending = from.open.includes(true);
     return system.successors(from.state).some((successor) => {
-      effort++;
+      transitions++;
       const view = system.view(successor.target);
       const bound = exceededBound(configuration, successor.target, view);
       if (bound === undefined)
         add({ state: successor.target, view, incoming: { from, successor } }, from);
-      else if (isOpen || found === undefined) {
-        const finding = prunedFinding(property, successor, bound);
+      else if (isPending || found === undefined) {
+        const conclusion = prunedConclusion(property, successor, bound);
         found = {
-          trace: traceOfExecution(configuration, executionTo(system, from), finding),
+          trace: traceOfExecution(configuration, executionTo(system, from), conclusion),
           bound,
           isShortest,
         };
       }
-      return bound !== undefined && isOpen;
+      return bound !== undefined && isPending;
     });
   };
-  for (let next = 0; next < queue.length && effort < 2 * EFFORT; checkDeadline())
-    if (expand(effort < EFFORT ? queue[next++]! : queue.pop()!)) break;
+  for (let next = 0; next < queue.length && transitions < 2 * MAX_BREADTH_FIRST; checkDeadline())
+    if (expand(transitions < MAX_BREADTH_FIRST ? queue[next++]! : queue.pop()!)) break;
   return found;
 }
 
 /** The ending of a trace whose next step a bound prunes. */
-export const prunedFinding = (
+export const prunedConclusion = (
   { name, kind }: Property<Subject>,
   { transition }: Successor,
   bound: Limit,
@@ -87,7 +87,7 @@ export const prunedFinding = (
 });
 
 /** For each process or pair, whether the property is pending. Only `eventually` and `leadsTo` can be settled by a finite execution. */
-function openIn(
+function pendingIn(
   { kind, predicate, trigger }: Property<Subject>,
   state: StateView,
   before: readonly boolean[] | undefined,
@@ -95,9 +95,12 @@ function openIn(
   if (kind !== 'eventually' && kind !== 'leads-to') return [true];
   const truthOf = (one: Predicate) =>
     Array.from(casesOf(one, { state }), ({ verdict }) => verdict === true);
-  const [met, raised] = [truthOf(predicate), trigger ? truthOf(trigger) : [before === undefined]];
+  const [met, triggered] = [
+    truthOf(predicate),
+    trigger ? truthOf(trigger) : [before === undefined],
+  ];
   return Array.from(
-    { length: Math.max(met.length, raised.length) },
-    (_, at) => Boolean(before?.[at] || (raised[at] ?? raised[0])) && !(met[at] ?? met[0]),
+    { length: Math.max(met.length, triggered.length) },
+    (_, at) => Boolean(before?.[at] || (triggered[at] ?? triggered[0])) && !(met[at] ?? met[0]),
   );
 }

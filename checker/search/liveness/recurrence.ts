@@ -9,7 +9,7 @@ export interface Literal {
 }
 
 /** An atomic subformula. */
-export type Predicated = Extract<Formula, { readonly predicate: unknown }>;
+export type AtomicFormula = Extract<Formula, { readonly predicate: unknown }>;
 
 /** A requirement that one of these literals holds infinitely often, in a state (`now`) or for a step (`some`). */
 export interface Recurrence {
@@ -20,7 +20,7 @@ export interface Recurrence {
 /** The recurrence that a formula expresses, if it has the form `[]<>P \/ []<><<A>>_vars`; otherwise undefined. */
 export function recurrenceOf(
   formula: Formula,
-  literal: (one: Predicated) => Literal,
+  literal: (one: AtomicFormula) => Literal,
 ): Recurrence | undefined {
   if (formula.is === 'or') {
     const parts = formula.of.map((one) => recurrenceOf(one, literal));
@@ -34,19 +34,21 @@ export function recurrenceOf(
 }
 
 /** Merges the conjuncts that must eventually hold forever: `<>[]P /\ <>[]Q` becomes `<>[](P /\ Q)`. */
-export function joined(formula: Formula): Formula {
+export function mergePersistent(formula: Formula): Formula {
   switch (formula.is) {
     case 'always':
     case 'eventually':
-      return { ...formula, of: joined(formula.of) };
+      return { ...formula, of: mergePersistent(formula.of) };
     case 'or':
-      return { ...formula, of: formula.of.map(joined) };
+      return { ...formula, of: formula.of.map(mergePersistent) };
     case 'and': {
-      const all = formula.of.map(joined).flatMap((one) => (one.is === 'and' ? one.of : one));
-      const lasting = all.flatMap((one) => lastingPart(one) ?? []);
-      if (lasting.length < 2) return { is: 'and', of: all };
-      const others = all.filter((one) => lastingPart(one) === undefined);
-      const together: Formula = { is: 'always', of: { is: 'and', of: lasting } };
+      const conjuncts = formula.of
+        .map(mergePersistent)
+        .flatMap((one) => (one.is === 'and' ? one.of : one));
+      const persistent = conjuncts.flatMap((one) => persistentPart(one) ?? []);
+      if (persistent.length < 2) return { is: 'and', of: conjuncts };
+      const others = conjuncts.filter((one) => persistentPart(one) === undefined);
+      const together: Formula = { is: 'always', of: { is: 'and', of: persistent } };
       return { is: 'and', of: [{ is: 'eventually', of: together }, ...others] };
     }
     default:
@@ -55,5 +57,5 @@ export function joined(formula: Formula): Formula {
 }
 
 /** Returns `P` for a formula `<>[]P`, and undefined for any other. */
-const lastingPart = (formula: Formula): Formula | undefined =>
+const persistentPart = (formula: Formula): Formula | undefined =>
   formula.is === 'eventually' && formula.of.is === 'always' ? formula.of.of : undefined;

@@ -1,6 +1,6 @@
-import type { Demand } from './demand.ts';
+import type { Obligation } from './demand.ts';
 import type { Graph } from './graph.ts';
-import { type Path, ShortestPaths } from './shortest-paths.ts';
+import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
 /** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */
 export interface Region {
@@ -9,7 +9,7 @@ export interface Region {
   /** The states in which the obligation may be pending: triggered and not yet met. */
   readonly open: Int32Array;
   /** The path of a violating run to one of `states`, from a reachable state. */
-  pathTo(state: number): Path;
+  pathTo(state: number): GraphPath;
 }
 
 /**
@@ -17,11 +17,11 @@ export interface Region {
  * `leads-to`, it has those that have not met it since it was triggered; if no state triggers it, all states count as pending, since a bound
  * may have pruned one that does. The other obligations are pending in all states, since no finite prefix settles them.
  */
-export function regionOf(graph: Graph, demand: Demand): Region {
-  const { operator, isMet, isRaised, isEverRaised } = demand;
-  const all = Int32Array.from({ length: graph.size }, (_, state) => state);
+export function regionOf(graph: Graph, obligation: Obligation): Region {
+  const { operator, isMet, isTriggered, isEverTriggered } = obligation;
+  const allStates = Int32Array.from({ length: graph.size }, (_, state) => state);
   const isUnmet = (state: number) => !isMet(state);
-  const pathTo = (state: number): Path => ({ source: state, stem: [] });
+  const pathTo = (state: number): GraphPath => ({ source: state, stem: [] });
   const unmetSince = (sources: Int32Array): Region => {
     const paths = new ShortestPaths(graph);
     const states = paths.reachable(sources.filter(isUnmet), isUnmet);
@@ -31,12 +31,12 @@ export function regionOf(graph: Graph, demand: Demand): Region {
     case 'eventually':
       return unmetSince(graph.roots);
     case 'leads-to':
-      return isEverRaised
-        ? unmetSince(all.filter(isRaised))
-        : { states: new Int32Array(0), open: all, pathTo };
+      return isEverTriggered
+        ? unmetSince(allStates.filter(isTriggered))
+        : { states: new Int32Array(0), open: allStates, pathTo };
     case 'always-eventually':
-      return { states: all.filter(isUnmet), open: all, pathTo };
+      return { states: allStates.filter(isUnmet), open: allStates, pathTo };
     case 'eventually-always':
-      return { states: all, open: all, pathTo };
+      return { states: allStates, open: allStates, pathTo };
   }
 }

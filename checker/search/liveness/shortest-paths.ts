@@ -2,10 +2,10 @@
 
 import type { Graph } from './graph.ts';
 
-type Test = (state: number) => boolean;
+type StatePredicate = (state: number) => boolean;
 
 /** A path through a graph: the state where it starts, and its transitions by index. */
-export interface Path {
+export interface GraphPath {
   readonly source: number;
   readonly stem: readonly number[];
 }
@@ -35,13 +35,13 @@ export class ShortestPaths {
   }
 
   /** The states reachable from the sources through states that satisfy `isInside`, nearest first, including the sources. */
-  reachable(sources: Int32Array, isInside: Test): Int32Array {
+  reachable(sources: Int32Array, isInside: StatePredicate): Int32Array {
     this.#search(sources, isInside, () => false);
     return this.#queue.slice(0, this.#reached);
   }
 
   /** A shortest path to a state that the last search reached. */
-  pathTo(state: number): Path {
+  pathTo(state: number): GraphPath {
     const stem: number[] = [];
     let source = state;
     for (; this.#previous[source]! >= 0; source = this.#previous[source]!)
@@ -55,7 +55,7 @@ export class ShortestPaths {
    */
   pathFrom(
     start: number,
-    isInside: Test,
+    isInside: StatePredicate,
     isEnd: (edge: number, target: number) => boolean,
   ): readonly number[] {
     const path = this.#search([start], isInside, isEnd);
@@ -65,7 +65,7 @@ export class ShortestPaths {
 
   #search(
     sources: Iterable<number>,
-    isInside: Test,
+    isInside: StatePredicate,
     isEnd: (edge: number, target: number) => boolean,
   ): readonly number[] | undefined {
     const { starts, targets } = this.#graph;
@@ -85,7 +85,7 @@ export class ShortestPaths {
   }
 
   /** Enqueues a state, and all states that transitions of length zero reach from it. */
-  #reach(state: number, edge: number, previous: number, isInside: Test): void {
+  #reach(state: number, edge: number, previous: number, isInside: StatePredicate): void {
     if (this.#reachedIn[state] === this.#searches) return;
     this.#reachedIn[state] = this.#searches;
     this.#edge[state] = edge;

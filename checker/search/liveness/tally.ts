@@ -1,12 +1,18 @@
-import { classesAt, type Fairness, type Graph, isTriviallyFair, risesIn } from './graph.ts';
+import {
+  classesAt,
+  type FairnessConstraints,
+  type Graph,
+  isTriviallyFair,
+  risesIn,
+} from './graph.ts';
 
 /**
  * Finds the fairness classes that an execution would starve if it stayed in a set of states forever, by counting where each class is
  * enabled and whether it is taken within the set.
  */
-export class Tally {
+export class FairnessTally {
   readonly #graph: Graph;
-  readonly #fairness: Fairness;
+  readonly #fairness: FairnessConstraints;
   /** For each class the number of states that enable it. */
   readonly #enabled: Int32Array;
   /** For each class, the last state that was counted, plus one; 0 if none was. */
@@ -16,9 +22,9 @@ export class Tally {
   #classes: number[] = [];
   #size = 0;
   /** The families of rising numbers whose minimum rises within the set, as bits. */
-  #risen = 0;
+  #risingFamilies = 0;
 
-  constructor(graph: Graph, fairness: Fairness) {
+  constructor(graph: Graph, fairness: FairnessConstraints) {
     this.#graph = graph;
     this.#fairness = fairness;
     this.#enabled = new Int32Array(fairness.strong.length);
@@ -39,18 +45,18 @@ export class Tally {
     }
     this.#classes = [];
     this.#size = states.length;
-    this.#risen = 0;
+    this.#risingFamilies = 0;
     const { starts } = this.#graph;
     for (const state of states) {
       for (let edge = starts[state]!; edge < starts[state + 1]!; edge++) {
         const isTaken = isInner(edge);
-        if (isTaken) this.#risen |= risesIn(this.#graph, edge);
-        this.#note(state, edge, isTaken);
+        if (isTaken) this.#risingFamilies |= risesIn(this.#graph, edge);
+        this.#countTransition(state, edge, isTaken);
       }
     }
   }
 
-  #note(state: number, edge: number, isTaken: boolean): void {
+  #countTransition(state: number, edge: number, isTaken: boolean): void {
     for (const fairClass of classesAt(this.#graph, this.#fairness, edge)) {
       if (this.#counted[fairClass] !== state + 1) {
         if (this.#counted[fairClass] === 0) this.#classes.push(fairClass);
@@ -69,7 +75,7 @@ export class Tally {
     return this.#classes.filter(
       (fairClass) =>
         this.#taken[fairClass] === 0 &&
-        !isTriviallyFair(this.#fairness, fairClass, this.#risen) &&
+        !isTriviallyFair(this.#fairness, fairClass, this.#risingFamilies) &&
         (this.#fairness.strong[fairClass] || this.#enabled[fairClass] === this.#size),
     );
   }

@@ -25,13 +25,16 @@ interface AbstractClass {
  * The formula that an execution satisfies exactly if the abstract execution to which it is mapped is fair. For a class A this is, in TLA+
  * notation, `[]<>~ENABLED <<A>>_v \/ []<><<A>>_v` for weak fairness and `<>[]~ENABLED <<A>>_v \/ []<><<A>>_v` for strong.
  */
-export function keptFairness(refinement: Refinement, fairness: readonly Fairness[]): Formula {
+export function abstractFairnessFormula(
+  refinement: Refinement,
+  fairness: readonly Fairness[],
+): Formula {
   const terms = new FairTerms(refinement.abstract);
   const actions = refinement.abstract.actions.map(transitionOf);
-  const parts = fairness.flatMap(({ strength, terms: all }) =>
-    all
+  const parts = fairness.flatMap(({ strength, terms: assumedTerms }) =>
+    assumedTerms
       .flatMap((term) => classesOf(term, terms, actions))
-      .map((one) => fairTo(refinement, one, strength)),
+      .map((one) => fairnessFormula(refinement, one, strength)),
   );
   return { is: 'and', of: parts };
 }
@@ -42,25 +45,25 @@ function classesOf(
   actions: readonly Transition[],
 ): readonly AbstractClass[] {
   const found = actions.flatMap((one) => terms.classOf(term, one) ?? []);
-  const whoByKey = new Map(found.map(({ key, who }) => [key, who]));
-  return Array.from(whoByKey, ([key, who]) => ({
-    name: `${termName(term)} ${who}`.trim(),
+  const labelsByKey = new Map(found.map(({ key, label }) => [key, label]));
+  return Array.from(labelsByKey, ([key, label]) => ({
+    name: `${termName(term)} ${label}`.trim(),
     includes: (transition) => terms.classOf(term, transition)?.key === key,
   }));
 }
 
-function fairTo(
+function fairnessFormula(
   refinement: Refinement,
   { name, includes }: AbstractClass,
   strength: Fairness['strength'],
 ): Formula {
   /** The abstract states to which the class leads from the one that a state is mapped to. */
   const targets = (state: MappingInput): readonly string[] => {
-    const here = stringifyForm(abstractForm(refinement, state));
+    const current = stringifyForm(abstractForm(refinement, state));
     return enabledAbstractSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
       .map(({ leadsTo }) => stringifyForm(leadsTo))
-      .filter((target) => target !== here);
+      .filter((target) => target !== current);
   };
   const isPossible: StateAtom = {
     over: 'state',

@@ -25,7 +25,7 @@ import {
   validateArguments,
 } from '../../language/validators.ts';
 import { validateFairnessTerms } from '../semantics/fairness-class.ts';
-import { keptFairness } from './kept-fairness.ts';
+import { abstractFairnessFormula } from './kept-fairness.ts';
 
 interface RefinementDefinition<S extends Subject, Parameters, State, AbstractParameters> {
   /** The parameters of the abstract system, from those of the model. Default: the abstract system's own defaults. */
@@ -58,7 +58,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   const { parameters, map, keeps, fairness } = definition;
   const refinementAt = (values: Parameters): Refinement => ({
     over: 'refinement',
-    abstract: instanceOf(abstract, parameters?.(values) ?? {}),
+    abstract: instantiateAbstract(abstract, parameters?.(values) ?? {}),
     // A spec only accepts properties of its own model, so the types of the map's arguments can be erased.
     map: map as Refinement['map'],
   });
@@ -73,21 +73,21 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
       `refines ${JSON.stringify(name)}: fairness has no effect without keeps. Use keeps to state which fairness conditions of the abstract system the model must preserve.`,
     );
   }
-  const kept = fairnessOf('refines', name, { fairness: keeps });
+  const preserved = fairnessOf('refines', name, { fairness: keeps });
   const assumed = fairnessOf('refines', name, fairness === undefined ? {} : { fairness });
-  const also = `${name}: fairness`;
+  const fairnessName = `${name}: fairness`;
   return {
     ...steps,
     also: {
       kind: 'formula',
-      name: also,
+      name: fairnessName,
       at: (values) => {
         const refinement = refinementAt(values);
-        validateFairnessTerms(refinement.abstract, [{ name: also, fairness: kept }]);
-        const formula = keptFairness(refinement, kept);
+        validateFairnessTerms(refinement.abstract, [{ name: fairnessName, fairness: preserved }]);
+        const formula = abstractFairnessFormula(refinement, preserved);
         return {
           kind: 'formula',
-          name: also,
+          name: fairnessName,
           predicate: { over: 'run', formula, refinement },
           fairness: assumed,
         };
@@ -108,12 +108,12 @@ const REFINEMENT = {
 };
 
 /** The abstract system with some parameters overridden, and defaults for the others. */
-function instanceOf<State, Parameters>(
+function instantiateAbstract<State, Parameters>(
   { parameters, instantiate }: System<State, Parameters>,
-  given: object,
+  overrides: object,
 ): SystemInstance {
   // The type of `refines` ensures that `overrides` has only parameter values.
-  const chosen: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(given));
+  const chosen: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(overrides));
   const values = Object.entries(parameters).map(([name, declaration]) => {
     const parameter = parameterOf(declaration);
     return [name, parseParameter(name, parameter, chosen.get(name) ?? parameter.default)] as const;

@@ -53,8 +53,8 @@ export function witnessingProcesses(
 ): string | undefined {
   if (predicate.over === 'pair' && input.state.locals(predicate.role).length === 2)
     return undefined;
-  for (const { who: processes, verdict } of casesOf(predicate, input))
-    if (verdict === true) return processes || undefined;
+  for (const { label, verdict } of casesOf(predicate, input))
+    if (verdict === true) return label || undefined;
   return undefined;
 }
 
@@ -101,7 +101,7 @@ export function formatViolatingState(
 
 /** A predicate applied to one process, one pair or the whole state: the names of the processes, the state that it read, and the verdict. */
 export interface PredicateCase {
-  readonly who: string;
+  readonly label: string;
   readonly detail: string;
   readonly verdict: Verdict;
 }
@@ -114,10 +114,10 @@ function firstCase(
   for (const one of casesOf(predicate, input)) {
     const { verdict } = one;
     if ((verdict === true) !== wanted) continue;
-    const { who: processes } = one;
+    const { label } = one;
     if (verdict instanceof Because)
-      return processes === '' ? verdict.reason : `${processes}: ${verdict.reason}`;
-    if (processes !== '') return one.detail;
+      return label === '' ? verdict.reason : `${label}: ${verdict.reason}`;
+    if (label !== '') return one.detail;
     return `the condition is ${wanted} with ${one.detail}`;
   }
   return undefined;
@@ -134,7 +134,7 @@ export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<P
     case 'state':
       return [
         {
-          who: '',
+          label: '',
           // Lazy, because it evaluates the predicate again.
           get detail() {
             return formatReads(state, predicate.holds).join(', ');
@@ -147,7 +147,7 @@ export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<P
         ? []
         : [
             {
-              who: '',
+              label: '',
               get detail() {
                 return formatStepReads(predicate.holds, before, state);
               },
@@ -228,7 +228,7 @@ function caseOfStep(
   { self, kind, before, after }: ProcessStep,
 ): PredicateCase {
   return {
-    who: `${self}`,
+    label: `${self}`,
     // Lazy, because it is slow.
     get detail() {
       const changes = differences(canonicalForm(before), canonicalForm(after)).join(', ');

@@ -22,13 +22,13 @@ import { formatMessage, nameOfAction } from './transition-text.ts';
 /** A fairness class: a key that is unique within its term, and a label that names its process, message or member. */
 interface FairClass {
   readonly key: string;
-  readonly who: string;
+  readonly label: string;
   /** Whether the class consists of the deliveries of a single message. */
   readonly isSingleMessage?: boolean;
 }
 
 /** The class of all transitions of a term that is fair as a whole. */
-const WHOLE: FairClass = { key: '', who: '' };
+const WHOLE: FairClass = { key: '', label: '' };
 
 /** Resolves fairness terms against the actions and roles of a model. */
 export class FairTerms {
@@ -53,16 +53,18 @@ export class FairTerms {
     if ('oneOf' in resolved || 'anyStep' in resolved) return WHOLE;
     if (transition.kind === 'action') {
       const { member } = transition;
-      return member === undefined ? WHOLE : { key: stringifyForm(member), who: formatForm(member) };
+      return member === undefined
+        ? WHOLE
+        : { key: stringifyForm(member), label: formatForm(member) };
     }
     // Transitions that affect all processes at once form one class.
     if (!('process' in transition)) return WHOLE;
     const { process } = transition;
-    if ('role' in resolved || !('message' in transition)) return { key: process, who: process };
+    if ('role' in resolved || !('message' in transition)) return { key: process, label: process };
     const { from, message } = transition;
     return {
       key: stringifyForm([process, from, message]),
-      who: `${formatMessage(message)} from ${from} to ${process}`,
+      label: `${formatMessage(message)} from ${from} to ${process}`,
       isSingleMessage: true,
     };
   }

@@ -14,10 +14,10 @@ import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { isFull, isOverConnection, sortInbox } from './inbox.ts';
 import {
   contextOf,
+  initialStepsOfProcess,
   NO_TIME,
   type ProcessContext,
   type Successors,
-  startsOfProcess,
   takeStep,
   takeStepsOrStay,
   withProcess,
@@ -67,7 +67,7 @@ const distinctInFlight = ({
 
 /** A process crashes. Its durable fields survive, and the rest of its local state is reset to one of its initial states. */
 export function crash(context: ProcessContext): Successors {
-  const { processState: own, process, protocol, at } = context;
+  const { processState: own, process, protocol, index: at } = context;
   if (!isRunning(own) || !isAmong(process.roleName, context.environment.crashing)) return [];
   const { durable = [], durableTimers = [] } = process.role;
   const timers = Object.fromEntries(
@@ -75,7 +75,7 @@ export function crash(context: ProcessContext): Successors {
   );
   const down = withoutConnections(context, withProcess(context, { condition: 'down', timers }));
   const transition = { kind: 'crash', process: String(process.id) } as const;
-  return startsOfProcess(protocol, at).map((start) => {
+  return initialStepsOfProcess(protocol, at).map((start) => {
     const next = afterCrash(own.local, start.next, durable);
     const overruled = lostDurableFields(context, next);
     return {
@@ -115,7 +115,7 @@ const lostDurableFields = (
 
 /** A crashed process is up again, and recovers. */
 export function restart(context: ProcessContext): Successors {
-  const { processState: own, process, protocol, at } = context;
+  const { processState: own, process, protocol, index: at } = context;
   if (own.condition !== 'down') return [];
   const up = withoutConnections(context, withProcess(context, { condition: 'up' }));
   const invoke = () => process.role.recover?.(own.local, contextOf(protocol, at, own));
@@ -181,10 +181,10 @@ const NO_CLOCK = { timers: {}, ahead: 0, clock: undefined };
 
 /** A process stops following the protocol, forever. */
 export function byzantine(context: ProcessContext): Successors {
-  const { processState: own, process, protocol, at, environment } = context;
+  const { processState: own, process, protocol, index: at, environment } = context;
   if (own.condition !== 'up' || process.role.alphabet === undefined) return [];
   if (!isAmong(process.roleName, environment.lying)) return [];
-  const local = startsOfProcess(protocol, at)[0]?.next;
+  const local = initialStepsOfProcess(protocol, at)[0]?.next;
   const target = withProcess(context, { condition: 'byzantine', local, ...NO_CLOCK });
   const transition = { kind: 'byzantine', process: String(process.id) } as const;
   return [{ transition, target }];

@@ -30,7 +30,7 @@ export interface ProcessContext {
   readonly environment: Environment;
   readonly state: ProtocolState;
   /** The index of the process. */
-  readonly at: number;
+  readonly index: number;
   readonly process: ProtocolProcess;
   /** The state of the process. */
   readonly processState: ProcessState;
@@ -64,7 +64,10 @@ export function contextOf(
 }
 
 /** The initial steps of a process: each local state with its first messages and timers. */
-export function startsOfProcess(protocol: ProtocolInstance, at: number): readonly Step<unknown>[] {
+export function initialStepsOfProcess(
+  protocol: ProtocolInstance,
+  at: number,
+): readonly Step<unknown>[] {
   const { role, roleName } = protocol.processes[at]!;
   return callNamed(
     () => `${protocol.name}: initial of role ${roleName}`,
@@ -76,11 +79,11 @@ export function startsOfProcess(protocol: ProtocolInstance, at: number): readonl
 export const initialStepCombinations = (
   protocol: ProtocolInstance,
 ): readonly (readonly Step<unknown>[])[] =>
-  combinationsOf(protocol.processes.map((_, at) => startsOfProcess(protocol, at)));
+  combinationsOf(protocol.processes.map((_, at) => initialStepsOfProcess(protocol, at)));
 
 /** The state with some fields of the process replaced. */
 export const withProcess = (
-  { state, at }: ProcessContext,
+  { state, index: at }: ProcessContext,
   own: Partial<ProcessState>,
 ): ProtocolState => ({
   ...state,
@@ -132,7 +135,7 @@ export function takeStepsOrStay(
 
 /** Applies a step: sets the next local state, changes timers, sends messages and records the step in the history. */
 export function takeStep(
-  { protocol, environment, process, at, processState: own }: ProcessContext,
+  { protocol, environment, process, index: at, processState: own }: ProcessContext,
   kind: StepKind,
   from: ProtocolState,
   step: Step<unknown>,

@@ -23,7 +23,7 @@ export const actions = (context: ProcessContext): Successors =>
     const invoke = () =>
       act(
         context.processState.local,
-        contextOf(context.protocol, context.at, context.processState),
+        contextOf(context.protocol, context.index, context.processState),
       );
     const transition: Transition = { kind: 'act', process: String(context.process.id), action };
     return takeSteps(context, transition, 'act', context.state, invoke);
@@ -39,7 +39,7 @@ export const dueTimers = (context: ProcessContext): Successors =>
     const invoke = () =>
       handler?.(
         context.processState.local,
-        contextOf(context.protocol, context.at, { ...context.processState, timers }),
+        contextOf(context.protocol, context.index, { ...context.processState, timers }),
       );
     const transition: Transition = { kind: 'timer', process: String(context.process.id), timer };
     return takeStepsOrStay(context, transition, 'timer', withProcess(context, { timers }), invoke);
@@ -52,7 +52,7 @@ export const deliveries = (context: ProcessContext): Successors =>
     : deliverable(context).flatMap((one) => delivery(context, one));
 
 function delivery(context: ProcessContext, taken: Envelope): Successors {
-  const { processState: own, process, protocol, at } = context;
+  const { processState: own, process, protocol, index: at } = context;
   const rest = withProcess(context, { inbox: own.inbox.filter((one) => one !== taken) });
   if (own.condition !== 'up')
     return [{ transition: messageTransition('discard', taken), target: rest, taken }];
@@ -67,7 +67,7 @@ function delivery(context: ProcessContext, taken: Envelope): Successors {
 
 /** Whether a delivery does more than remove the message. */
 const hasEffect = (
-  { processState: own, at }: ProcessContext,
+  { processState: own, index: at }: ProcessContext,
   { target, sent = [], step }: Successor<ProtocolState>,
 ) =>
   step !== undefined ||

@@ -14,11 +14,11 @@ export function readsOf(
   // Such a predicate reads a history variable that only it understands.
   if (property.predicate.over === 'state' && property.predicate.checksItself) return [];
   const tracker = new ReadTracker();
-  const { watched: track } = tracker;
+  const { track } = tracker;
   const processStep = property.predicate.over === 'step' ? step : undefined;
   const input = {
-    state: tracker.of(state),
-    before: tracker.of(before),
+    state: tracker.trackState(state),
+    before: tracker.trackState(before),
     step: processStep && {
       ...processStep,
       before: track(processStep.self, processStep.before),

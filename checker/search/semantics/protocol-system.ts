@@ -122,7 +122,7 @@ function successorsOf(
       protocol,
       environment,
       state,
-      at,
+      index: at,
       processState: own,
       process: protocol.processes[at]!,
     }),

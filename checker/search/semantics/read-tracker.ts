@@ -29,7 +29,7 @@ export class ReadTracker {
   readonly parts = new Map<string, Part>();
 
   /** Wraps a value in a proxy that records which fields are read. */
-  readonly watched = (name: string | ProcessId, value: unknown): unknown => {
+  readonly track = (name: string | ProcessId, value: unknown): unknown => {
     const part = this.parts.get(`${name}`) ?? {
       value,
       read: isRecord(value) ? new Set() : undefined,
@@ -39,16 +39,16 @@ export class ReadTracker {
   };
 
   /** Wraps a state in proxies that record which parts are read. */
-  of(state: StateView): StateView {
+  trackState(state: StateView): StateView {
     const locals = (role: string) =>
-      state.locals(role).map(([self, local]) => [self, this.watched(self, local)] as const);
+      state.locals(role).map(([self, local]) => [self, this.track(self, local)] as const);
     const view = mapFieldsLazily(state.view, (name, value) =>
-      state.locals(name).length > 0 ? ImmutableMap(locals(name)) : this.watched(name, value),
+      state.locals(name).length > 0 ? ImmutableMap(locals(name)) : this.track(name, value),
     );
     const world = mapFieldsLazily(state.world, (name, value) =>
       typeof value === 'function' || value === undefined
         ? value
-        : this.watched(name === 'inFlight' ? 'in flight' : name, value),
+        : this.track(name === 'inFlight' ? 'in flight' : name, value),
     );
     return { ...state, view, world, locals };
   }
@@ -77,9 +77,9 @@ export function formatReads(
   evaluate: (view: unknown, world: unknown, track: ReadTracker['track']) => unknown,
 ): readonly string[] {
   const tracker = new ReadTracker();
-  const { view, world } = tracker.of(state);
+  const { view, world } = tracker.trackState(state);
   try {
-    evaluate(view, world, tracker.watched);
+    evaluate(view, world, tracker.track);
   } catch {
     // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   }

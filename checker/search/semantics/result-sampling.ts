@@ -22,7 +22,7 @@ export interface SampledResult {
 /** All results in one state: the target of each transition, and each property's reason for the state and the step to it. */
 export interface StateResults {
   readonly state: () => string;
-  readonly answers: ReadonlyMap<string, SampledResult>;
+  readonly results: ReadonlyMap<string, SampledResult>;
 }
 
 /** The number of random walks from initial states. */
@@ -110,5 +110,5 @@ export function evaluateState(
   } catch (error) {
     record('an exception', String(error), () => String(error));
   }
-  return { state: () => formatForm(system.form(state)), answers: results, successors };
+  return { state: () => formatForm(system.form(state)), results, successors };
 }

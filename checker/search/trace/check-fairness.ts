@@ -23,7 +23,7 @@ interface FairnessCheck {
 
 /** One fairness class in the repeated states of a run. */
 interface ClassInCycle {
-  readonly who: string;
+  readonly label: string;
   readonly isTaken: boolean;
   /** Whether the class belongs to a message that is in flight only for a limited time. */
   readonly isTemporary: boolean;
@@ -99,7 +99,7 @@ const classesIn = (
   new Map(
     transitions.flatMap((transition) => {
       const found = fairTerms.classOf(term, transition);
-      return found === undefined ? [] : [[found.key, found.who] as const];
+      return found === undefined ? [] : [[found.key, found.label] as const];
     }),
   );
 
@@ -112,7 +112,7 @@ function checkTerm(
   const isUnfair = ({ isTaken, isTemporary, enabled }: ClassInCycle) =>
     !isTaken && !isTemporary && (strength === 'strong' || enabled === states);
   const namesOf = (group: readonly ClassInCycle[]) =>
-    joinNames(group.map(({ who: label }) => label).filter((label) => label !== ''));
+    joinNames(group.map(({ label }) => label).filter((label) => label !== ''));
   const unfair = classes.filter(isUnfair);
   if (unfair.length === 0)
     return {

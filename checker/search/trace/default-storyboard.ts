@@ -19,7 +19,7 @@ export interface Column {
   /** Empty for a local state that is not a record. */
   readonly field: string;
   /** The position of its owner among all owners. */
-  readonly place: number;
+  readonly ownerIndex: number;
   /** Whether the property reads it. */
   readonly isRead: boolean;
   /** Its value in each state; undefined where there is none, as for a timer that is not running. */

@@ -81,7 +81,7 @@ interface MutableExecution extends ModelExecution {
 
 /** A possible next step of a run. */
 interface Extension {
-  readonly run: MutableExecution;
+  readonly execution: MutableExecution;
   readonly step: Successor;
 }
 
@@ -103,7 +103,7 @@ export function followTransitions(
   for (const [index, transition] of transitions.entries()) {
     const possible = executions.flatMap((execution) => extensionsBy(execution, transition));
     const allowed = possible.filter((one) => boundAfter(configuration, one) === undefined);
-    const fitting = allowed.filter(({ run: execution, step }) => {
+    const fitting = allowed.filter(({ execution, step }) => {
       checkDeadline();
       execution.steps.push(step);
       const isFitting = fits(execution, index);
@@ -114,7 +114,7 @@ export function followTransitions(
       const obstacle = explainObstacle(configuration, executions[0]!, transition, possible[0]);
       return {
         number: index + 1,
-        choices: allowed.map(({ run: execution, step }) => withStep(execution, step)),
+        choices: allowed.map(({ execution, step }) => withStep(execution, step)),
         obstacle,
       };
     }
@@ -122,7 +122,7 @@ export function followTransitions(
     executions = applyExtensions(
       fitting.length === 1
         ? fitting
-        : uniqueBy(fitting, ({ run: execution, step }) => execution.system.key(step.target)),
+        : uniqueBy(fitting, ({ execution, step }) => execution.system.key(step.target)),
     );
   }
   return executions;
@@ -130,9 +130,9 @@ export function followTransitions(
 
 /** Applies extensions, which are grouped by execution. The last of a group mutates the execution, and the others copy it. */
 const applyExtensions = (extensions: readonly Extension[]): readonly MutableExecution[] =>
-  extensions.map(({ run: execution, step }, at) => {
+  extensions.map(({ execution, step }, at) => {
     const extended =
-      extensions[at + 1]?.run === execution
+      extensions[at + 1]?.execution === execution
         ? { ...execution, steps: [...execution.steps] }
         : execution;
     extended.steps.push(step);
@@ -155,10 +155,7 @@ function extensionsBy(execution: MutableExecution, transition: Transition): read
     .map((step) => ({ run: execution, step }));
 }
 
-const boundAfter = (
-  configuration: Configuration,
-  { run: execution, step: { target } }: Extension,
-) =>
+const boundAfter = (configuration: Configuration, { execution, step: { target } }: Extension) =>
   configuration.bounds.length === 0
     ? undefined
     : exceededBound(configuration, target, execution.system.view(target));

@@ -26,7 +26,7 @@ interface LassoView {
 /** Explains which part of a formula is false on a lasso, and where. Returns undefined if the formula is true. */
 export function explainFormulaViolation(formula: Formula, lasso: LassoView): string | undefined {
   const evaluator = new FormulaEvaluator(formula, lasso);
-  return evaluator.isTrue(formula, 0) ? undefined : evaluator.failure(formula, 0);
+  return evaluator.isTrue(formula, 0) ? undefined : evaluator.explainFailure(formula, 0);
 }
 
 type Temporal = Formula & { readonly is: 'every step' | 'some step' | 'always' | 'eventually' };
@@ -74,7 +74,7 @@ class FormulaEvaluator {
   }
 
   /** Why a part is false from a state on. */
-  failure(subformula: Formula, position: number): string {
+  explainFailure(subformula: Formula, position: number): string {
     switch (subformula.is) {
       case 'now':
         return `${this.#format(negate(subformula))}${this.#detail(subformula, position)}`;
@@ -83,16 +83,19 @@ class FormulaEvaluator {
       case 'some step':
         return `${describeSince(position)}, there is no step for which ${this.#nameOf(subformula.predicate)} is ${subformula.wanted}`;
       case 'always':
-        return this.failure(subformula.of, this.#firstDecisive(subformula, position) ?? position);
+        return this.explainFailure(
+          subformula.of,
+          this.#firstDecisive(subformula, position) ?? position,
+        );
       case 'eventually': {
         const positionInCycle = Math.max(position, this.#lasso.loop);
         const never = `${describeSince(position)}, it is never true that ${this.#format(subformula.of)}`;
         return subformula.of.is === 'now'
           ? `${never}${this.#detail(subformula.of, positionInCycle)}`
-          : `${never}: ${this.failure(subformula.of, positionInCycle)}`;
+          : `${never}: ${this.explainFailure(subformula.of, positionInCycle)}`;
       }
       case 'and':
-        return this.failure(
+        return this.explainFailure(
           subformula.of.find((one) => !this.isTrue(one, position)) ?? subformula,
           position,
         );
@@ -102,7 +105,7 @@ class FormulaEvaluator {
         // The premise of the implication is true, and its conclusion fails.
         const others = subformula.of.slice(0, -1).map((one) => this.#format(negate(one)));
         const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
-        return `${though}${this.failure(last, position)}`;
+        return `${though}${this.explainFailure(last, position)}`;
       }
     }
   }

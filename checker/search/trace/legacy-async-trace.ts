@@ -18,7 +18,7 @@ export const isLegacyAsyncTrace = ({ format }: Trace, { model }: Configuration):
 
 /** An execution of the current model that matches the first steps of a trace. */
 export interface Match {
-  readonly run: ModelExecution;
+  readonly execution: ModelExecution;
   /** How many steps of the trace it matches. */
   readonly matched: number;
   /** The number of its steps before the trace's loop, once the match has reached the loop. */
@@ -33,11 +33,11 @@ export function* findMatches(trace: Trace, configuration: Configuration): Iterab
   const states = [trace.initial];
   for (const { changed } of trace.steps) states.push({ ...states.at(-1), ...changed });
   const stack = initialExecutions(configuration).map(
-    (execution): Match => ({ run: execution, matched: 0, loop: undefined }),
+    (execution): Match => ({ execution, matched: 0, loop: undefined }),
   );
   const seen = new Set<string>();
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
-    const { run: execution, matched } = next;
+    const { execution, matched } = next;
     const key = `${matched} ${next.loop} ${execution.system.key(lastStateOf(execution))}`;
     if (seen.has(key) || !isMatch(execution, states[matched]!, configuration)) continue;
     seen.add(key);
@@ -61,10 +61,7 @@ function isMatch(
 }
 
 /** Takes the next step of the trace, leaves it out, or adds a step of the task that acted last or acts next. */
-function extensionsOf(
-  { run: execution, matched, loop }: Match,
-  { steps }: Trace,
-): readonly Match[] {
+function extensionsOf({ execution, matched, loop }: Match, { steps }: Trace): readonly Match[] {
   const [last, next] = [steps[matched - 1], steps[matched]].map((one) => one?.transition);
   const successors = execution.system.successors(lastStateOf(execution));
   const extendBy = (wanted: Transition | undefined, count: number) =>

@@ -86,7 +86,7 @@ export const describePosition = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 
 /** The process, and the author's reason or else its state. */
-function describeCase({ who, detail, verdict }: PredicateCase, when: string): string {
+function describeCase({ label: who, detail, verdict }: PredicateCase, when: string): string {
   const suffix = who === '' ? '' : ` for ${who}`;
   return verdict instanceof Because
     ? `${suffix}: ${verdict.reason}`

@@ -6,7 +6,7 @@ import { isList, isObject, type JsonObject } from '../../language/values/shape.t
 
 /** A path at which a trace and the model differ, with the value of each. */
 export interface TraceMismatch {
-  readonly place: string;
+  readonly path: string;
   readonly trace: string;
   readonly model: string;
 }
@@ -19,7 +19,7 @@ export function findMismatches(trace: Json, model: Json, path: string): readonly
     return trace.flatMap((item, index) =>
       findMismatches(item, model[index] ?? null, `${path}[${index}]`),
     );
-  return [{ place: path, trace: formatForm(trace), model: formatForm(model) }];
+  return [{ path, trace: formatForm(trace), model: formatForm(model) }];
 }
 
 /** The shortest list of mismatches, which belongs to the most similar value; undefined if there are no lists. */
@@ -40,7 +40,7 @@ function compareObjects(
     if (old !== undefined && now !== undefined) return findMismatches(old, now, fieldPath);
     return old === now
       ? []
-      : [{ place: fieldPath, trace: formatOrMissing(old), model: formatOrMissing(now) }];
+      : [{ path: fieldPath, trace: formatOrMissing(old), model: formatOrMissing(now) }];
   });
 }
 

@@ -5,7 +5,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
-import { prunedFinding } from '../liveness/pruned-execution.ts';
+import { prunedConclusion } from '../liveness/pruned-execution.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
@@ -72,7 +72,7 @@ function replay(trace: Trace, configuration: Configuration): ReplayResult {
 function replayVisibleSteps(trace: Trace, configuration: Configuration): ReplayResult {
   let longest = -1;
   let difference: ReplayDifference | undefined;
-  for (const { run: execution, matched, loop } of findMatches(trace, configuration)) {
+  for (const { execution, matched, loop } of findMatches(trace, configuration)) {
     longest = Math.max(longest, matched);
     if (matched < trace.steps.length) continue;
     const aligned = loop === undefined ? trace : { ...trace, loop };
@@ -208,7 +208,7 @@ function replayPruned(
     if (bound)
       return compare(
         trace,
-        traceOfExecution(configuration, execution, prunedFinding(property, next, bound)),
+        traceOfExecution(configuration, execution, prunedConclusion(property, next, bound)),
       );
   }
   return differenceAt('property', 'no bound prunes a step from the last state');
@@ -240,7 +240,7 @@ function replayLiveness(
 function compare(trace: Trace, model: Trace): ReplayResult {
   const found = trace.outline ? [] : findMismatches(verdictOf(trace), verdictOf(model), '');
   if (found.length === 0) return { verdict: 'confirmed', trace: model };
-  const isInProperty = found.every(({ place }) => place.startsWith('property'));
+  const isInProperty = found.every(({ path: place }) => place.startsWith('property'));
   return differenceFrom(isInProperty ? 'property' : 'heading', found);
 }
 
@@ -287,7 +287,7 @@ const differenceFrom = (
   differenceAt(
     at,
     ...found.map(
-      ({ place, trace, model }) =>
+      ({ path: place, trace, model }) =>
         `${prefix}${place} is ${trace} in the trace, but the model gives ${model}`,
     ),
   );

@@ -45,15 +45,15 @@ export function framesOf(
 
 /** A milestone, and the process that reaches it. The process is empty for a milestone of the whole state. */
 interface ReachedMilestone {
-  readonly who: string;
+  readonly process: string;
   readonly name: string;
 }
 
 /** The milestones of a step as a sentence: `server-1 has a new entry and commits an entry`. */
 const describeMilestones = (milestones: readonly ReachedMilestone[]): string =>
   milestones
-    .map(({ who: process, name }, at) =>
-      process === milestones[at - 1]?.who ? name : `${process} ${name}`.trim(),
+    .map(({ process, name }, at) =>
+      process === milestones[at - 1]?.process ? name : `${process} ${name}`.trim(),
     )
     .join(' and ');
 
@@ -66,7 +66,7 @@ function findMilestones(
   const isStepPredicate = predicate.over === 'step';
   const views = statesOf(execution).map((state) => execution.system.view(state));
   const satisfyingProcesses = (input: PredicateInput) =>
-    Array.from(casesOf(predicate, input)).flatMap(({ who: process, verdict }) =>
+    Array.from(casesOf(predicate, input)).flatMap(({ label: process, verdict }) =>
       verdict === true ? [process] : [],
     );
   return execution.steps.map(({ step }, index) => {

@@ -4,7 +4,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { NO_FAULTS } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { type PredicateInput, reasonOf } from '../../search/semantics/evaluate-predicate.ts';
-import { historyAfter, startsOfProcess } from '../../search/semantics/process-step.ts';
+import { historyAfter, initialStepsOfProcess } from '../../search/semantics/process-step.ts';
 import { type ProtocolState, viewOfProtocolState } from '../../search/semantics/protocol-state.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
 import { type LogStep, nameOfStep } from './process-steps.ts';
@@ -49,7 +49,7 @@ export class Judged {
     this.#open = new Set(properties.filter(isJudged));
     for (const { name } of properties.filter((one) => !isJudged(one)))
       this.findings.set(name, { unjudged: 'a finite log cannot decide it' });
-    const locals = protocol.processes.map((_, at) => startsOfProcess(protocol, at)[0]!.next);
+    const locals = protocol.processes.map((_, at) => initialStepsOfProcess(protocol, at)[0]!.next);
     this.#state = {
       processes: locals.map((local) => ({ local, ...RUNNING })),
       faults: NO_FAULTS,

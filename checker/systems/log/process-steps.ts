@@ -13,8 +13,8 @@ import { afterCrash } from '../../search/semantics/fault-transitions.ts';
 import {
   afterTimerChanges,
   contextOf,
+  initialStepsOfProcess,
   sentBy,
-  startsOfProcess,
   stepsOf,
 } from '../../search/semantics/process-step.ts';
 import type { RunningTimers } from '../../search/semantics/protocol-state.ts';
@@ -91,7 +91,7 @@ export class ProcessSteps {
   /** The states in which a process may begin, and what it sends then. */
   starts(at: number): readonly (Reached & { readonly sent: readonly Envelope[] })[] {
     const process = this.#protocol.processes[at]!;
-    return startsOfProcess(this.#protocol, at).map((start) => ({
+    return initialStepsOfProcess(this.#protocol, at).map((start) => ({
       at,
       local: start.next,
       timers: afterTimerChanges(initialTimers(process.role.initialTimers), start.timers),
@@ -156,7 +156,7 @@ export class ProcessSteps {
     const stopped = Object.keys(timers)
       .filter((timer) => !durableTimers.includes(timer))
       .map((timer) => ({ timer, ticks: null }));
-    return startsOfProcess(this.#protocol, from.at).flatMap(({ next }) => {
+    return initialStepsOfProcess(this.#protocol, from.at).flatMap(({ next }) => {
       const local = afterCrash(from.local, next, durable);
       const down = this.#after(from, { kind: 'crash', line }, new Step(local, [], stopped));
       return this.#runOrStay(down, { kind: 'restart', line }, (context) =>

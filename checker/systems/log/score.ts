@@ -51,7 +51,9 @@ export class Score<Example> {
     }
     if (current?.isDoubtful) return;
     const name = current?.tally.name ?? 'start';
-    const places = closestTo(instead, part).places?.map(({ place }) => place.replace(/\d+/g, ''));
+    const places = closestTo(instead, part).places?.map(({ path: place }) =>
+      place.replace(/\d+/g, ''),
+    );
     const key = [name, part, ...new Set(places)].join('\n');
     const finding = this.#findings.get(key) ?? { name, count: 0, first: example() };
     finding.count++;

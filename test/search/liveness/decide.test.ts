@@ -1,8 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decide, type Lasso } from '../../../checker/search/liveness/decide.ts';
-import type { Demand, Operator } from '../../../checker/search/liveness/demand.ts';
-import { BEYOND, type Fairness, type Graph } from '../../../checker/search/liveness/graph.ts';
+import type { Obligation, Operator } from '../../../checker/search/liveness/demand.ts';
+import {
+  type FairnessConstraints,
+  type Graph,
+  PRUNED,
+} from '../../../checker/search/liveness/graph.ts';
 import { bruteForce, decideSlowly, type Edge, type Problem } from './brute-force.ts';
 
 const OPERATORS: readonly Operator[] = [
@@ -68,8 +72,8 @@ function reachablePart(problem: Problem): Problem {
 /** The same problem as the checker is given it: sorted transitions, each with a label of its own. */
 function compact({ size, roots, edges, strong, operator, met, raised }: Problem): {
   readonly graph: Graph;
-  readonly fairness: Fairness;
-  readonly demand: Demand;
+  readonly fairness: FairnessConstraints;
+  readonly demand: Obligation;
   readonly sorted: readonly Edge[];
 } {
   const sorted = edges.toSorted((a, b) => a.from - b.from);
@@ -80,15 +84,15 @@ function compact({ size, roots, edges, strong, operator, met, raised }: Problem)
       size,
       roots: Int32Array.from(roots),
       starts: Int32Array.from({ length: size + 1 }, (_, state) => before(state)),
-      targets: Int32Array.from(sorted, ({ to }) => to ?? BEYOND),
+      targets: Int32Array.from(sorted, ({ to }) => to ?? PRUNED),
       labels: Int32Array.from(sorted.keys()),
     },
     fairness: { classesOf: sorted.map(({ classes }) => classes), strong },
     demand: {
       operator,
       isMet: (state) => met[state] === true,
-      isRaised: (state) => raised[state] === true,
-      isEverRaised: raised.includes(true),
+      isTriggered: (state) => raised[state] === true,
+      isEverTriggered: raised.includes(true),
     },
   };
 }

@@ -137,8 +137,8 @@ function compareAnswers(
       throw new ModelError(
         `${spec}: ${fresh.remembered}, so it caches its result outside the state.\n  state: ${here.state()}\n${HIDDEN_STATE_REMEDY}`,
       );
-    for (const question of new Set([...here.answers.keys(), ...(fresh?.answers.keys() ?? [])])) {
-      const [one, another] = [here.answers.get(question), fresh?.answers.get(question)];
+    for (const question of new Set([...here.results.keys(), ...(fresh?.results.keys() ?? [])])) {
+      const [one, another] = [here.results.get(question), fresh?.results.get(question)];
       if (one?.key !== another?.key)
         throw differentAnswers(spec, question, here.state(), one, another);
     }

@@ -58,7 +58,7 @@ function both(one: Predicate, other: Predicate): Predicate {
     const locals = (role: string) => [...Reflect.get(Object(view), role)];
     const state = { view, world, locals, inFlight: [], listeners: () => [] };
     const trueCases = (predicate: Predicate) =>
-      [...casesOf(predicate, { state })].flatMap((it) => (it.verdict === true ? it.who : []));
+      [...casesOf(predicate, { state })].flatMap((it) => (it.verdict === true ? it.label : []));
     const isSame = (a: string, b: string) => a === b || a === '' || b === '';
     return trueCases(one).some((a) => trueCases(other).some((b) => isSame(a, b)));
   };

@@ -40,7 +40,7 @@ export function comparison(difference: Difference): readonly string[] {
     before: 'the model has',
     after: 'the model has',
   }[part];
-  return places.map(({ place, trace, model }) => {
+  return places.map(({ path: place, trace, model }) => {
     const [logged, expected] = [trace, model].map((one) => (one === 'missing' ? 'no value' : one));
     return `${place}: the log has ${logged}, but ${whose} ${expected}.`;
   });

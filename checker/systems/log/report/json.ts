@@ -51,7 +51,7 @@ function differenceForm({ protocol, source }: Compared, difference: Difference):
     place: source.placeOf(line),
     process: String(protocol.processes[at]!.id),
     what: TITLES[part],
-    fields: closestTo(difference, part).places?.map(({ place, trace, model }) => ({
+    fields: closestTo(difference, part).places?.map(({ path: place, trace, model }) => ({
       field: place,
       log: trace,
       model,

@@ -6,8 +6,8 @@
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { decide } from '../../../liveness/decide.ts';
-import type { Demand } from '../../../liveness/demand.ts';
-import { BEYOND, type Graph } from '../../../liveness/graph.ts';
+import type { Obligation } from '../../../liveness/demand.ts';
+import { type Graph, PRUNED } from '../../../liveness/graph.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
 import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
@@ -103,10 +103,10 @@ function graphOf({ states: walked }: RecordedWalk): {
       edges[targets.push(target) - 1] = successor;
       labels.push(successor.label);
     }
-    for (const label of pruned) labels[targets.push(BEYOND) - 1] = label;
+    for (const label of pruned) labels[targets.push(PRUNED) - 1] = label;
   }
   starts.push(targets.length, targets.length + 1);
-  targets.push(BEYOND);
+  targets.push(PRUNED);
   labels.push(-1);
   return {
     graph: {
@@ -124,15 +124,15 @@ function graphOf({ states: walked }: RecordedWalk): {
 /** Evaluates an obligation on the states of a walk. The extra state meets it, so that no violation leads there. */
 function obligationOf(
   predicate: LivenessPredicate,
-  operator: Demand['operator'],
+  operator: Obligation['operator'],
   states: readonly Int32Array[],
-): Demand {
+): Obligation {
   const met = states.map((state) => predicate.isMet(state));
   const raised = states.map((state) => predicate.isRaised(state));
   return {
     operator,
     isMet: (state) => met[state] ?? true,
-    isRaised: (state) => raised[state] ?? false,
-    isEverRaised: raised.includes(true),
+    isTriggered: (state) => raised[state] ?? false,
+    isEverTriggered: raised.includes(true),
   };
 }

@@ -5,11 +5,11 @@
 
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { Bits } from '../../../liveness/bits.ts';
-import { decide, type Decision as Verdict } from '../../../liveness/decide.ts';
+import { BitSet } from '../../../liveness/bits.ts';
+import { decide, type LivenessVerdict as Verdict } from '../../../liveness/decide.ts';
 import { decideFormula } from '../../../liveness/decide-formula.ts';
-import { type Demand, mayBeOpen } from '../../../liveness/demand.ts';
-import type { Fairness, Graph } from '../../../liveness/graph.ts';
+import { mayBePending, type Obligation } from '../../../liveness/demand.ts';
+import type { FairnessConstraints, Graph } from '../../../liveness/graph.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { PropertyDecision } from '../../engine.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
@@ -43,7 +43,7 @@ export function* decideLiveness(
   const obligations = yield* evaluateObligations(configuration, search, states);
   const { formulas } = compiled.propertyChecker;
   const isWanted = (state: number) =>
-    formulas.length > 0 || obligations.some((obligation) => mayBeOpen(obligation, state));
+    formulas.length > 0 || obligations.some((obligation) => mayBePending(obligation, state));
   const graph = yield* buildStateGraph(search, states, isWanted);
   for (const [property, { name, kind, fairness = [] }] of configuration.properties.entries()) {
     if (!isLiveness(kind) || isDecided(results, property)) continue;
@@ -67,8 +67,8 @@ export function* decideLiveness(
 /** Decides a property from its obligations, of which there is one for each process or pair of processes. */
 function* decideAll(
   graph: Graph,
-  fair: Fairness,
-  obligations: readonly Demand[],
+  fair: FairnessConstraints,
+  obligations: readonly Obligation[],
 ): Generator<void, Verdict, void> {
   let decision: Verdict = { verdict: 'holds' };
   for (const obligation of obligations) {
@@ -99,31 +99,31 @@ function* evaluateObligations(
 }
 
 /** A liveness obligation whose predicates are evaluated once per state. */
-class EvaluatedObligation implements Demand {
+class EvaluatedObligation implements Obligation {
   readonly property: number;
-  readonly operator: Demand['operator'];
-  isEverRaised = false;
+  readonly operator: Obligation['operator'];
+  isEverTriggered = false;
   readonly #predicate: LivenessPredicate;
-  readonly #met: Bits;
-  readonly #raised: Bits;
+  readonly #met: BitSet;
+  readonly #raised: BitSet;
 
-  constructor(predicate: LivenessPredicate, operator: Demand['operator'], states: number) {
+  constructor(predicate: LivenessPredicate, operator: Obligation['operator'], states: number) {
     this.property = predicate.property;
     this.operator = operator;
     this.#predicate = predicate;
-    this.#met = new Bits(states);
-    this.#raised = new Bits(states);
+    this.#met = new BitSet(states);
+    this.#raised = new BitSet(states);
   }
 
   readonly isMet = (state: number): boolean => this.#met.has(state);
-  readonly isRaised = (state: number): boolean => this.#raised.has(state);
+  readonly isTriggered = (state: number): boolean => this.#raised.has(state);
 
   evaluate(state: number, vector: Int32Array): void {
     const isMet = this.#predicate.isMet(vector);
     if (isMet) this.#met.add(state);
     // An obligation that is met in the state that raises it is discharged at once, so only `isEverRaised` matters.
-    if ((isMet && this.isEverRaised) || !this.#predicate.isRaised(vector)) return;
-    this.isEverRaised = true;
+    if ((isMet && this.isEverTriggered) || !this.#predicate.isRaised(vector)) return;
+    this.isEverTriggered = true;
     if (!isMet) this.#raised.add(state);
   }
 }
@@ -131,7 +131,7 @@ class EvaluatedObligation implements Demand {
 function operatorOf(
   properties: Configuration['properties'],
   number: LivenessPredicate['property'],
-): Demand['operator'] {
+): Obligation['operator'] {
   const kind = properties[number]?.kind;
   if (kind === undefined || !isLiveness(kind) || kind === 'formula')
     throw new Error('only liveness properties have obligations');
@@ -150,7 +150,7 @@ function decisionOf(
     case 'undecided':
       return {
         kind: 'undecided',
-        ...explainUndecided(configuration, search, verdict.isEverRaised),
+        ...explainUndecided(configuration, search, verdict.isEverTriggered),
       };
     case 'violated':
       return { kind: 'found', ...lassoPathOf(search, graph, verdict.lasso) };

@@ -1,5 +1,5 @@
 import type { Fairness } from '../../../../language/property/fairness.ts';
-import type { Fairness as FairClasses } from '../../../liveness/graph.ts';
+import type { FairnessConstraints as FairClasses } from '../../../liveness/graph.ts';
 import type { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 

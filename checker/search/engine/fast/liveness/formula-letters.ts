@@ -1,6 +1,6 @@
-import { Bits } from '../../../liveness/bits.ts';
+import { BitSet } from '../../../liveness/bits.ts';
 import type { Graph } from '../../../liveness/graph.ts';
-import type { Letters } from '../../../liveness/product.ts';
+import type { Valuation } from '../../../liveness/product.ts';
 import type { FormulaPredicates } from '../properties/formula-predicates.ts';
 import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 
@@ -12,10 +12,10 @@ export function* evaluateLetters(
   search: Search,
   graph: Graph,
   { predicates }: FormulaPredicates,
-): Generator<void, Letters, void> {
+): Generator<void, Valuation, void> {
   const { starts, targets } = graph;
   const holds = predicates.map(
-    ({ over }) => new Bits(over === 'state' ? graph.size : targets.length),
+    ({ over }) => new BitSet(over === 'state' ? graph.size : targets.length),
   );
   const evaluate = (over: 'state' | 'states', number: number, vectors: Int32Array) => {
     for (const [index, predicate] of predicates.entries())
@@ -35,7 +35,7 @@ export function* evaluateLetters(
       evaluate('states', edge, both);
     }
   }
-  const isAsWanted: Letters['now'] = ({ predicate, wanted }, number) =>
+  const isAsWanted: Valuation['now'] = ({ predicate, wanted }, number) =>
     holds[predicate]!.has(number) === wanted;
   return { now: isAsWanted, step: isAsWanted };
 }

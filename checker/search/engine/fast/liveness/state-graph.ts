@@ -1,6 +1,6 @@
 /** Builds the explicit state graph that liveness checking needs. The search itself stores no edges, to save memory. */
 
-import { BEYOND, type Graph } from '../../../liveness/graph.ts';
+import { type Graph, PRUNED } from '../../../liveness/graph.ts';
 import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import { INFO, PARENT } from '../search/expander.ts';
 import type { Search } from '../search/search.ts';
@@ -73,7 +73,7 @@ class Edges {
       let next = 0;
       for (; at < to; at++) {
         next = this.#addSuccessors(block[at]!, at, next);
-        if (mayPrune) for (const label of expander.prunedLabelsAt(at)) this.#push(BEYOND, label, 0);
+        if (mayPrune) for (const label of expander.prunedLabelsAt(at)) this.#push(PRUNED, label, 0);
         ends[block[at]! + 1] = this.#count;
       }
       yield;
@@ -90,7 +90,7 @@ class Edges {
       const rises = expander.risesAt(successor);
       // Stuttering does not matter for liveness.
       if (target !== state || rises > 0)
-        this.#push(target < 0 ? BEYOND : target, expander.labelOf(successor), rises);
+        this.#push(target < 0 ? PRUNED : target, expander.labelOf(successor), rises);
     }
     return successor;
   }
