@@ -1,5 +1,6 @@
 /** Constructs the cycle of a liveness counterexample, once a fair component is known. */
 
+import { FairnessTally } from './fairness-tally.ts';
 import {
   classesAt,
   enables,
@@ -9,7 +10,6 @@ import {
   risesIn,
 } from './graph.ts';
 import { ShortestPaths } from './shortest-paths.ts';
-import { FairnessTally } from './tally.ts';
 
 /** A requirement that a cycle does not meet yet: fairness to a class, or a visit to an accepting state. */
 type Requirement = { readonly fairClass: number } | 'visit';

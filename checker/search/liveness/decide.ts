@@ -1,9 +1,9 @@
 /** Decides the built-in liveness properties, such as `eventually` and `leadsTo`, by searching the state graph for a fair lasso. */
 
 import { findFairCycle } from './cycle.ts';
-import type { Obligation } from './demand.ts';
 import { findFairComponents } from './fair-components.ts';
 import { canStop, type FairnessConstraints, type Graph, hasPrunedTransition } from './graph.ts';
+import type { Obligation } from './obligation.ts';
 import { type Region, regionOf } from './region.ts';
 import type { GraphPath } from './shortest-paths.ts';
 

@@ -1,6 +1,6 @@
+import { FairnessTally } from './fairness-tally.ts';
 import { enables, type FairnessConstraints, type Graph } from './graph.ts';
 import { StrongComponents } from './strong-components.ts';
-import { FairnessTally } from './tally.ts';
 
 /**
  * Finds the fair components of a subgraph: sets of states that a fair execution can all visit infinitely often. A liveness

@@ -1,5 +1,5 @@
-import type { Obligation } from './demand.ts';
 import type { Graph } from './graph.ts';
+import type { Obligation } from './obligation.ts';
 import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
 /** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */

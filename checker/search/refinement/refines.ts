@@ -25,7 +25,7 @@ import {
   validateArguments,
 } from '../../language/validators.ts';
 import { validateFairnessTerms } from '../semantics/fairness-class.ts';
-import { abstractFairnessFormula } from './kept-fairness.ts';
+import { abstractFairnessFormula } from './abstract-fairness.ts';
 
 interface RefinementDefinition<S extends Subject, Parameters, State, AbstractParameters> {
   /** The parameters of the abstract system, from those of the model. Default: the abstract system's own defaults. */

@@ -1,4 +1,4 @@
-import type { Operator } from '../../../checker/search/liveness/demand.ts';
+import type { Operator } from '../../../checker/search/liveness/obligation.ts';
 
 /** A transition of a small graph: its target, or null if it was cut, and its fairness classes. */
 export interface Edge {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decide, type Lasso } from '../../../checker/search/liveness/decide.ts';
-import type { Obligation, Operator } from '../../../checker/search/liveness/demand.ts';
 import {
   type FairnessConstraints,
   type Graph,
   PRUNED,
 } from '../../../checker/search/liveness/graph.ts';
+import type { Obligation, Operator } from '../../../checker/search/liveness/obligation.ts';
 import { bruteForce, decideSlowly, type Edge, type Problem } from './brute-force.ts';
 
 const OPERATORS: readonly Operator[] = [

@@ -6,8 +6,8 @@
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { decide } from '../../../liveness/decide.ts';
-import type { Obligation } from '../../../liveness/demand.ts';
 import { type Graph, PRUNED } from '../../../liveness/graph.ts';
+import type { Obligation } from '../../../liveness/obligation.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
 import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';

@@ -5,11 +5,11 @@
 
 import { isLiveness } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { BitSet } from '../../../liveness/bits.ts';
+import { BitSet } from '../../../liveness/bit-set.ts';
 import { decide, type LivenessVerdict as Verdict } from '../../../liveness/decide.ts';
 import { decideFormula } from '../../../liveness/decide-formula.ts';
-import { mayBePending, type Obligation } from '../../../liveness/demand.ts';
 import type { FairnessConstraints, Graph } from '../../../liveness/graph.ts';
+import { mayBePending, type Obligation } from '../../../liveness/obligation.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { PropertyDecision } from '../../engine.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';

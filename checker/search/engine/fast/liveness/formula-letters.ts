@@ -1,4 +1,4 @@
-import { BitSet } from '../../../liveness/bits.ts';
+import { BitSet } from '../../../liveness/bit-set.ts';
 import type { Graph } from '../../../liveness/graph.ts';
 import type { Valuation } from '../../../liveness/product.ts';
 import type { FormulaPredicates } from '../properties/formula-predicates.ts';
