@@ -1,15 +1,17 @@
+/** Builds the self-contained HTML pages of `explore` and `--format html`. */
+
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PageData } from './page-data.ts';
 
-/** The explorer's program for the browser, which contains the models, and its style sheet. */
+/** The explorer's bundled script, which contains the models, and its style sheet. */
 export interface Bundle {
   readonly script: string;
   readonly style: string;
 }
 
 /**
- * The explorer as one HTML page. Its security policy forbids requests to other machines. Where scripts are forbidden, too, as in some pages
- * that CI keeps, it shows its report as text.
+ * The explorer as one page. Its security policy forbids requests to other machines. Where scripts are blocked, as in some CI artifact
+ * viewers, it shows the report as text.
  */
 export const pageOf = ({ script, style }: Bundle, data: PageData): string => `<!doctype html>
 <html lang="en">

@@ -1,13 +1,17 @@
+/**
+ * Preserves the explorer's current trace when the user edits the model. A walk identifies transitions by index, which an edit can change,
+ * so this records them by name and finds them again.
+ */
+
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import type { Position } from './position.ts';
 import type { WalkReplayer } from './replayed-walk.ts';
 import { beginningOf, stepTo, type Walk } from './walk.ts';
 
-/** A walk in terms that survive a change of the model, which renumbers its transitions. */
 export interface NamedWalk {
   readonly walk: Walk;
-  /** The first one chooses the initial state. Of `among` outcomes with its name, a step is the one at `rank`. */
+  /** The first entry is the initial state. `among` transitions had the step's name, and it was the one at index `rank`. */
   readonly steps: readonly { name: string; state: string; rank: number; among: number }[];
 }
 
@@ -24,7 +28,7 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
   return { walk, steps };
 }
 
-/** The walk in a changed model, up to the first step that no longer applies; undefined if the model cannot be made. */
+/** Replays a walk in a changed model, up to the first step that no longer applies. Returns undefined if the model cannot be built. */
 export function renumbered(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
   const model = replayer.replay(beginningOf(walk));
   if (typeof model === 'string') return undefined;
@@ -44,7 +48,7 @@ export function renumbered(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
   return { walk: kept, problem: lost && `The model has changed, and ${step} no longer applies.` };
 }
 
-/** The positions after the steps of one name, with the numbers of their choices. */
+/** The positions that the transitions with this name lead to, each with the index of its transition. */
 const outcomes = (from: Position, name: string) =>
   from.possible
     .filter(({ successor }) => descriptionOf(successor.transition) === name)

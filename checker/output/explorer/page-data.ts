@@ -1,20 +1,22 @@
+/** The data that the command line sends to the explorer's browser page, embedded in the HTML or as responses of its server. */
+
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import type { Walk } from './walk.ts';
 
-/** The data of the explorer's page, besides the modules of models and specs. */
+/** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {
-  /** The first walk, unless the address of the page contains one. */
+  /** The trace to show first, unless the URL contains one. */
   readonly start: Walk;
-  /** Walks that a search has found: each violates a property, or is a witness of one. */
+  /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly Walk[];
   /** The report of the check, if the page is one. */
   readonly report?: { readonly headline: string; readonly text: string };
   readonly sources: Sources;
-  /** Present if a server answers `status` with a `Status`, and `find?WALK` with `Found`. */
+  /** Present if a server responds to `status` with a `Status`, and to `find?WALK` with a `FindResponse`. */
   readonly served?: Status;
 }
 
-/** The locations of handlers, by spec and name, and the texts of the files that contain them. */
+/** The locations of handlers, by spec and name, and the contents of their files. */
 export interface Sources {
   readonly handlers: Readonly<Record<string, SourceLocation | null>>;
   readonly files: Readonly<Record<string, string | undefined>>;

@@ -1,3 +1,5 @@
+/** A state in the interactive explorer, with what the page shows for it: the enabled transitions, and the result of each property. */
+
 import { ModelError } from '../../language/errors.ts';
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
@@ -15,27 +17,27 @@ import { NO_EXCEPTION, taskFailureAt } from '../../search/trace/failure.ts';
 import { finalInput } from '../../search/trace/replay.ts';
 import { gathered } from './sending.ts';
 
-/** A transition that is possible in a state. */
+/** A transition that is enabled in a state. */
 export interface Choice {
-  /** Its number among all transitions of the state, from 0. */
+  /** Its index among all transitions of the state. */
   readonly number: number;
   readonly successor: Successor;
-  /** The bound that cuts it in a search. */
+  /** The bound that prunes it in a search. */
   readonly cut: string | undefined;
   /** Its changes and messages, if another choice has the same name. */
   readonly effects: readonly string[];
 }
 
-/** The result of a property in a state and for the step to it. */
+/** The result of evaluating a property in a state, and on the step that led to it. */
 export interface Judgement {
   readonly name: string;
   readonly kind: Property<Subject>['kind'];
-  /** Of a liveness property only `true here` or `false here`: whether its predicate holds in this state. */
+  /** For a liveness property, `true here` or `false here` says only whether its predicate holds in this state. */
   readonly answer: 'holds' | 'violated' | 'reached' | 'not reached' | 'true here' | 'false here';
   readonly reason?: string | undefined;
 }
 
-/** A state with the run to it. Its successors are computed on first use. */
+/** A state, with the execution that led to it. Its successors are computed on first use. */
 export class Position {
   readonly configuration: Configuration;
   readonly run: ModelExecution;
@@ -63,7 +65,7 @@ export class Position {
     return this.#choices;
   }
 
-  /** The choices that no bound cuts, faults last. */
+  /** The choices that no bound prunes, faults last. */
   get possible(): readonly Choice[] {
     if (typeof this.choices === 'string') return [];
     const possible = this.choices.filter(({ cut }) => cut === undefined);
@@ -71,7 +73,7 @@ export class Position {
     return [...possible.filter((one) => !ofFault(one)), ...possible.filter(ofFault)];
   }
 
-  /** The position after a choice, by its number; undefined if there is none, or a bound cuts it. */
+  /** The position after the choice with this index; undefined if there is none, or a bound prunes it. */
   after(choice: number): Position | undefined {
     const known = this.#next.get(choice);
     if (known !== undefined || typeof this.choices === 'string') return known;
@@ -90,7 +92,7 @@ export class Position {
   #judged(): readonly Judgement[] {
     const { choices } = this;
     const all = this.configuration.properties
-      // No state alone says anything about a formula.
+      // A temporal formula cannot be evaluated in a single state.
       .filter(({ kind }) => kind !== 'formula')
       .map((property) => this.#judge(property));
     const reason = taskFailureAt(this.configuration, this.run);
@@ -136,7 +138,7 @@ function choicesAfter(configuration: Configuration, run: ModelExecution): readon
   });
 }
 
-/** What a step changes, and the messages that it sends. */
+/** Describes a step's changes, and the messages that it sends. */
 function effectsOf(
   configuration: Configuration,
   run: ModelExecution,
@@ -154,7 +156,7 @@ function effectsOf(
   ];
 }
 
-/** The result; or the message, if a function of the model or a property throws an exception. */
+/** Returns the result, or the error message if a function of the model or a property throws. */
 export function unlessThrown<Result>(compute: () => Result): Result | string {
   try {
     return compute();

@@ -1,3 +1,5 @@
+/** Replays a walk (the transitions that the explorer's user has chosen) in its model, to get the states that the page shows. */
+
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
@@ -14,7 +16,7 @@ export interface ReplayedWalk {
   readonly starts: readonly Position[];
   /** The positions of the walk, one more than it has steps. */
   readonly way: readonly Position[];
-  /** Why the way is shorter than the walk, if it is. */
+  /** Why the replay ended before the walk did, if it did. */
   readonly problem: string | undefined;
 }
 
@@ -27,7 +29,7 @@ export class WalkReplayer {
     this.#specs = specs;
   }
 
-  /** @returns a text if the model cannot be made, or has no state to begin with */
+  /** Returns an error message if the model cannot be built, or has no initial state. */
   replay(walk: Walk): ReplayedWalk | string {
     try {
       const spec = this.#specs.find(({ name }) => name === walk.spec);
@@ -58,7 +60,7 @@ export class WalkReplayer {
 function follow(
   start: Position,
   choices: readonly number[],
-): Pick<ReplayedWalk, 'way' | 'problem'> {
+): Pick<ReplayedWalk, 'path' | 'problem'> {
   const way = [start];
   for (const choice of choices) {
     const next = way.at(-1)?.after(choice);

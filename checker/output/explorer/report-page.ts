@@ -1,3 +1,5 @@
+/** Builds the report of `--format html`: the explorer, preloaded with the counterexamples and witnesses of a check. */
+
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
@@ -17,9 +19,8 @@ interface Checked {
 }
 
 /**
- * The page of a report: the results of some checks, the models, and the walks to all violations and witnesses. It first shows the
- * counterexample, or else the normal run of the spec.
- * @param faults what could not be checked
+ * The page first shows the counterexample, or else the spec's `normalRun`.
+ * @param errors the specs that could not be checked
  * @param text the report, as the terminal shows it
  */
 export async function reportPage(

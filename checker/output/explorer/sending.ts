@@ -1,3 +1,5 @@
+/** Groups the messages of a step by content, so that the explorer describes a broadcast in one line. */
+
 import { stringifyForm } from '../../language/values/canonical.ts';
 import type { MessageForm } from '../../search/semantics/transition.ts';
 import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
@@ -8,7 +10,6 @@ export interface Sending {
   readonly to: readonly string[];
 }
 
-/** Groups equal messages of one step. */
 export function gathered(
   sends: readonly Pick<MessageLifetime, 'message' | 'to'>[],
 ): readonly Sending[] {

@@ -1,16 +1,18 @@
+/** The local HTTP server of `explore`. It serves the page and its requests, and only to browsers on this machine. */
+
 import { once } from 'node:events';
 import { UsageError } from '../../language/errors.ts';
 
 /** The port that is tried first, so that the address of a page stays the same after a restart. */
 const USUAL_PORT = 8265;
 
-/** Returns the response to a request, given its path and the text after `?`; undefined if there is no such path. */
+/** Returns the response body for a path and a query string; undefined if there is no such path. */
 export type Respond = (path: string, query: string) => Promise<string | undefined>;
 
-/** The accepted host names. A page of another site whose name resolves to this machine sends its own name, and is refused. */
+/** The accepted host names. They guard against DNS rebinding: a page of another site sends its own name, and is rejected. */
 const OWN_NAME = /^(127\.0\.0\.1|localhost)(:|$)/;
 
-/** Serves pages only to browsers on this machine. Returns the address. @throws UsageError if the given port cannot be used */
+/** Starts the server and returns its URL. @throws UsageError if the requested port cannot be used */
 export async function serve(respond: Respond, port?: number): Promise<string> {
   // Other commands need not wait for this module.
   const { createServer } = await import('node:http');

@@ -1,3 +1,5 @@
+/** Collects the source locations of a model's handlers, so that the explorer can link each step to the code that it ran. */
+
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { choicesOf, parameterOf } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -8,7 +10,7 @@ import type { ReadFile } from '../render/formats/source-locator.ts';
 import type { Sources } from './page-data.ts';
 import { unlessThrown } from './position.ts';
 
-/** Locates the handlers of some specs. The page can change settings, so a handler that a menu exchanges gets no location. */
+/** The user can change settings in the page, so a handler that differs between the values of a setting gets no location. */
 export function sourcesOf(specs: readonly Spec[], read: ReadFile): Sources {
   const handlers: Record<string, SourceLocation | null> = {};
   for (const spec of specs) {
@@ -25,7 +27,7 @@ export function sourcesOf(specs: readonly Spec[], read: ReadFile): Sources {
   return { handlers, files: Object.fromEntries([...files].map((file) => [file, read(file)])) };
 }
 
-type Handler = readonly [name: string, run: object | undefined];
+type Handler = readonly [name: string, handler: object | undefined];
 
 function handlersOf(spec: Spec, set: SpecSettings): readonly Handler[] {
   const model = unlessThrown(() => configure(spec, { set }).model);

@@ -1,3 +1,5 @@
+/** Converts a walk (the transitions that the explorer's user has chosen) to a trace, which can be drawn or saved like a counterexample. */
+
 import {
   NO_PROPERTY,
   type TraceConclusion,
@@ -9,7 +11,7 @@ import type { Position } from './position.ts';
 import type { ReplayedWalk } from './replayed-walk.ts';
 import type { Walk } from './walk.ts';
 
-/** The trace of the run to a position. If the run decides a property, the trace shows it. */
+/** The trace of the execution that leads to a position. If it violates a property or reaches a witness, the trace names it. */
 export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' | 'loop'>): Trace {
   const { configuration, run } = end;
   return traceOfExecution(configuration, run, cycleOf(end, shows, loop) ?? findingAt(end, shows));
@@ -26,7 +28,7 @@ export function traceToSave({ spec: { file }, way }: ReplayedWalk, walk: Walk): 
   };
 }
 
-/** The liveness property that the run violates if it repeats its last steps for ever; undefined if there is none. */
+/** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
 function cycleOf(
   { configuration, run }: Position,
   shows: string | undefined,
@@ -39,7 +41,10 @@ function cycleOf(
   return { name: property.name, kind: property.kind, loop, ...examined };
 }
 
-/** The property for the trace. If none is decided, one about a refinement or the calls of a shared object, which the chart then shows. */
+/**
+ * The property that the trace names. If none is decided, it is one about refinement or linearizability, whose details the diagram then
+ * draws.
+ */
 function findingAt(
   { configuration, judgements }: Position,
   shows: string | undefined,

@@ -12,7 +12,10 @@ import {
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import type { Walk } from './walk.ts';
 
-/** The walk that takes the steps of a trace; undefined if the model cannot take them. */
+/**
+ * Converts a saved trace to a walk, the list of transition indices by which the explorer opens it. Returns undefined if the model cannot
+ * take its steps.
+ */
 export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | undefined {
   const starts = initialExecutions(configuration);
   const start = starts.findIndex(({ system, start }) => isSame(system.form(start), trace.initial));
@@ -38,7 +41,7 @@ export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | 
 /** The parts of a step that are compared. Another version of Holds may have written the others differently. */
 const effectOf = ({ changed, sent }: TraceStep) => ({ changed, sent });
 
-/** The number of each step's transition among the possible ones. */
+/** The index of each step's transition among the enabled ones. */
 function choicesOf(run: ModelExecution): readonly number[] {
   const { system, steps } = run;
   const states = statesOf(run);

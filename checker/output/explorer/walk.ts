@@ -1,16 +1,21 @@
+/**
+ * Defines a walk, the path that the explorer's user has taken through the state space, and encodes it in the page's URL so that it can be
+ * shared.
+ */
+
 import { type Selection, selectionOf } from '../../language/spec/selection.ts';
 
-/** A walk through a configured model, from an initial state to another state. The address of the explorer's page ends with it. */
+/** A path through a configured model, from an initial state. */
 export interface Walk extends Selection {
-  /** The number of the initial state, from 0. */
+  /** The index of the initial state. */
   readonly start: number;
-  /** For each step the number of its transition among the possible ones, from 0. */
+  /** For each step, the index of its transition among the enabled ones. */
   readonly choices: readonly number[];
-  /** The number of steps taken. The others were taken back, and can be taken again. */
+  /** The number of steps taken. The remaining ones were undone, and can be redone. */
   readonly taken: number;
   /** The property that the whole walk violates or is a witness of, if a search has found the walk. */
   readonly shows?: string | undefined;
-  /** Of an infinite run: the number of steps before its cycle. */
+  /** The number of steps before the cycle, if the execution is infinite. */
   readonly loop?: number | undefined;
 }
 
@@ -22,13 +27,13 @@ export const beginningOf = (selection: Selection): Walk => ({
   taken: 0,
 });
 
-/** The same walk after another number of its steps. */
+/** Moves backward or forward along a walk, so that `taken` steps are taken. */
 export const stepTo = (walk: Walk, taken: number): Walk => ({
   ...walk,
   taken: Math.max(0, Math.min(taken, walk.choices.length)),
 });
 
-/** The walk with one more step. Drops the steps that were taken back, unless the choice is the same as before. */
+/** Takes one more step. Drops the undone steps, unless the choice is the same as before. */
 export function withChoice(walk: Walk, choice: number): Walk {
   const { choices, taken } = walk;
   if (choices[taken] === choice) return stepTo(walk, taken + 1);
@@ -44,7 +49,7 @@ export function withChoice(walk: Walk, choice: number): Walk {
 /** Settings are written `name:value`. */
 const SETTING = /^([^:]+):(.*)$/s;
 
-/** A walk as the fragment of an address: `spec=raft&variant=vote-not-durable&walk=0.3.11`. */
+/** Encodes a walk as a URL fragment: `spec=raft&variant=vote-not-durable&walk=0.3.11`. */
 export function walkToText(walk: Walk): string {
   const { spec, variant, scope, set = {}, start, choices, taken, shows, loop } = walk;
   const parts: readonly (readonly [string, string | number | undefined])[] = [
@@ -64,7 +69,7 @@ export function walkToText(walk: Walk): string {
   return new URLSearchParams(given).toString();
 }
 
-/** Reads a walk from the fragment of an address. Missing or malformed parts get the values of an empty walk. */
+/** Parses a URL fragment. Missing or malformed parts get the values of an empty walk. */
 export function walkFromText(text: string): Walk {
   const given = new URLSearchParams(text);
   const word = (name: string) => given.get(name) ?? undefined;

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'preact/hooks';
 import { type Walk, walkFromText, walkToText } from '../walk.ts';
 
 /**
- * The walk in the address of the page, and a function that changes it. So links and reloads keep the walk, and the browser's back button
- * undoes a choice.
+ * A hook that stores the explorer's current path (its walk) in the URL fragment, so that links and reloads preserve it, and the browser's
+ * back button undoes a choice. Returns the walk and its setter.
  */
 export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
   const [address, setAddress] = useState(location.hash);

@@ -1,3 +1,5 @@
+/** The explorer's main pane: a zoomable sequence diagram of the current trace, in which a click on a step moves to it. */
+
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Box, Diagram } from '../../render/diagram.ts';
@@ -8,7 +10,7 @@ import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';
 import type { View } from './view.ts';
 
-/** The chart shares the window with other things, so its texts are narrower than in a picture. */
+/** The chart shares the window with other panes, so its labels are narrower than in a saved diagram. */
 const WIDTHS = { box: 145, arrow: 78 };
 
 /** Space around the drawing, for the arrow of a cycle. */
@@ -23,7 +25,7 @@ interface Row {
   readonly bottom: number;
 }
 
-/** The chart of a walk. Its steps can be clicked; steps that were taken back are pale. */
+/** Steps that were undone are drawn pale. */
 export function Chart(view: View): JSX.Element {
   const { trace, walk, go } = view;
   const { taken } = walk;
@@ -99,12 +101,12 @@ export function Chart(view: View): JSX.Element {
   );
 }
 
-/** A part of the drawing, in which all texts are escaped. */
+/** Renders part of the diagram. The SVG writer escapes all its text. */
 const Drawn = (picture: Diagram): JSX.Element => (
   <g dangerouslySetInnerHTML={{ __html: svgElements(picture) }} />
 );
 
-/** The names above the lanes, which stay in view, and the rest. */
+/** Separates the lane headers, which stay in view while the user scrolls, from the rest. */
 function apart({ boxes, lines }: Diagram): { readonly names: Diagram; readonly rest: Diagram } {
   const isName = ({ name }: Box) => /^(lane|calls)_\d+$/.test(name);
   return {

@@ -10,7 +10,10 @@ import type { Choice } from '../position.ts';
 import { withChoice } from '../walk.ts';
 import type { View } from './view.ts';
 
-/** The possible transitions, by process. The one that the trace takes next is marked. */
+/**
+ * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that the trace
+ * takes next.
+ */
 export function Choices({ position, walk, go }: View): JSX.Element {
   const { choices, possible } = position;
   const faults = possible.filter(({ successor }) => isFault(successor.transition));

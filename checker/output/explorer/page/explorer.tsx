@@ -1,3 +1,5 @@
+/** The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. */
+
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
 import { thrownMessage } from '../../../language/errors.ts';
@@ -32,11 +34,10 @@ interface Props {
   readonly notice: string | undefined;
 }
 
-/** The explorer. */
 export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
   const [walk, setWalk] = useAddress(data.start);
   const [said, say] = useState(notice);
-  // The page must outlive a faulty model, so that it can follow the correction.
+  // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [thrown, retry] = useErrorBoundary();
   const go = (next: Walk) => {
     say(undefined);
@@ -65,17 +66,17 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
       {said && <p class="message changed">{said}</p>}
       {typeof result === 'string' && !outdated && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
-        <Place {...replayed} walk={walk} go={go} data={data} say={say} />
+        <Place {...replayed} walk={walk} go={go} data={data} setMessage={say} />
       )}
     </>
   );
 }
 
-type PlaceProps = Navigation & ReplayedWalk & { data: PageData; say: (text: string) => void };
+type PlaceProps = Navigation & ReplayedWalk & { data: PageData; void => setMessage: (text: string) => void => void };
 
-/** One position of a walk: the possible transitions, the chart of the walk, the state, and the properties. */
+/** The panes for the current step: the enabled transitions, the diagram, the state and the properties. */
 function Place(props: PlaceProps): JSX.Element {
-  const { way, problem, walk, go, data, say } = props;
+  const { way, problem, walk, go, data, setMessage: say } = props;
   const end = way[way.length - 1]!;
   const position = way[walk.taken] ?? end;
   const { shows, loop } = walk;
@@ -93,7 +94,7 @@ function Place(props: PlaceProps): JSX.Element {
     say(`Searching: ${property} …`);
     const from = location.hash;
     const answer = await ask({ ...walk, shows: property });
-    // Ignores the answer if the user has moved on in the meantime.
+    // Ignores the response if the user has moved on in the meantime.
     if (location.hash !== from) return;
     if ('found' in answer) go(answer.found);
     else say(answer.none);
@@ -145,7 +146,7 @@ function Pane({
   );
 }
 
-/** The property that a whole walk decides, if it decides one. */
+/** The property that the whole trace violates or reaches, if there is one. */
 function Verdict({ trace }: View): JSX.Element | null {
   const { property } = trace;
   if (property.reason === '') return null;
@@ -158,7 +159,7 @@ function Verdict({ trace }: View): JSX.Element | null {
   );
 }
 
-/** The steps of a long walk that matter, as the storyboard of its spec names them. */
+/** Buttons that jump to the key steps of a long trace, which the spec's storyboard names. */
 function Milestones({ trace, walk, go }: View): JSX.Element {
   const story = displayStepsOf(trace);
   return (
@@ -172,7 +173,7 @@ function Milestones({ trace, walk, go }: View): JSX.Element {
   );
 }
 
-/** What to do at the beginning: choose a step, or one of the runs worth seeing. */
+/** The hint in the initial state: choose a step, or jump to a counterexample or a witness. */
 function Invitation({ position, canFind, find }: View): JSX.Element {
   const properties = position.judgements
     .filter(({ kind, name }) => name === position.configuration.violates || isWitness(kind))

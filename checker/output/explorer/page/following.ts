@@ -1,3 +1,5 @@
+/** Live reload for the explorer: reloads the page when the model is saved, and restores the current trace as far as it still applies. */
+
 import { useEffect, useState } from 'preact/hooks';
 import { renumbered, withNames } from '../named-walk.ts';
 import type { Status } from '../page-data.ts';
@@ -8,7 +10,7 @@ import { keepSession, session } from './session.ts';
 
 export const WAITING = 'Waiting for the explorer, which is reloading the model or has stopped.';
 
-/** Puts the trace from before a reload into the address. Returns why it has become shorter, if it has. */
+/** Restores the trace from before a reload into the URL. Returns why it was truncated, if it was. */
 export function resume(replayer: WalkReplayer, start: Walk, served: Status): string | undefined {
   const currentTrace = () => {
     const [address, walk] = [location.hash, walkIn(location.hash, start)];
@@ -24,7 +26,7 @@ export function resume(replayer: WalkReplayer, start: Walk, served: Status): str
   return now?.problem;
 }
 
-/** A browser may forbid storage, and a faulty model may throw. The page must still open, and it shows the fault itself. */
+/** A browser may forbid storage, and an invalid model may throw. The page must still open, and then shows the error itself. */
 function attempt<Result>(compute: () => Result): Result | undefined {
   try {
     return compute();

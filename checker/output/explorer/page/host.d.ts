@@ -1,5 +1,5 @@
-// The page is checked without Node's types, so that it cannot use Node's modules. The types that it imports come from modules that
-// mention these three globals.
+// The explorer's page is type-checked without Node's types, so that it cannot use Node's modules. It imports types from modules that
+// mention these three globals, so they are declared here.
 
 interface ErrorConstructor {
   stackTraceLimit: number;

@@ -5,7 +5,7 @@ import { reasonSummary } from '../../../search/trace/phrases.ts';
 import type { Judgement } from '../position.ts';
 import type { View } from './view.ts';
 
-const SIGNS: Readonly<Record<Judgement['answer'], string>> = {
+const SIGNS: Readonly<Record<Judgement['result'], string>> = {
   holds: '✓',
   violated: '✗',
   reached: '★',
@@ -14,7 +14,9 @@ const SIGNS: Readonly<Record<Judgement['answer'], string>> = {
   'false here': '○',
 };
 
-/** The result of each property in a state, with a button that leads to a state that decides it. */
+/**
+ * The explorer's pane that shows each property's result in the current state, with a button that jumps to a counterexample or a witness.
+ */
 export function Judgements({ position, canFind, find }: View): JSX.Element {
   const { judgements, configuration } = position;
   const list = (heading: string, some: readonly Judgement[]) =>

@@ -1,8 +1,10 @@
+/** The explorer's keyboard shortcuts, for moving along a trace and choosing the next step. */
+
 import { useLayoutEffect } from 'preact/hooks';
 import type { Position } from '../position.ts';
 import { stepTo, type Walk, withChoice } from '../walk.ts';
 
-/** The keys that move along a walk, each with the number of steps that are taken afterwards. */
+/** The keys that move along the trace, each with a function that returns the step to move to. */
 const STEPS: Readonly<Record<string, (walk: Walk) => number>> = {
   ArrowLeft: ({ taken }) => taken - 1,
   ArrowRight: ({ taken }) => taken + 1,
@@ -13,7 +15,7 @@ const STEPS: Readonly<Record<string, (walk: Walk) => number>> = {
 /** The keys that move the focus along the list of choices. */
 const MOVES: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 
-/** Handles the keys of the explorer: arrows, Home, End, and the numbers of the choices. */
+/** Handles the arrows, Home, End, and the digits that select a choice. */
 export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void): void {
   // A layout effect runs before the next key event. With `useEffect`, two quick keys would start from the same position.
   useLayoutEffect(() => {

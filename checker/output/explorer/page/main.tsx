@@ -1,3 +1,5 @@
+/** The browser entry point of the explorer. The bundle calls `open` with the user's spec modules. */
+
 import { type ComponentChildren, options, render } from 'preact';
 import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
@@ -6,7 +8,7 @@ import { WalkReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';
 import { resume } from './following.ts';
 
-/** Names and values of a model are shown by all parts of the page. So their texts are changed where Preact makes the elements. */
+/** All panes show names and values from the model, so control characters are escaped in one place, where Preact creates elements. */
 options.vnode = ({ props }) => {
   if (typeof props === 'object' && props !== null && 'children' in props)
     props.children = shown(props.children);

@@ -1,3 +1,5 @@
+/** The explorer's header controls, with which the user selects the spec, variant, scope, initial state and settings. */
+
 import type { JSX } from 'preact';
 import { choicesOf, type Parameter } from '../../../language/model/parameters.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
@@ -7,11 +9,11 @@ import type { Navigation } from './view.ts';
 
 interface Props extends Navigation {
   readonly specs: readonly Spec[];
-  /** Undefined if the model cannot be made with the present settings. */
+  /** Undefined if the model cannot be built with the current settings. */
   readonly replayed: ReplayedWalk | undefined;
 }
 
-/** Chooses the spec, its variant, scope and settings. Each choice begins a new walk. */
+/** Each selection starts again from an initial state. */
 export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === walk.spec);
   const { variant, scope, set } = walk;
@@ -73,7 +75,7 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
 const changed = (set: Walk['set'] = {}): readonly string[] =>
   Object.entries(set).map(([name, value]) => `${name}=${value}`);
 
-/** @param none the text of the option to choose nothing, if this is possible */
+/** A drop-down menu. @param none the label of the option that selects nothing, if there is one */
 const Choice = ({
   label,
   value = '',

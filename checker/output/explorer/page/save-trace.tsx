@@ -4,7 +4,7 @@ import type { ReplayedWalk } from '../replayed-walk.ts';
 import { traceToSave } from '../trace-of-walk.ts';
 import type { Walk } from '../walk.ts';
 
-/** A button that downloads the steps taken so far as a trace file. */
+/** The explorer's button that downloads the steps taken so far as a trace file, which `replay` and `check --from` accept. */
 export function SaveTrace({ replayed, walk }: { replayed: ReplayedWalk; walk: Walk }): JSX.Element {
   const save = () => {
     const trace = traceToSave(replayed, walk);

@@ -1,7 +1,12 @@
+/**
+ * Keeps the explorer's view settings and current trace in `sessionStorage`, so that they survive the reload that follows a change to the
+ * model.
+ */
+
 import { useState } from 'preact/hooks';
 import type { NamedWalk } from '../named-walk.ts';
 
-/** The part of a served page that survives a reload of its tab. None of it is ever in a link or a file. */
+/** None of this is ever in a link or a file, so a watch expression runs only if it was typed in this tab. */
 interface Session {
   watches: readonly string[];
   folded: Record<string, boolean>;

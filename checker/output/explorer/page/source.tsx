@@ -4,7 +4,7 @@ import type { Transition } from '../../../search/semantics/transition.ts';
 import { descriptionOf, laneOf } from '../../../search/semantics/transition-text.ts';
 import type { View } from './view.ts';
 
-/** The step to a position, with a link that shows the source of its handler. */
+/** The explorer's caption for the current step, with a link that shows the source code of its handler. */
 export function LastStep({
   position: { configuration, run },
   data: { sources },

@@ -1,3 +1,5 @@
+/** The explorer's pane that shows the current state as tables of processes, messages in flight and faults. */
+
 import type { JSX } from 'preact';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
 import { formatForm } from '../../../language/values/format.ts';
@@ -8,10 +10,10 @@ import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
 import { decodeProcess } from '../../../search/trace/process-form.ts';
 import type { Position } from '../position.ts';
 
-/** Values by their names. */
+/** Formatted values, by field name. */
 type Fields = ReadonlyMap<string, string>;
 
-/** A state as tables. Changes of the last step are marked. */
+/** The changes of the last step are highlighted. */
 export function States({ position }: { readonly position: Position }): JSX.Element {
   const { model } = position.configuration;
   const { form } = position;
@@ -131,7 +133,7 @@ function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The parts of a value, each as a text; a value without parts has no name. */
+/** The formatted fields of a record. Any other value is a single field without a name. */
 function fieldsOf(form: Json): Fields {
   const shape = shapeOf(form);
   return shape.is === 'record'

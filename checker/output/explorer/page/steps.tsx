@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { stepTo } from '../walk.ts';
 import type { Navigation } from './view.ts';
 
-/** The number of steps taken in a walk, with buttons to go back and forward. */
+/** The explorer's step counter, with buttons that move backward and forward along the current trace. */
 export function Steps({ walk, go }: Navigation): JSX.Element {
   const { taken, choices } = walk;
   const jump = (sign: string, title: string, to: number) => (

@@ -1,3 +1,5 @@
+/** The explorer's pane of watch expressions: JavaScript that the user types, evaluated over the state after each step of the trace. */
+
 import { Map as ImmutableMap, Set as ImmutableSet, isSeq } from 'immutable';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -13,7 +15,7 @@ import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';
 import type { View } from './view.ts';
 
-/** The expressions that the user has typed, with their values after each step. Changes are marked. */
+/** Values that a step changed are highlighted. */
 export function Watches({ way, walk, go }: View): JSX.Element {
   const [watches, setWatches] = useSession('watches');
   const valuesOf = (expression: string) => way.map((position) => valueAt(position, expression));
@@ -56,7 +58,7 @@ export function Watches({ way, walk, go }: View): JSX.Element {
   );
 }
 
-/** The variables of an expression: what a property sees, but of a copy, so that the expression cannot change the trace. */
+/** The variables in scope: the state as a property sees it, but copied, so that the expression cannot change the trace. */
 function scopeAt({ run }: Position): object {
   const { view, world } = run.system.view(run.system.copy(lastStateOf(run), new Cloner()));
   return { ...Object(view), state: view, ...(world ? { world, id: ProcessId.known } : {}) };
