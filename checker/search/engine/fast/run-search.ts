@@ -80,7 +80,7 @@ export async function runSearch(
     transitions,
     depth,
     hashBits: FINGERPRINT_BITS,
-    cuts: search.expander.pruned,
+    prunedCounts: search.expander.pruned,
     bytesPerState: search.bytes / Math.max(1, search.size),
     actions: compiled.labels.coverage(actionNames(configuration), (label) => taken[label] ?? 0),
     ...modelRuns,
@@ -92,7 +92,7 @@ export async function runSearch(
     samples:
       failure || search.isAborted || options.strategy === 'random' ? [] : samplePaths(search),
     ...disk?.statistics,
-    hasInKey: compiled.hasKeyContaining,
+    hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
     ...(complete && { searched: () => searchedStates(search, disk === undefined) }),
     covered: coveredPaths(search),

@@ -101,7 +101,7 @@ export async function runWithin(
 }
 
 function progressOf(
-  { states, transitions, depth, frontier, disk, isCheckingLiveness: isJudging }: Stoppable,
+  { states, transitions, depth, frontier, disk, isCheckingLiveness }: Stoppable,
   seconds: number,
   megabytes: number,
 ): SearchProgress {
@@ -109,7 +109,7 @@ function progressOf(
   return {
     ...progress,
     ...(disk && { disk }),
-    ...(isJudging && { isCheckingLiveness: isJudging }),
+    ...(isCheckingLiveness && { isCheckingLiveness }),
   };
 }
 
@@ -156,7 +156,7 @@ export function startMemoryGauge(): () => number {
 }
 
 function stopReason(
-  { isCheckingLiveness: isJudging, mustAdvance }: Stoppable,
+  { isCheckingLiveness, mustAdvance }: Stoppable,
   megabytes: number,
   seconds: number,
   limits: SearchLimits,
@@ -166,7 +166,7 @@ function stopReason(
   if (limits.seconds !== undefined && seconds >= limits.seconds) return 'time';
   const maxMegabytes = (limits.megabytes ?? Infinity) * (mustAdvance ? FIRST_CHECKPOINT_SLACK : 1);
   if (megabytes >= maxMegabytes) return 'memory';
-  return isHeapFull(isJudging ? LIVENESS_HEAP_SHARE : HEAP_SHARE) ? 'memory' : undefined;
+  return isHeapFull(isCheckingLiveness ? LIVENESS_HEAP_SHARE : HEAP_SHARE) ? 'memory' : undefined;
 }
 
 /** Whether the old generation has filled the given fraction of its limit. */

@@ -63,7 +63,7 @@ export const referenceEngine: Engine = {
     const failure = await awaitFailure(runWithin(options, search, slices()), search);
     const complete =
       failure === undefined && search.stopped === undefined && !isEnough([...search.found.keys()]);
-    const { states, transitions, depth, stopped, prunedCounts: cuts, taken } = search;
+    const { states, transitions, depth, stopped, prunedCounts, taken } = search;
     const decisionOn = (number: number): PropertyDecision => {
       const run = search.found.get(number);
       if (run !== undefined) return { kind: 'found', path: pathOf(run) };
@@ -79,7 +79,7 @@ export const referenceEngine: Engine = {
       states,
       transitions,
       depth,
-      prunedCounts: cuts,
+      prunedCounts,
       whyUnreduced: 'the reference engine does not use it',
       ...(failure && { failure }),
       samples: failure || search.current === undefined ? [] : [pathOf(search.current)],

@@ -124,16 +124,16 @@ function countMoves(
   { labels }: CompiledModel,
   configuration: Configuration,
 ): Pick<Exploration, 'actions' | 'prunedCounts'> {
-  const cuts = [...ofStates];
+  const prunedCounts = [...ofStates];
   const taken = new Set<number>();
   for (const move of closures.taken) {
-    if (move.prunedBy >= 0 && !move.failure) cuts[move.prunedBy]!++;
+    if (move.prunedBy >= 0 && !move.failure) prunedCounts[move.prunedBy]!++;
     for (const label of move.labels) taken.add(label);
   }
   const actions = labels
     .coverage(actionNames(configuration), (label) => Number(taken.has(label)))
     .filter(({ name }) => !['loss', 'duplication', 'discard'].includes(name));
-  return { actions, cuts };
+  return { actions, prunedCounts };
 }
 
 /** The decision on each property, the exception that ended the search, and the path to its last state as a sample. */

@@ -67,7 +67,7 @@ export class MemoisedAction {
   }
 }
 
-interface Context {
+export interface ActionContext {
   readonly slots: Slots;
   readonly components: Components;
   readonly calls: ModelCalls;
@@ -75,13 +75,13 @@ interface Context {
 }
 
 /** The memoised parts of each action of a model; see `splitAction`. */
-export const memoisedActions = (model: SystemInstance, context: Context) =>
+export const memoisedActions = (model: SystemInstance, context: ActionContext) =>
   model.actions.map((action) => memoisedParts(model, action, context));
 
 function memoisedParts(
   { name: model, replacements = [] }: SystemInstance,
   action: SystemAction,
-  { slots, components, calls, labels }: Context,
+  { slots, components, calls, labels }: ActionContext,
 ): readonly MemoisedAction[] {
   checkDeadline();
   const { name, member, each, checksItself } = action;
