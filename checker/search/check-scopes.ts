@@ -1,10 +1,10 @@
 import { UsageError } from '../language/errors.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { diagnose } from './diagnostics/diagnose.ts';
-import { combineResults, violates } from './engine/combined-result.ts';
+import { combineResults } from './engine/combined-result.ts';
 import { Deadline } from './engine/limits/deadline.ts';
 import { runInMacrotask } from './engine/limits/macrotask.ts';
-import type { CheckResult, PropertyResult, SearchLimits } from './engine/result.ts';
+import type { CheckResult, PropertyResult } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
 import { traceOf } from './trace/build-trace.ts';
 import type { Trace } from './trace/trace.ts';
@@ -15,36 +15,6 @@ export interface ScopedResult {
   readonly result: CheckResult;
   /** The trace of a violation or a witness; undefined if the property has no path. */
   traceOf(property: PropertyResult): Trace | undefined;
-}
-
-/**
- * Checks a spec or a variant in its scopes, one after the other. Stops at a violation (of a variant: of the property that it must violate)
- * and when a search is cut short.
- * @param keepGoing whether to search every scope, also after a violation
- * @param configurations one for each scope
- * @param limits the limits of all searches together
- * @param run checks one scope, within the rest of the limits
- */
-export async function checkScopes(
-  configurations: readonly Configuration[],
-  limits: SearchLimits,
-  run: (configuration: Configuration, left: SearchLimits) => Promise<CheckResult>,
-  keepGoing = false,
-  signal?: AbortSignal,
-): Promise<ScopedResult> {
-  const results: CheckResult[] = [];
-  for (const configuration of configurations) {
-    const result = await run(configuration, leftOf(limits, results));
-    results.push(result);
-    const isCutShort = !result.complete && result.outcome === 'inconclusive';
-    if (isCutShort || (!keepGoing && violates(result, configuration.violates))) break;
-  }
-  return combineScopeResults(
-    configurations,
-    results,
-    keepGoing,
-    new Deadline(leftOf(limits, results).seconds, signal),
-  );
 }
 
 /** Combines the results of scopes, diagnoses them, and builds their traces. */
@@ -104,17 +74,4 @@ function traceFor(
     ? undefined
     : deadline.attempt(() => traceOf(configuration, path, finding)).result;
   return trace ?? outlineOf(configuration, path, finding);
-}
-
-/** The rest of the limits after some searches. */
-function leftOf(limits: SearchLimits, done: readonly CheckResult[]): SearchLimits {
-  const sum = (of: (result: CheckResult) => number) =>
-    done.reduce((total, result) => total + of(result), 0);
-  const searched = sum((result) => result.seconds - (result.restored?.seconds ?? 0));
-  const { states, seconds } = limits;
-  return {
-    ...limits,
-    ...(states !== undefined && { states: Math.max(1, states - sum((result) => result.states)) }),
-    ...(seconds !== undefined && { seconds: Math.max(0.001, seconds - searched) }),
-  };
 }

@@ -1,6 +1,7 @@
 import { Set } from 'immutable';
 import { expect, test } from 'vitest';
-import { check as checkSpec } from '../../checker/commands/library/check.ts';
+import { checkSpec } from '../../checker/commands/check-spec.ts';
+import { check } from '../../checker/commands/library/check.ts';
 import {
   anyStep,
   behaviour,
@@ -17,8 +18,6 @@ import { configure, configureScopes } from '../../checker/language/spec/configur
 import { traceFromJson, traceToJson } from '../../checker/output/render/trace-json.ts';
 import { createColours } from '../../checker/output/report/colours.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
-import { checkConfiguration } from '../../checker/search/check.ts';
-import { checkScopes } from '../../checker/search/check-scopes.ts';
 import type { SearchOptions } from '../../checker/search/engine/result.ts';
 import { NO_EXCEPTION } from '../../checker/search/trace/failure.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
@@ -26,11 +25,8 @@ import { searching } from '../reference/agreement.ts';
 
 /** The result of a check, and its report without line breaks. */
 async function checked(checkedSpec: Spec, options: Partial<SearchOptions> = {}) {
-  const run = (configuration: ReturnType<typeof configure>) =>
-    checkConfiguration(configuration, searching('bfs', options));
-  const found = await checkScopes(configureScopes(checkedSpec, {}), {}, run, options.keepGoing);
-  const answer = { ...found, violates: undefined, hasDeclaredSettings: true, limits: {}, seed: 1 };
-  const report = terminalReport({ ...answer, kind: 'system' }, createColours(false));
+  const found = await checkSpec(configureScopes(checkedSpec), searching('bfs', options));
+  const report = terminalReport(found, createColours(false));
   return { ...found.result, report: report.replaceAll(/\s+/g, ' ') };
 }
 
@@ -53,7 +49,7 @@ const FILE = 'test/verdicts/debugging.test.ts';
 
 test('an exception has its frames in the result, the text and a replay, but not in the trace file', async () => {
   const liftSpec = spec(lift, { about: 'rises', properties: [] });
-  const { properties, counterexample } = await checkSpec(liftSpec);
+  const { properties, counterexample } = await check(liftSpec);
   const stack = properties[0]?.stack;
   expect(stack?.slice(0, 2)).toMatchObject([
     { name: 'loadOf', file: FILE },

@@ -140,14 +140,14 @@ async function checkAndReport(
   const configurations = start ? [start.configuration] : configuredScopes(spec, request);
   rejectOptionsForAnyNetwork(configurations, { '--for': time !== undefined });
   const left = () => (time ?? 0) - seconds();
-  const check =
+  const runSearch =
     time === undefined ? tools.runSearch : stoppingIfHopeless(tools.runSearch, time, left);
   const own = startStopwatch();
   const searched = await stoppable(io, (signal) =>
     searchScopes(
       configurations,
       { ...request, prefix: start?.prefix },
-      { ...tools, runSearch: check },
+      { ...tools, runSearch },
       signal,
     ),
   );
@@ -206,7 +206,7 @@ async function spendRest(
   tools: Tools,
   left: () => number,
 ): Promise<Finished> {
-  const { io, runSearch: check, lanes } = tools;
+  const { io, runSearch, lanes } = tools;
   const { spec, answer } = checked;
   const { keep, variant, engine, symmetry } = request;
   const { strategy } = answer.result;
@@ -223,19 +223,15 @@ async function spendRest(
   const { widened, isInterrupted } = await stoppable(io, async (signal) => {
     const limits = limitsOf(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
-    const widened = await widen(
-      { spec, variant, runSearch: check, options },
-      scopes,
-      { lanes, left },
-      kept,
-    );
+    const context = { spec, variant, runSearch, options };
+    const widened = await widen(context, scopes, { lanes, left }, kept);
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();
   if (kept?.failure !== undefined) io.err.write(`${escapeInvisibleInLines(kept.failure)}\n`);
   const { violated, faults } = widened;
   const violation =
-    violated && (await violationOf(checked, violated, { ...request, seed: widened.seed }, tools));
+    violated && (await violationOf(checked, violated, widened.seed, request, tools));
   const rest = faults.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;
   return { ...checked, beyond: { ...widened, violation }, code: violation?.code ?? rest };
 }
@@ -244,6 +240,7 @@ async function spendRest(
 async function violationOf(
   { spec, answer }: Finished,
   result: CheckResult,
+  seed: number,
   request: CheckRequest,
   tools: Tools,
 ): Promise<Finished> {
@@ -253,8 +250,8 @@ async function violationOf(
   return finished(
     spec,
     [configuration],
-    { ...answer, ...found, hasDeclaredSettings, seed: request.seed },
-    { ...request, show: undefined },
+    { ...answer, ...found, hasDeclaredSettings, seed },
+    { ...request, seed, show: undefined },
     tools,
   );
 }

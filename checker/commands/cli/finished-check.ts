@@ -40,11 +40,12 @@ import {
   save,
   within,
 } from '../result-files/counterexample-files.ts';
+import { failsAnyway, playsNoPart } from './control-search.ts';
 import { type ExitCode, exitCodeOf } from './exit-code.ts';
 import type { Format } from './option-values.ts';
 import { placesOf } from './outputs.ts';
 import type { CheckRequest } from './request.ts';
-import { failsAnyway, playsNoPart, stoppable, type Tools } from './search-scopes.ts';
+import { stoppable, type Tools } from './search-scopes.ts';
 
 /** A finished check. */
 export interface Finished {

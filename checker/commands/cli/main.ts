@@ -6,6 +6,7 @@ import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
+import type { SearchRunner } from '../../search/search-runner.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
 import type { Io } from '../outside/io.ts';
 import { SearchPool } from '../processes/search-pool.ts';
@@ -30,13 +31,13 @@ import { runSweep } from './sweep-command.ts';
 /**
  * Runs a command and returns its exit code. Errors are printed, not thrown.
  * @param args the command, such as `check`, and its arguments
- * @param checker replaces `check` in tests
+ * @param runSearch replaces `checkConfiguration` in tests
  */
 export async function main(
   args: readonly string[],
   specs: Specs,
   io: Io,
-  checker: typeof checkConfiguration = checkConfiguration,
+  runSearch: SearchRunner = checkConfiguration,
 ): Promise<ExitCode> {
   try {
     const request = requestOf(args, io.takenByNpm);
@@ -48,9 +49,9 @@ export async function main(
     distinguish(all.specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (tools) => run(request, all, tools));
-    const here: typeof checkConfiguration = (configuration, options) => {
+    const here: SearchRunner = (configuration, options) => {
       io.endsWithin(options.limits.seconds);
-      return checker(configuration, options);
+      return runSearch(configuration, options);
     };
     const most = searchesAtOnce(request, io);
     const { script = '', megabytes, err } = io;
@@ -130,7 +131,7 @@ async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<
       return runCheck(request, all, tools);
     case 'regression':
       return runRegression(request, all, tools);
-    case 'ablation':
+    case 'mutation':
       return runMutation(request, all, tools);
     case 'sweep':
       return runSweep(request, all, tools);
@@ -157,7 +158,7 @@ async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<
 }
 
 const isForAll = ({ command, spec }: { command: string; spec: string | undefined }): boolean =>
-  ['check', 'regression', 'ablation'].includes(command) && (spec === undefined || isFile(spec));
+  ['check', 'regression', 'mutation'].includes(command) && (spec === undefined || isFile(spec));
 
 /** Prints an error: only the message if the user or a model caused it, the stack if it is a bug in Holds. */
 function explain(error: unknown, io: Io): ExitCode {

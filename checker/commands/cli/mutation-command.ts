@@ -20,13 +20,13 @@ import { explainVerdict } from '../../output/report/verdict.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { widen } from '../../search/widening/widen.ts';
+import { runBatch } from '../batch.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
 import { type Loaded, specsFor } from './load-specs.ts';
 import { inShard } from './option-values.ts';
 import { ProgressLine } from './progress.ts';
 import type { MutationRequest } from './request.ts';
 import {
-  begin,
   configuredScopes,
   limitsOf,
   searchScopes,
@@ -44,7 +44,7 @@ interface Row extends MutationRow {
   readonly scopes: readonly CheckResult[];
 }
 
-/** `check --ablate`: replaces each rule and each durable field of the models in turn, and prints which property breaks. */
+/** `check --mutate`: replaces each rule and each durable field of the models in turn, and prints which property breaks. */
 export async function runMutation(
   request: MutationRequest,
   all: Loaded,
@@ -62,30 +62,17 @@ export async function runMutation(
   };
   notLoaded.forEach(fail);
   const isInterrupted = await stoppable(io, async (signal) => {
-    const tables = chosen.map((spec) =>
-      begin(async () => {
-        const { ablations, most, scopes } = await planOf(spec, request, tools, signal);
-        const effects = ablations.map((ablation) =>
-          begin(async (): Promise<MutationResult> => {
-            if (signal.aborted) return { kind: 'not run' };
-            const limits = { ...request.limits, states: most };
-            return effectOf(spec, ablation, { ...request, limits }, tools, signal);
-          }),
-        );
-        return { ablations, effects, scopes };
-      }),
-    );
-    for (const [at, spec] of chosen.entries()) {
-      if (signal.aborted) break;
-      const table = await tables[at]?.().catch((error: unknown) => fail(faultOf(error, spec)));
-      if (!table) continue;
-      const { ablations, effects, scopes } = table;
-      io.out.write(mutationHeading(spec.name, ablations, paint));
-      for (const [at, ablation] of ablations.entries()) {
-        const effect = (await effects[at]?.()) ?? { kind: 'not run' };
-        const row = { ablation, effect, reason: reasonFor(spec, ablation), spec, scopes };
+    const start = (spec: Spec) =>
+      startMutants(spec, request, tools, signal).catch((error: unknown) => faultOf(error, spec));
+    for await (const table of runBatch(chosen, start, signal)) {
+      if ('message' in table) {
+        fail(table);
+        continue;
+      }
+      io.out.write(mutationHeading(table.spec.name, table.mutants, paint));
+      for await (const row of table.rows) {
         rows.push(row);
-        io.out.write(mutationLine(row, ablations, paint));
+        io.out.write(mutationLine(row, table.mutants, paint));
       }
     }
     if (request.time !== undefined)
@@ -100,12 +87,12 @@ export async function runMutation(
 async function widenRows(
   rows: readonly Row[],
   request: MutationRequest,
-  { io, runSearch: check, lanes }: Tools,
+  { io, runSearch, lanes }: Tools,
   signal: AbortSignal,
   seconds: number,
 ): Promise<void> {
   if (rows.length === 0) return;
-  const { engine, strategy, seed, symmetry } = request;
+  const { engine, strategy = 'bfs', seed = 1, symmetry } = request;
   const paint = createColours(io.out.isTerminal);
   const line = new ProgressLine(io.err);
   const used = startStopwatch();
@@ -118,7 +105,7 @@ async function widenRows(
     const onProgress = () => line.show(text, used());
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const widened = await widen(
-      { spec, removal: ablation.removal, runSearch: check, options },
+      { spec, removal: ablation.removal, runSearch, options },
       { complete: scopes, unfinished: [] },
       { lanes, left: () => end - used() },
     );
@@ -134,33 +121,42 @@ function exitCode(rows: readonly MutationRow[]): ExitCode {
 }
 
 /**
- * The ablations of a model, and the most states to search for each.
+ * Checks the original model of a spec, and then starts the searches of its mutants.
  * @throws ModelError if the unchanged model does not hold
  * @throws LimitReached if the search of the unchanged model is inconclusive
  */
-async function planOf(spec: Spec, request: MutationRequest, tools: Tools, signal: AbortSignal) {
+async function startMutants(
+  spec: Spec,
+  request: MutationRequest,
+  tools: Tools,
+  signal: AbortSignal,
+) {
   const configurations = configuredScopes(spec);
   const answer = await searchScopes(configurations, request, tools, signal, `${spec.name}  `);
   const { result } = answer;
   const scopes = result.scopes ?? [result];
-  if (signal.aborted) return { ablations: [], most: 0, scopes };
+  if (signal.aborted) return { spec, mutants: [], rows: [] };
   if (result.outcome === 'inconclusive')
     throw new LimitReached(
       `No rule of ${spec.name} was tested, because the search of the unchanged model is inconclusive. ${explainVerdict(answer)[0]}`,
     );
   if (result.outcome !== 'holds' || missingWitnesses(answer).length > 0)
     throw new ModelError(
-      `--ablate needs a spec that holds, but ${spec.name} does not. To see why, run npm run check ${spec.name}.`,
+      `--mutate needs a spec that holds, but ${spec.name} does not. To see why, run npm run check ${spec.name}.`,
     );
   const crashes = configurations.some(({ environment }) => environment.budget.crash > 0);
-  const all = configurations[0]
-    ? mutantsOf(configurations[0].model, result.rules ?? {}, crashes)
-    : [];
-  return {
-    ablations: inShard(all, request.shard),
-    most: Math.max(LEAST_STATES, TIMES_AS_MANY * result.states),
-    scopes,
+  const all = mutantsOf(configurations[0]!.model, result.rules ?? {}, crashes);
+  const mutants = inShard(all, request.shard);
+  const limits = {
+    ...request.limits,
+    states: Math.max(LEAST_STATES, TIMES_AS_MANY * result.states),
   };
+  // After an interruption the table is still completed, with rows that say so.
+  const rows = runBatch(mutants, async (ablation): Promise<Row> => {
+    const effect = await effectOf(spec, ablation, { ...request, limits }, tools, signal);
+    return { ablation, effect, reason: reasonFor(spec, ablation), spec, scopes };
+  });
+  return { spec, mutants, rows };
 }
 
 /** Searches a model without one of its rules, in all scopes of its spec. */

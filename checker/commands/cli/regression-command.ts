@@ -34,23 +34,18 @@ import {
 } from '../../output/report/regression.ts';
 import { collectSpecResults, type SpecResults } from '../../output/report/spec-results.ts';
 import { violates } from '../../search/engine/combined-result.ts';
+import { runBatch } from '../batch.ts';
 import type { Files } from '../outside/files.ts';
 import { compared, meaningOfTrace } from '../result-files/compare-files.ts';
 import { committedTrace, filesOf, obsoleteFiles } from '../result-files/counterexample-files.ts';
 import { refuseToLoseResults, resultsFiles } from '../result-files/results-json.ts';
+import { failsAnyway } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
 import { isFile, type Loaded, specNamed, specsFor } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
 import { placesOf, writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
-import {
-  begin,
-  configuredScopes,
-  failsAnyway,
-  searchScopes,
-  stoppable,
-  type Tools,
-} from './search-scopes.ts';
+import { configuredScopes, searchScopes, stoppable, type Tools } from './search-scopes.ts';
 
 /** Checks every spec and variant with its declared settings, and compares or rewrites the counterexample files. */
 export async function runRegression(
@@ -72,14 +67,15 @@ export async function runRegression(
     if (request.format === 'text') io.out.write(regressionLines(row, width, paint));
   };
   const isInterrupted = await stoppable(io, async (signal) => {
-    const begun = plan.map((one) =>
-      begin(() => regress(specNamed(chosen, one.spec), one, request, tools, signal)),
-    );
     for (const fault of faults) finish(fault);
-    for (const result of begun) {
-      if (signal.aborted) break;
-      finish(besideSpec(await result(), done));
-    }
+    const start = (selection: Selection) => {
+      const spec = specNamed(chosen, selection.spec);
+      // An error becomes the row of this check, so that the others still run.
+      return checked(spec, selection, request, tools, signal).catch((error: unknown) =>
+        faultOf(error, spec, selection.variant),
+      );
+    };
+    for await (const row of runBatch(plan, start, signal)) finish(besideSpec(row, done));
     return signal.aborted;
   });
   const results = done.flatMap((row) => (isCheckError(row) ? [] : [row]));
@@ -156,18 +152,7 @@ function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecRes
 const withVariants = ({ name: spec, variants }: Spec): readonly Selection[] =>
   [undefined, ...Object.keys(variants)].map((variant) => ({ spec, variant }));
 
-/** Checks a spec or variant. Whatever goes wrong there is its result, so that the others are still checked. */
-const regress = (
-  spec: Spec,
-  selection: Selection,
-  request: RegressionRequest,
-  tools: Tools,
-  signal: AbortSignal,
-): Promise<RegressionRow> =>
-  checked(spec, selection, request, tools, signal).catch((error: unknown) =>
-    faultOf(error, spec, selection.variant),
-  );
-
+/** Checks a spec or variant, and compares or rewrites the files of its trace. */
 async function checked(
   spec: Spec,
   selection: Selection,

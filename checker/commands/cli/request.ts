@@ -1,17 +1,19 @@
 import { UsageError } from '../../language/errors.ts';
+import { FORMER_NAMES } from '../../language/former-names.ts';
 import { SYMMETRY } from '../../search/engine/result.ts';
 import type { RunsRequest } from '../../systems/driving/write-runs.ts';
 import { GRAPH_FORMATS, type OutputFile, type Shard, TRACE_FORMATS } from './option-values.ts';
 import { EXPLORER_SECONDS, flagOf, type Options, RANDOM_SECONDS } from './options.ts';
 
-/** The options of a search with their defaults. */
+/** The options of a search with their defaults. `checkSpec` supplies those of `strategy` and `seed`, which depend on the variant. */
 const searchOf = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Options<'check'>) => {
-  const { engine = 'auto', strategy = 'bfs', seed = 1, workers, disk, queue } = options;
+  const { engine = 'auto', strategy, seed, workers, disk, queue } = options;
   const { symmetry = options.all ? 'prove' : 'on', keepGoing = false, strict = false } = options;
   const seconds = maxSeconds ?? options.for ?? (strategy === 'random' ? RANDOM_SECONDS : undefined);
   return {
     engine,
-    strategy,
+    // These two options override the strategy that a variant declares.
+    strategy: strategy ?? (engine === 'reference' || disk !== undefined ? 'bfs' : undefined),
     seed,
     symmetry: SYMMETRY[symmetry],
     workers,
@@ -19,12 +21,7 @@ const searchOf = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Optio
     queue,
     keepGoing,
     strict,
-    /** The options that override the search that a variant declares. */
-    explicit: {
-      strategy: engine === 'reference' || disk !== undefined ? strategy : options.strategy,
-      seed: options.seed,
-      hasLimit: maxStates !== undefined || options.for !== undefined,
-    },
+    hasTimeBudget: options.for !== undefined,
     limits: {
       ...(maxStates !== undefined && { states: maxStates }),
       ...(maxDepth !== undefined && { depth: maxDepth }),
@@ -79,17 +76,20 @@ const regressionOf = (spec: string | undefined, options: Options<'check'>) => {
   return { command: 'regression', ...choices } as const;
 };
 
-/** `check --ablate`: takes each rule away from one model, or from all. */
+/** `check --mutate`: mutation testing of one spec, or of all. */
 const mutationRequest = (spec: string | undefined, options: Options<'check'>) => {
-  refuseOthers(options, 'ablate');
+  refuseOthers(options, 'mutate');
   const { for: time, shard = WHOLE, ...others } = options;
-  return { command: 'ablation', ...searchOf(others), spec, shard, time } as const;
+  return { command: 'mutation', ...searchOf(others), spec, shard, time } as const;
 };
 
-function checkRequest(options: Options<'check'>, spec?: string) {
-  if (options.ablate) return mutationRequest(spec, options);
+function checkRequest(
+  { [FORMER_NAMES.mutate]: former, ...options }: Options<'check'>,
+  spec?: string,
+) {
+  if (options.mutate || former) return mutationRequest(spec, options);
   if (options.all) return regressionOf(spec, options);
-  refuse(options.shard, '--shard requires --all or --ablate.');
+  refuse(options.shard, '--shard requires --all or --mutate.');
   refuse(options.update, '--update requires --all.');
   if (spec === undefined) {
     const { format = 'text', ...others } = options;
@@ -150,10 +150,10 @@ function refuseWithFrom(options: Options<'check'>): void {
 const LIMITS = ['maxStates', 'maxDepth', 'maxSeconds', 'memory'];
 const OF_BOTH = [...LIMITS, 'workers', 'queue', 'shard', 'watch', 'compact'];
 
-/** The options that go with `--all` and with `--ablate`. Both check everything as it is declared, so all others are refused. */
+/** The options that go with `--all` and with `--mutate`. Both check everything as it is declared, so all others are refused. */
 const WITH = {
   all: ['all', ...OF_BOTH, 'format', 'output', 'update', 'strict'],
-  ablate: ['ablate', ...OF_BOTH, 'for'],
+  mutate: ['mutate', ...OF_BOTH, 'for'],
 };
 
 /** @throws UsageError if there is an option that does not go with the command */

@@ -6,10 +6,11 @@ import { isCheckError } from '../../output/report/check-error.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { checkName } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';
+import { runBatch } from '../batch.ts';
 import { EXIT, type ExitCode, exitCodeOf, exitCodeWith, faultOf } from './exit-code.ts';
 import { type Loaded, specsFor } from './load-specs.ts';
 import type { SweepRequest } from './request.ts';
-import { begin, configuredScopes, searchScopes, stoppable, type Tools } from './search-scopes.ts';
+import { configuredScopes, searchScopes, stoppable, type Tools } from './search-scopes.ts';
 
 /** Checks a spec or variant with each combination of some settings. The limits of the search apply to each on its own. */
 export async function runSweep(
@@ -45,18 +46,13 @@ export async function runSweep(
   });
   const rows: SweepRow[] = [];
   const isInterrupted = await stoppable(io, async (signal) => {
-    const all = plan.map(({ combination, scopes, fault }) =>
-      begin(async () => {
-        if (fault !== undefined) return { combination, answer: fault };
-        const prefix = `${Object.entries(combination).flat().join(' ')}  `;
-        const found = searchScopes(scopes, request, tools, signal, prefix);
-        return { combination, answer: await found.catch(failed) };
-      }),
-    );
-    for (const row of all) {
-      if (signal.aborted) break;
-      rows.push(await row());
-    }
+    const start = async ({ combination, scopes, fault }: (typeof plan)[number]) => {
+      if (fault !== undefined) return { combination, answer: fault };
+      const label = `${Object.entries(combination).flat().join(' ')}  `;
+      const found = searchScopes(scopes, request, tools, signal, label);
+      return { combination, answer: await found.catch(failed) };
+    };
+    for await (const row of runBatch(plan, start, signal)) rows.push(row);
     return signal.aborted;
   });
   io.out.write(

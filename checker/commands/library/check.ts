@@ -1,7 +1,7 @@
 import { replaceSavedFunctions } from '../../async/runtime/globals.ts';
 import { UsageError } from '../../language/errors.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
-import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
+import { configureScopes } from '../../language/spec/configuration.ts';
 import { isSpec } from '../../language/spec/exported-specs.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
@@ -21,16 +21,14 @@ import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { notesOf } from '../../output/report/diagnostics.ts';
 import {
+  type CheckReport,
   type Continuation,
   continuationOf,
+  failureToShow,
   missesDeclaredLimit,
+  missingWitnesses,
 } from '../../output/report/outcome.ts';
-import { checkConfiguration as checkOne } from '../../search/check.ts';
-import {
-  checkScopes,
-  rejectOptionsForAnyNetwork,
-  type ScopedResult,
-} from '../../search/check-scopes.ts';
+import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import {
   namingSource,
   type StartingPoint,
@@ -49,6 +47,7 @@ import {
 } from '../../search/engine/result.ts';
 import { STRATEGIES, type StrategyName } from '../../search/engine/strategies.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { checkSpec } from '../check-spec.ts';
 import { files } from '../outside/files.ts';
 
 export {
@@ -157,7 +156,7 @@ const EXPECTED = {
       a("'bfs', 'guided', 'dfs' or 'random'", (name) => Object.hasOwn(STRATEGIES, String(name))),
     ),
     engine: optional(
-      a("'auto', 'fast' or 'reference'", (name) => ENGINES.some((one) => one === name)),
+      a("'auto', 'fast', 'plain' or 'reference'", (name) => ENGINES.some((one) => one === name)),
     ),
     seed: optional(a('a whole number', Number.isInteger)),
     from: optional(either('the path of a trace file, or a trace', aString, a('a trace', isObject))),
@@ -187,7 +186,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     engine,
     strategy,
     seed,
-    limits: given = {},
+    limits = {},
     symmetry = 'on',
     schedule,
     from,
@@ -205,53 +204,38 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     'the option from': start,
     "engine: 'reference'": engine === 'reference',
     [`strategy: '${strategy}'`]: strategy !== undefined && strategy !== 'bfs',
-    'limits.depth': given.depth !== undefined,
+    'limits.depth': limits.depth !== undefined,
   });
-  const declared = configurations[0]?.search ?? {};
-  const declaredLimit = given.states === undefined ? declared.maxStates : undefined;
-  const limits = { ...given, ...(declaredLimit && { states: declaredLimit }) };
-  const found = await checkScopes(configurations, limits, (configuration, left) =>
-    checkOne(configuration, {
-      strategy: strategy ?? declared.strategy ?? 'bfs',
-      seed: seed ?? declared.seed ?? 1,
-      symmetry: SYMMETRY[symmetry],
-      limits: left,
-      watchesHiddenState: true,
-      ...(engine && { engine }),
-      ...(schedule && { schedule }),
-      ...(start && { prefix: start.prefix }),
-    }),
-  );
-  return checkedOf(found, configurations, declaredLimit, schedule !== undefined);
+  const report = await checkSpec(configurations, {
+    strategy,
+    seed,
+    limits,
+    symmetry: SYMMETRY[symmetry],
+    ...(engine && { engine }),
+    ...(schedule && { schedule }),
+    ...(start && { prefix: start.prefix }),
+  });
+  return checkedOf(report, schedule !== undefined);
 }
 
-/** @param declaredLimit the variant's own state limit, if it applied */
-function checkedOf(
-  { result, traceOf }: ScopedResult,
-  configurations: readonly Configuration[],
-  declaredLimit: number | undefined,
-  isWhole: boolean,
-): Checked {
-  const wanted = configurations[0]?.violates;
-  const violated = result.properties.filter(({ status }) => status === 'violated');
-  const shown = violated.find(({ name }) => name === wanted) ?? violated[0];
+/** @param isWhole whether the text of the counterexample shows every step */
+function checkedOf(report: CheckReport, isWhole: boolean): Checked {
+  const { result, traceOf, declaredLimit } = report;
+  // An unreachable witness has no counterexample.
+  const properties = result.properties.filter(({ status }) => status === 'violated');
+  const shown = failureToShow({ ...report, result: { ...result, properties } });
   const trace = shown && traceOf(shown);
   const continuation = continuationOf(result);
   return {
     outcome: result.outcome,
     states: result.states,
-    ...(declaredLimit &&
-      missesDeclaredLimit({ result, violates: wanted, declaredLimit }) && {
-        missedLimit: declaredLimit,
-      }),
+    ...(declaredLimit && missesDeclaredLimit(report) && { missedLimit: declaredLimit }),
     ...(continuation && { from: continuation }),
     ...(result.reexecution && { reexecution: result.reexecution }),
     ...(result.isCovering && { isCovering: true }),
     ...(result.audit && { audit: result.audit }),
     properties: result.properties,
-    unreached: configurations.every((one) => one.hasDeclaredSettings)
-      ? result.properties.flatMap(({ name, status }) => (status === 'unreachable' ? name : []))
-      : [],
+    unreached: report.hasDeclaredSettings ? missingWitnesses(report).map(({ name }) => name) : [],
     only: describePruningBounds(result),
     diagnostics: result.diagnostics ?? [],
     notes: notesOf(result),

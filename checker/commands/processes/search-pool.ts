@@ -2,16 +2,14 @@ import { setMaxListeners } from 'node:events';
 import { supports } from '../../language/model/capabilities.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
-import type { checkConfiguration } from '../../search/check.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
   type SearchOptions,
 } from '../../search/engine/result.ts';
-import { resultOf, type SearchResponse } from '../queue/job.ts';
+import type { SearchRunner } from '../../search/search-runner.ts';
+import { resultOf, type SearchResponse } from './messages.ts';
 import { SearchProcesses } from './search-processes.ts';
-
-type Check = typeof checkConfiguration;
 
 /** A search that waits longer gets a new process, in milliseconds. Starting one takes about as long, so small searches never need it. */
 const LONGEST_WAIT = 500;
@@ -51,20 +49,20 @@ export class SearchPool {
   #lanes = 0;
   readonly #waiting: Waiting[] = [];
   /** What can begin a search: this thread, and the lanes without one. */
-  readonly #idle: Check[];
+  readonly #idle: SearchRunner[];
   /** Settles with the last search of this thread, which runs one at a time. */
   #last: Promise<unknown> = Promise.resolve();
-  readonly #searchHere: Check;
+  readonly #searchHere: SearchRunner;
   #hasResults = false;
 
-  /** @param checker runs a search in this thread */
-  constructor(machine: Machine, checker: Check) {
+  /** @param runSearch runs a search in this thread */
+  constructor(machine: Machine, runSearch: SearchRunner) {
     this.#machine = machine;
     this.#processes = new SearchProcesses(machine.onOutput);
     const { most, megabytes } = machine;
     this.#mostProcesses = Math.min(most - 1, Math.floor((SHARE * megabytes) / LEAST_MEMORY));
     this.#searchHere = (configuration, options) => {
-      const result = this.#last.then(() => checker(configuration, options));
+      const result = this.#last.then(() => runSearch(configuration, options));
       this.#last = result.catch(() => {});
       return result;
     };
@@ -75,7 +73,7 @@ export class SearchPool {
    * Runs a search in the next idle process or thread. A command asks for most searches at the start. A later one belongs to a row of its
    * report that an earlier search left open, such as the next scope of a variant. It goes before all that wait, so that the row is shown soon.
    */
-  readonly run: Check = (configuration, options) =>
+  readonly run: SearchRunner = (configuration, options) =>
     new Promise((settle) => {
       const at = this.#hasResults ? 0 : this.#waiting.length;
       this.#waiting.splice(at, 0, { configuration, options, settle });
@@ -117,7 +115,7 @@ export class SearchPool {
   }
 
   /** Runs a search in a child process, and again in this thread if the process had too little memory or was killed. */
-  readonly #searchThere: Check = async (configuration, options) => {
+  readonly #searchThere: SearchRunner = async (configuration, options) => {
     const { signal, onProgress: _, ...others } = options;
     if (!supports(configuration, 'parallelism')) return this.#searchHere(configuration, options);
     // A child process would miss a signal that was aborted before. In this thread the search ends at once.

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
-import type { SearchRequest, SearchResponse } from '../queue/job.ts';
+import type { SearchRequest, SearchResponse } from './messages.ts';
 
 /** The length of the error output that is kept, in characters. */
 const LONGEST_OUTPUT = 2000;

@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import type { SearchProgress } from '../../search/engine/result.ts';
-import type { SearchRequest, SearchResponse } from '../queue/job.ts';
+import type { SearchRequest, SearchResponse } from './messages.ts';
 
 /** The part of a command's `Io` that searches need. */
 interface Tools {

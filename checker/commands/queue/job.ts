@@ -1,6 +1,4 @@
-import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
-import type { Selection } from '../../language/spec/selection.ts';
-import type { CheckResult, SearchOptions } from '../../search/engine/result.ts';
+import type { SearchRequest } from '../processes/messages.ts';
 
 /** The name of the queue. */
 export const QUEUE = 'holds';
@@ -10,11 +8,6 @@ export const PREFIX = '{holds}';
 
 /** The name of the only kind of job. */
 export const SEARCH = 'search';
-
-/** One search as plain data: what is searched, and how. */
-export interface SearchRequest extends Selection {
-  readonly options: Omit<SearchOptions, 'signal' | 'onProgress'>;
-}
 
 /** A search is given up after this number of workers has died in it. */
 export const MAX_WORKERS = 3;
@@ -28,20 +21,6 @@ export interface SearchJob {
   /** The digest of the program, whose script is in Redis. */
   readonly program: string;
   readonly question: SearchRequest;
-}
-
-/** The result of a search, or the error that it threw. */
-export type SearchResponse =
-  | { readonly result: CheckResult }
-  | {
-      readonly failure: 'ModelError' | 'UsageError' | 'LimitReached' | 'Error';
-      readonly message: string;
-    };
-
-/** The result in an answer. @throws the error of the search, if it failed */
-export function resultOf(response: SearchResponse): CheckResult {
-  if ('result' in response) return response.result;
-  throw new { ModelError, UsageError, LimitReached, Error }[response.failure](response.message);
 }
 
 export const keyOfRun = (run: string): string => `${PREFIX}:run:${run}`;

@@ -1,13 +1,8 @@
 import type { Redis } from 'ioredis';
 import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
+import type { SearchRequest, SearchResponse } from '../processes/messages.ts';
 import { ranOutOfMemory, type SearchProcesses } from '../processes/search-processes.ts';
-import {
-  keyOfProgram,
-  keyOfRun,
-  type SearchJob,
-  type SearchRequest,
-  type SearchResponse,
-} from './job.ts';
+import { keyOfProgram, keyOfRun, type SearchJob } from './job.ts';
 import { Shares } from './shares.ts';
 
 /** The time between checks whether a command still waits, in milliseconds. */

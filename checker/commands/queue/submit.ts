@@ -4,25 +4,17 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue, QueueEvents } from 'bullmq';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
-import type { checkConfiguration } from '../../search/check.ts';
 import type {
   CheckResult,
   SearchOptions,
   SearchProgress,
   Stop,
 } from '../../search/engine/result.ts';
+import type { SearchRunner } from '../../search/search-runner.ts';
 import { ownVersion } from '../outside/version.ts';
+import { resultOf, type SearchResponse } from '../processes/messages.ts';
 import { type Connection, connect } from './connection.ts';
-import {
-  keyOfProgram,
-  keyOfRun,
-  MAX_WORKERS,
-  QUEUE,
-  resultOf,
-  SEARCH,
-  type SearchJob,
-  type SearchResponse,
-} from './job.ts';
+import { keyOfProgram, keyOfRun, MAX_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
 
 /** The time between renewals of the command's keys in Redis, in milliseconds. */
 const INTERVAL = 5000;
@@ -126,10 +118,7 @@ export class Submission {
   }
 
   /** Submits a search, and returns its result; an unfinished one if it was interrupted or given up. */
-  readonly run: typeof checkConfiguration = async (
-    configuration,
-    { signal, onProgress, ...options },
-  ) => {
+  readonly run: SearchRunner = async (configuration, { signal, onProgress, ...options }) => {
     const id = this.#idOf(++this.#submitted);
     const job: SearchJob = {
       version: this.#version,

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
+import { managerOf, withPackageCommands } from '../../loading/package-commands.mjs';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-places.mjs';
 import { allowedCores, allowedMegabytes } from '../outside/machine.ts';
 import { ownVersion } from '../outside/version.ts';
@@ -35,7 +36,7 @@ Options:
 /** `holds worker`: runs the searches of a queue until the process is interrupted. */
 async function work(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
-    return void process.stdout.write(`${USAGE}\n`);
+    return void process.stdout.write(`${withOwnCommands(USAGE)}\n`);
   const megabytes = MEMORY_SHARE * allowedMegabytes();
   const { url, searches, disk } = requestOf(args);
   const atOnce =
@@ -124,8 +125,14 @@ function requestOf(args: readonly string[]) {
   } catch {
     // An unknown option.
   }
-  throw new UsageError(USAGE);
+  throw new UsageError(withOwnCommands(USAGE));
 }
+
+/** Replaces the commands of the repository by those of the package, if Holds is installed as one. */
+const withOwnCommands = (text: string): string =>
+  workerData.isPackage
+    ? withPackageCommands(text, managerOf(process.env['npm_config_user_agent']).run)
+    : text;
 
 const say = (text: string): void => void process.stderr.write(`${text}\n`);
 

@@ -8,10 +8,9 @@ import {
   type SearchProgress,
   type Stop,
 } from '../engine/result.ts';
+import type { SearchRunner } from '../search-runner.ts';
 import { resultOfRounds } from './result-of-rounds.ts';
 import { roundAt } from './schedule.ts';
-
-type Check = (configuration: Configuration, options: SearchOptions) => Promise<CheckResult>;
 
 /** A round that waited for a worker has an outdated time limit. It is aborted this many seconds after the real one. */
 const OVERTIME = 4;
@@ -22,18 +21,22 @@ const MAX_DELAY = 2 ** 31 - 1;
 /**
  * Runs a guided search: one round after another, until one finds a violation or visits every state, or a limit is reached. Later rounds
  * that ran at the same time are discarded, so the result does not depend on the number of lanes.
- * @param check runs one round
+ * @param runSearch runs one round
  * @param lanes the number of rounds that may run at the same time
  */
 export async function searchInRounds(
   configuration: Configuration,
   options: SearchOptions,
-  check: Check,
+  runSearch: SearchRunner,
   lanes = 1,
 ): Promise<CheckResult> {
   const isLast = (result: CheckResult) =>
     (!options.keepGoing && violates(result, configuration.violates)) || isFinal(result);
-  const rounds = new Rounds(options, { lanes, isLast, check: (own) => check(configuration, own) });
+  const rounds = new Rounds(options, {
+    lanes,
+    isLast,
+    run: (own) => runSearch(configuration, own),
+  });
   try {
     for (;;) {
       const result = await rounds.next();
@@ -59,7 +62,7 @@ const isFinal = ({ stopped, isUnchecked }: CheckResult): boolean =>
 
 interface Runner {
   readonly lanes: number;
-  check(options: SearchOptions): Promise<CheckResult>;
+  run(options: SearchOptions): Promise<CheckResult>;
   /** Whether a round with this result ends the search. */
   isLast(result: CheckResult): boolean;
 }
@@ -131,7 +134,7 @@ class Rounds {
     const states = Math.min(this.#statesLeft, roundAt(round).states);
     this.#statesLeft -= states;
     const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
-    const result = this.#runner.check({
+    const result = this.#runner.run({
       ...this.#options,
       round,
       signal: this.#signal,

@@ -6,14 +6,9 @@ import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { runAttributed } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
+import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
 import type { Searched } from './results.ts';
-
-/** Checks a configured model. */
-export type SearchRunner = (
-  configuration: Configuration,
-  options: SearchOptions,
-) => Promise<CheckResult>;
 
 /** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
 export interface Subject extends Pick<Selection, 'variant' | 'removal'> {
@@ -80,13 +75,13 @@ export async function runPlannedSearch(
   context: SearchContext,
   search: PlannedSearch,
 ): Promise<Ended> {
-  const { runSearch: check, options } = context;
+  const { runSearch, options } = context;
   const { parameters, seconds, guided } = search;
   const none = { parameters, states: 0, seconds: 0, cuts: {} };
   const configuration = configured(context, search);
   if (configuration === undefined) return { searched: { ...none, end: 'refused' } };
   try {
-    const result = await check(configuration, {
+    const result = await runSearch(configuration, {
       ...options,
       ...(guided === undefined ? { strategy: 'bfs' } : { strategy: 'guided', ...guided }),
       limits: { ...options.limits, seconds },

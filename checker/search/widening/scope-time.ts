@@ -1,5 +1,5 @@
 import type { SearchProgress } from '../engine/result.ts';
-import type { SearchRunner } from './larger-search.ts';
+import type { SearchRunner } from '../search-runner.ts';
 
 /** How many times the frontier is measured within a time budget. */
 const MEASUREMENTS = 40;
@@ -7,22 +7,22 @@ const MEASUREMENTS = 40;
 type Measurement = Pick<SearchProgress, 'seconds' | 'frontier'>;
 
 /**
- * Makes `check` stop a breadth-first search that is unlikely to finish within a time budget, so that guided search gets the rest. The
+ * Makes `runSearch` stop a breadth-first search that is unlikely to finish within a time budget, so that guided search gets the rest. The
  * result is that of a search that reached its time limit.
  * @param left returns the seconds that are left of the budget
  */
 export function stoppingIfHopeless(
-  check: SearchRunner,
+  runSearch: SearchRunner,
   budget: number,
   left: () => number,
 ): SearchRunner {
   // Once one scope has been stopped, the time that is left belongs to guided search.
   let hasStopped = false;
   return async (configuration, options) => {
-    if (options.strategy !== 'bfs') return check(configuration, options);
+    if (options.strategy !== 'bfs') return runSearch(configuration, options);
     const hopeless = new AbortController();
     let last: Measurement = { seconds: 0, frontier: 0 };
-    const result = await check(configuration, {
+    const result = await runSearch(configuration, {
       ...options,
       signal: AbortSignal.any([options.signal ?? [], hopeless.signal].flat()),
       onProgress(now) {

@@ -93,7 +93,7 @@ test.each([
   expect(err).toContain(message);
 });
 
-test.each(['--disk d', '--for 1m', '--all', '--ablate', '--sweep guests=1,2', '--output graph=g'])(
+test.each(['--disk d', '--for 1m', '--all', '--mutate', '--sweep guests=1,2', '--output graph=g'])(
   '%s cannot be combined with it',
   async (option) => {
     const { code, err } = await from(`room ${option}`);

@@ -146,7 +146,7 @@ describe('invalid options are refused in one line:', () => {
       'check --all --report a',
       '--report cannot be combined with --all, which always uses the settings declared in the spec.',
     ],
-    ['check room --ablate --output junit=a', '--output cannot be combined with --ablate.'],
+    ['check room --mutate --output junit=a', '--output cannot be combined with --mutate.'],
     ['check --output junit=a', '--output requires a spec name: npm run check NAME -- …'],
   ])('%s', async (line, said) => {
     const { code, out, err } = await ran(line);

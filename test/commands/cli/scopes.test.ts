@@ -95,8 +95,8 @@ test('--max-states counts the states of all scopes', async () => {
   expect(JSON.parse(out)).toMatchObject({ complete: false, states: states - 1 });
 });
 
-test('--ablate finds a rule without effect, and a missing scope', async () => {
-  const { code, out } = await checked('tickets --ablate');
+test('--mutate finds a rule without effect, and a missing scope', async () => {
+  const { code, out } = await checked('tickets --mutate');
   expect(code).toBe(1);
   expect(out).toMatch(/✓ isFree +true +"one buyer has the ticket", 6 steps, two buyers/);
   expect(out).toMatch(/✓ isFree +false +"somebody has it" is unreachable/);
@@ -105,31 +105,41 @@ test('--ablate finds a rule without effect, and a missing scope', async () => {
   expect(out).toContain('3 of 5 mutations break a property; 2 survive without an explanation');
 });
 
-test('--ablate accepts reasons from the spec, and --shard', async () => {
+test('--ablate is the former name of --mutate, and the help does not list it', async () => {
+  expect(await checked('tickets --ablate')).toEqual(await checked('tickets --mutate'));
+  expect((await checked('tickets --ablate --all')).err).toBe(
+    '--all cannot be combined with --mutate.\n',
+  );
+  const { out } = await checked('--help');
+  expect(out).toContain('--mutate');
+  expect(out).not.toContain('ablate');
+});
+
+test('--mutate accepts reasons from the spec, and --shard', async () => {
   const explained: Spec = {
     ...ticketSpec,
     spare: { isPolite: 'manners', 'office.sold': 'one buyer asks once' },
   };
-  const { code, out } = await checked('tickets --ablate', explained);
+  const { code, out } = await checked('tickets --mutate', explained);
   expect(code).toBe(0);
   expect(out).toContain('nothing breaks: one buyer asks once');
-  const parts = [1, 2].map((part) => checked(`tickets --ablate --shard ${part}/2`, explained));
+  const parts = [1, 2].map((part) => checked(`tickets --mutate --shard ${part}/2`, explained));
   const counted = (await Promise.all(parts)).map((one) => /of (\d) mutations/.exec(one.out)?.[1]);
   expect(counted).toEqual(['3', '2']);
 });
 
-test('--ablate reports searches that reach the time limit as undecided', async () => {
+test('--mutate reports searches that reach the time limit as undecided', async () => {
   const outOfTime = async (...asked: Parameters<typeof checkConfiguration>) => ({
     ...(await checkConfiguration(...asked)),
     ...({ outcome: 'inconclusive', complete: false, stopped: 'time', properties: [] } as const),
   });
-  const ablate = (searches: typeof checkConfiguration) =>
-    run('check tickets --ablate --max-seconds 9'.split(' '), [ticketSpec], { check: searches });
-  const first = await ablate(outOfTime);
+  const mutate = (searches: typeof checkConfiguration) =>
+    run('check tickets --mutate --max-seconds 9'.split(' '), [ticketSpec], { check: searches });
+  const first = await mutate(outOfTime);
   expect(first).toMatchObject({ code: 3, out: '' });
   expect(first.err).toContain('No rule of tickets was tested');
   expect(first.err).toContain('the time limit of 9 seconds (--max-seconds)');
-  const { code, out } = await ablate((one, options) =>
+  const { code, out } = await mutate((one, options) =>
     (one.removal === undefined ? checkConfiguration : outOfTime)(one, options),
   );
   expect(code).toBe(1);
@@ -141,8 +151,8 @@ test('--ablate reports searches that reach the time limit as undecided', async (
   );
 });
 
-test('--ablate --for finds the scope that is missing', async () => {
-  const { code, out } = await checked('tickets --ablate --for 10m');
+test('--mutate --for finds the scope that is missing', async () => {
+  const { code, out } = await checked('tickets --mutate --for 10m');
   expect(code).toBe(1);
   expect(out.slice(out.indexOf('Beyond'), out.indexOf('If a mutation'))).toMatchInlineSnapshot(`
     "Beyond the scopes  larger settings for the surviving mutants
@@ -155,14 +165,14 @@ test('--ablate --for finds the scope that is missing', async () => {
   `);
 });
 
-test('--ablate --for names settings in which the unchanged model is violated, too', async () => {
+test('--mutate --for names settings in which the unchanged model is violated, too', async () => {
   const own: Spec['properties'][number] = {
     kind: 'invariant',
     name: 'there are few buyers',
     at: ({ buyers }) => invariant('there are few buyers', () => Number(buyers) < 3),
   };
   const spec = { ...ticketSpec, properties: [...ticketSpec.properties, own] };
-  const { out } = await checked('tickets --ablate --for 10m', spec);
+  const { out } = await checked('tickets --mutate --for 10m', spec);
   expect(out).toContain("also fails in the scope  'buyers 3': { buyers: 3 },");
 });
 

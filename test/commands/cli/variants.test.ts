@@ -9,7 +9,7 @@ import {
   spec,
   system,
 } from '../../../checker/index.ts';
-import { checkConfiguration as checkOne } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { run } from './fake-io.ts';
 
 const rules = rulebook({ mayRise: (n: number) => n < 2, isRight: (n: number) => n >= 0 });
@@ -133,7 +133,7 @@ async function deep(isRight: boolean) {
   const controls: object[] = [];
   const { out } = await run(['check', 'tree', '--variant', 'tall'], [treeSpec], {
     async check(configuration, options) {
-      const result = await checkOne(configuration, options);
+      const result = await checkConfiguration(configuration, options);
       if (configuration.variant === undefined) controls.push(result);
       return result;
     },

@@ -11,7 +11,7 @@ import {
 } from '../../../checker/index.ts';
 import type { VariantSearch } from '../../../checker/language/spec/variant.ts';
 import type { Respond } from '../../../checker/output/explorer/server.ts';
-import { checkConfiguration as checkOne } from '../../../checker/search/check.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { run } from '../cli/fake-io.ts';
 
 const tree = system({
@@ -47,7 +47,7 @@ async function optionsOf(line: string) {
     check(configuration, options) {
       const { strategy, seed, limits } = options;
       if (configuration.variant) searches.push({ strategy, seed, maxStates: limits.states });
-      return checkOne(configuration, options);
+      return checkConfiguration(configuration, options);
     },
   });
   return searches[0];

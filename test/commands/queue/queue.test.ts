@@ -74,7 +74,7 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
   });
 
   test('two workers give the report and the files of one machine', async () => {
-    for (const args of [['--all', '--update'], ['--ablate']]) {
+    for (const args of [['--all', '--update'], ['--mutate']]) {
       const [alone, queued] = await Promise.all([
         outcome(args, `${args[0]}-alone`),
         outcome([...args, '--queue', redis.url], `${args[0]}-queued`),

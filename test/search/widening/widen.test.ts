@@ -4,8 +4,8 @@ import type { ParameterValues } from '../../../checker/language/model/parameters
 import { configure, configureScopes } from '../../../checker/language/spec/configuration.ts';
 import { selectionOf } from '../../../checker/language/spec/selection.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
+import type { SearchRunner } from '../../../checker/search/search-runner.ts';
 import { KeptSearches } from '../../../checker/search/widening/kept-searches.ts';
-import type { SearchRunner } from '../../../checker/search/widening/larger-search.ts';
 import { stoppingIfHopeless } from '../../../checker/search/widening/scope-time.ts';
 import { widen } from '../../../checker/search/widening/widen.ts';
 

@@ -136,8 +136,8 @@ describe('a mutable role works with', () => {
     );
   });
 
-  test('rules and --ablate', async () => {
-    const { out } = await run(['check', 'lock', '--ablate'], [safety]);
+  test('rules and --mutate', async () => {
+    const { out } = await run(['check', 'lock', '--mutate'], [safety]);
     expect(out).toMatch(/isFree.*one holder.*server\.grants.*one holder/s);
     expect(out).not.toContain('~');
   });

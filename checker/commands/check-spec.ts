@@ -1,0 +1,90 @@
+// The check of a whole spec, which the command line and the library share.
+import type { Configuration } from '../language/spec/configuration.ts';
+import type { CheckReport } from '../output/report/outcome.ts';
+import { checkConfiguration } from '../search/check.ts';
+import { combineScopeResults } from '../search/check-scopes.ts';
+import { violates } from '../search/engine/combined-result.ts';
+import { Deadline } from '../search/engine/limits/deadline.ts';
+import {
+  type CheckResult,
+  RESULT_NOT_NEEDED,
+  type SearchLimits,
+  type SearchOptions,
+} from '../search/engine/result.ts';
+import type { SearchRunner } from '../search/search-runner.ts';
+import { startAll } from './batch.ts';
+
+/** `strategy`, `seed` and `limits.states` default to the search that the variant declares. The limits apply to all scopes together. */
+interface SpecCheckOptions extends Omit<SearchOptions, 'strategy' | 'seed'> {
+  readonly strategy?: SearchOptions['strategy'] | undefined;
+  readonly seed?: number | undefined;
+  /** Whether a time budget replaces the state limit that the variant declares. */
+  readonly hasTimeBudget?: boolean;
+  /** Whether the runner accepts a search before the previous one has ended. */
+  readonly isParallel?: boolean;
+}
+
+/**
+ * Checks a spec, a variant or a mutant in its scopes, in order. Stops when a search is cut short and, without `keepGoing`, at a violation.
+ * A variant stops only at the property that it must violate.
+ * @param configurations one for each scope
+ */
+export async function checkSpec(
+  configurations: readonly Configuration[],
+  { hasTimeBudget, isParallel, ...options }: SpecCheckOptions,
+  runSearch: SearchRunner = checkConfiguration,
+): Promise<CheckReport> {
+  const { model, removal, violates: target, search: declared = {} } = configurations[0]!;
+  const { strategy = declared.strategy ?? 'bfs', seed = declared.seed ?? 1 } = options;
+  const { keepGoing, signal } = options;
+  const hasOwnLimit = hasTimeBudget || options.limits.states !== undefined;
+  const declaredLimit = hasOwnLimit ? undefined : declared.maxStates;
+  const limits = { ...options.limits, ...(declaredLimit && { states: declaredLimit }) };
+  const results: CheckResult[] = [];
+  const finished = new AbortController();
+  const search = (configuration: Configuration) =>
+    runSearch(configuration, {
+      ...options,
+      strategy,
+      seed,
+      limits: remainingLimits(limits, results),
+      // A mutant runs the same functions as the original model, which is searched first.
+      watchesHiddenState: removal === undefined,
+      ...(signal && { signal: AbortSignal.any([signal, finished.signal]) }),
+    });
+  // The original model is searched in every scope. Without a shared limit, these searches do not depend on each other.
+  const isUnlimited = limits.states === undefined && limits.seconds === undefined;
+  const startsAll = isParallel && isUnlimited && strategy !== 'guided' && target === undefined;
+  const started = startsAll ? startAll(configurations, search) : [];
+  for (const [index, configuration] of configurations.entries()) {
+    const result = await (started[index] ?? search(configuration));
+    results.push(result);
+    const isCutShort = !result.complete && result.outcome === 'inconclusive';
+    if (isCutShort || (!keepGoing && violates(result, target))) break;
+  }
+  const deadline = new Deadline(remainingLimits(limits, results).seconds, signal);
+  const combined = await combineScopeResults(configurations, results, keepGoing, deadline);
+  finished.abort(RESULT_NOT_NEEDED);
+  return {
+    ...combined,
+    kind: model.kind,
+    violates: target,
+    hasDeclaredSettings: configurations.every((scope) => scope.hasDeclaredSettings),
+    limits,
+    declaredLimit,
+    seed,
+  };
+}
+
+function remainingLimits(limits: SearchLimits, results: readonly CheckResult[]): SearchLimits {
+  let { states, seconds } = limits;
+  for (const result of results) {
+    if (states !== undefined) states -= result.states;
+    if (seconds !== undefined) seconds -= result.seconds - (result.restored?.seconds ?? 0);
+  }
+  return {
+    ...limits,
+    ...(states !== undefined && { states: Math.max(1, states) }),
+    ...(seconds !== undefined && { seconds: Math.max(0.001, seconds) }),
+  };
+}

@@ -1,0 +1,89 @@
+// A variant is a deliberate bug that must violate a property. These checks detect a variant whose violation has another cause.
+
+import { supports } from '../../language/model/capabilities.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import type { Spec } from '../../language/spec/spec.ts';
+import { changesModel, type SpecSettings, type Variant } from '../../language/spec/variant.ts';
+import { type CheckReport, failureToShow, isFailed } from '../../output/report/outcome.ts';
+import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
+import { replayTrace } from '../../search/trace/replay.ts';
+import type { Trace } from '../../search/trace/trace.ts';
+import type { SearchFlags } from './request.ts';
+import { configuredScopes, searchScopes, type Tools } from './search-scopes.ts';
+
+/** The state limit of a control search after a violation that may be far too deep for breadth-first search. */
+const CONTROL_STATES = 20_000;
+
+/**
+ * Whether the original model fails a variant's property in the same scope, so that the variant shows nothing. If the variant changes
+ * functions, its other settings are kept. This control search is breadth-first, and goes only as deep as the counterexample. If another
+ * strategy found that, the search is also limited in states, and the counterexample is first replayed in the original model.
+ */
+export async function failsAnyway(
+  spec: Spec,
+  answer: CheckReport,
+  request: SearchFlags,
+  tools: Tools,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { variant: name = '', scope, set = {} } = answer.result;
+  const variant = spec.variants[name];
+  const found = failureToShow(answer);
+  if (variant === undefined || found?.name !== variant.violates) return false;
+  // The original model need not allow the prefix, and a search from the start to that depth would hardly end.
+  if (answer.result.prefix !== undefined) return false;
+  const correct = correctForms(spec, variant, set, found.scope ?? scope, found.name);
+  const { strategy, complete, states, isCovering } = answer.result;
+  const isInOrder = supports(spec.model, 'states') && !correct[0]?.environment.isAnyNetwork;
+  const hasDepth = found.path?.loop === undefined && isInOrder;
+  const depth = hasDepth ? found.path?.steps.length : undefined;
+  const isPartial = strategy !== 'bfs' || isCovering === true;
+  if (isPartial && (await replaysIn(correct[0], answer.traceOf(found)))) return true;
+  const most = Math.max(CONTROL_STATES, complete ? 2 * states : 0);
+  const limits = {
+    ...request.limits,
+    ...(depth !== undefined && { depth }),
+    ...(isPartial && { states: most }),
+  };
+  const flags = { ...request, strategy: 'bfs', disk: undefined, limits } as const;
+  const label = `${spec.name}, original model  `;
+  const { result } = await searchScopes(correct, flags, tools, signal, label);
+  return result.properties.some((one) => one.name === found.name && isFailed(one));
+}
+
+const replaysIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>
+  configuration !== undefined &&
+  trace !== undefined &&
+  (await runInMacrotask(() => replayTrace(trace, configuration))).verdict === 'confirmed';
+
+/**
+ * Whether a variant replaces rules, and none of them gave another answer in a step of its counterexample. Where a run cannot go on, the rule
+ * may have forbidden the step that is missing.
+ */
+export const playsNoPart = (
+  { variants }: Spec,
+  { variant, property, loop, steps }: Trace,
+): boolean =>
+  Object.keys(variants[variant ?? '']?.replaces ?? {}).length > 0 &&
+  loop === undefined &&
+  property.kind !== 'deadlock-free' &&
+  steps.every(({ overruled }) => overruled === undefined);
+
+function correctForms(
+  spec: Spec,
+  variant: Variant,
+  settings: SpecSettings,
+  scope: string | undefined,
+  name: string,
+): readonly Configuration[] {
+  const own = Object.entries(settings).filter(
+    ([setting]) => changesModel(variant) || !(setting in variant.set),
+  );
+  const set = { ...(changesModel(variant) && variant.set), ...Object.fromEntries(own) };
+  // A witness is missing only if no scope reaches it.
+  return configuredScopes(spec, { scope, set }).map((configuration) => ({
+    ...configuration,
+    properties: configuration.properties.filter((property) => property.name === name),
+    violates: name,
+  }));
+}
