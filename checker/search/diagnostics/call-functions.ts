@@ -10,9 +10,10 @@ import type { StateView } from '../semantics/state-view.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 
 /**
- * Calls the functions of a model and of its properties in some states, and for the steps from these.
- * @param wrapFor wraps them: those of the model, or of the property with this name
- * @param seen is called with each state before its predicates are
+ * Calls the functions of a model and its properties in some states and on the steps from them, through wrappers. Diagnostics use this to
+ * observe the user's code after a search, without slowing down the search itself.
+ * @param wrapFor returns the wrapper for the model's functions, or for those of the property with this name
+ * @param onState is called with each state before the predicates are
  */
 export function callFunctions(
   configuration: Configuration,
@@ -47,7 +48,7 @@ export function callFunctions(
   }
 }
 
-/** A model with the notes of its history wrapped, too. What records them may belong to the checker. */
+/** Also wraps the observers of a model's history. The function that records their events is not wrapped, since it may belong to Holds. */
 function withHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
   if (model.history === undefined) return model;
   const notes = Object.entries(model.history.note).map(([role, run]) => [
@@ -59,7 +60,7 @@ function withHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
 
 const OF_STEPS: readonly Predicate['over'][] = ['states', 'step', 'refinement'];
 
-/** Calls functions of a model outside of its bounds, where they may fail. */
+/** Ignores exceptions, because functions may also be called in states outside the bounds, where they are allowed to fail. */
 function attempt(run: () => void): void {
   try {
     run();

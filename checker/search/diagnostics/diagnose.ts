@@ -1,3 +1,5 @@
+/** Produces the warnings and notes of a check, such as vacuous properties and unused actions, from the evidence of all its scopes. */
+
 import { CODES } from '../../language/findings/codes.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { reasonToAccept } from '../../language/spec/accept.ts';
@@ -11,10 +13,10 @@ import { vacuousProperties } from './properties/vacuity.ts';
 import { reductionFindings } from './reductions.ts';
 
 /**
- * Turns the evidence of all scopes into the diagnostics of a check. Every entry point gets its warnings from here.
+ * Adds the diagnostics to the result of a check. Every entry point gets its warnings from here.
  * @param configurations all scopes of the check
  * @param results one for each scope that was searched
- * @param combined the result that they add up to
+ * @param combined the combination of these results
  */
 export function diagnose(
   configurations: readonly Configuration[],
@@ -44,8 +46,8 @@ export function diagnose(
 }
 
 /**
- * Drops the findings that something never happened in a complete scope, since the rest of the check might have refuted them. A search that
- * was cut short reports only what is suspect in any case.
+ * Drops the findings that claim that something never happened in a complete scope, since the rest of the check might have refuted them. An
+ * incomplete search reports only findings that are valid regardless.
  */
 function withoutAbsences(results: readonly CheckResult[]): readonly Evidence[] {
   const isSeen = ({ code }: Finding) => CODES[code].needs === 'one scope';

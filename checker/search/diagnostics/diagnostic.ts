@@ -1,22 +1,22 @@
 import type { FindingCode } from '../../language/findings/codes.ts';
 
-/** A finding as every report and the library show it. */
+/** A warning or note about a model or spec, such as a vacuous property, as all reports and the library present it. */
 export interface Diagnostic {
   /** The kind of finding. Codes are stable, unlike the prose. */
   readonly code: FindingCode;
   /** A warning changes the headline and fails a strict check. A note only informs. */
   readonly severity: 'warning' | 'note';
-  /** What it is about. `accept: { 'CODE: SUBJECT': 'reason' }` accepts it. */
+  /** The name of the thing that it concerns. `accept: { 'CODE: SUBJECT': 'reason' }` accepts it. */
   readonly subject: string;
   /** The name of the property, if it is about one. */
   readonly property?: string;
   readonly file?: string;
   readonly line?: number;
-  /** What was seen. */
+  /** The observation. */
   readonly seen: string;
-  /** Why it matters. */
+  /** The reason why it matters. */
   readonly why: string;
-  /** What to do. */
+  /** The suggested fix. */
   readonly remedy: string;
   /** The three parts in one paragraph. */
   readonly message: string;

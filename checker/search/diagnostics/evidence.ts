@@ -1,7 +1,9 @@
+/** Combines the findings of several scopes. A warning such as "never taken" is valid only if no other scope refutes it. */
+
 import { CODES } from '../../language/findings/codes.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
 
-/** What one search has found, as plain data. */
+/** The findings of one search, as plain data. */
 export interface Evidence {
   readonly findings?: readonly Finding[];
   /** The keys of the findings that this search disproves, for example by taking an action that another scope never takes. */
@@ -14,11 +16,11 @@ export const joined = (all: readonly Evidence[]): Required<Evidence> => ({
   refuted: all.flatMap(({ refuted = [] }) => refuted),
 });
 
-/** Evidence for a finding that something never happened, or against it if it did. */
+/** Reports a finding that something never happened, or refutes the finding if it did happen. */
 export const unless = (hasHappened: boolean, finding: Finding): Evidence =>
   hasHappened ? { refuted: [findingKey(finding)] } : { findings: [finding] };
 
-/** The findings that stand in view of all scopes, each once. */
+/** The distinct findings that remain valid when all scopes are considered. */
 export function standing(scopes: readonly Evidence[]): readonly Finding[] {
   const keys = scopes.map(({ findings = [] }) => new Set(findings.map(findingKey)));
   const { findings, refuted } = joined(scopes);

@@ -1,3 +1,5 @@
+/** Looks for modelling errors after a search, such as misspelt fields and vacuous properties, by evaluating the model in sampled states. */
+
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -14,13 +16,13 @@ import { Receivers, unhandledMessages } from './model/unhandled-messages.ts';
 import { unknownFields } from './model/unknown-fields.ts';
 import { readsNothing } from './properties/reads-nothing.ts';
 
-/** What a second look at a finished search shows. */
+/** The result of examining a finished search. */
 export interface Examination extends Evidence {
   /** Why a property cannot fail, by its name. */
   readonly whyVacuous: ReadonlyMap<string, string | undefined>;
   /** The executions that lead to the sample of states. */
   readonly samples: readonly ModelExecution[];
-  /** The states of these, those that are far apart first. */
+  /** The states of these executions, starting with those that are far apart. */
   readonly states: readonly ModelState[];
 }
 

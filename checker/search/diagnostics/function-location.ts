@@ -4,7 +4,8 @@ import { unwrapFunction } from '../../language/values/wrappers.ts';
 import { positionOf } from './hidden-state/closure-inspection.ts';
 
 /**
- * Where a function of the user is defined. It takes milliseconds, so call it only for a finding.
+ * Finds the file and line that define a user's function, so that a warning can point to it. This takes milliseconds, so call it only for a
+ * finding.
  * @returns undefined for functions of Holds and of packages, and outside the command, where the inspector knows only transformed code
  */
 export function functionLocation(run: object): SourceLocation | undefined {

@@ -1,7 +1,10 @@
 import { unwrapFunction } from '../../language/values/wrappers.ts';
 import { syntaxOf } from '../engine/function-syntax.ts';
 
-/** Whether the user's function declares no parameters. Its `length` would not count rest parameters and those with defaults. */
+/**
+ * Whether a user's function declares no parameters, which shows diagnostics that it ignores its input. Its `length` is not enough, because
+ * that omits rest parameters and those with defaults.
+ */
 export function hasNoParameters(run: object): boolean {
   const authored = unwrapFunction(run);
   if (typeof authored !== 'function' || authored.length > 0) return false;

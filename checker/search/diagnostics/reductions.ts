@@ -2,7 +2,10 @@ import type { Finding } from '../../language/findings/finding.ts';
 import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult } from '../engine/result.ts';
 
-/** The findings about what memoisation and symmetry reduction assume of a model. */
+/**
+ * Memoisation assumes that a model is pure, and symmetry reduction that it is symmetric. These findings report where an assumption was
+ * wrong, or was tested only on a sample.
+ */
 export const reductionFindings = (results: readonly CheckResult[]): readonly Finding[] => [
   ...wrongSymmetry(results),
   ...sampledPurity(results),

@@ -18,7 +18,7 @@ import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
 import { SearchWatch } from './search-watch.ts';
 
-/** Gathers the evidence of one search: before it starts, while it runs and after it has ended. */
+/** Runs all diagnostics for one search, and gathers their evidence: before it starts, while it runs and after it ends. */
 export class SearchDiagnosis {
   /** The declared properties are followed by a witness for each premise. */
   readonly configuration: Configuration;
@@ -43,7 +43,7 @@ export class SearchDiagnosis {
     this.#functions = outer?.functions ?? [];
   }
 
-  /** The configuration for the engine. Its functions are observed. */
+  /** The configuration for the engine, with its functions wrapped for observation. */
   watching(model: ModelInstance): Configuration {
     const watched = this.#watch.watching({ ...this.configuration, model });
     return this.#recorder?.watching(watched) ?? watched;
@@ -92,7 +92,7 @@ export class SearchDiagnosis {
     };
   }
 
-  /** Adds the place and the remedy to an error that has ended the search. */
+  /** Adds the location and the remedy to an error that ended the search. */
   readonly explain = (error: unknown): unknown => this.#watch.roles.explain(error);
 
   #lostUpdates(states: readonly ModelState[]): readonly Finding[] {

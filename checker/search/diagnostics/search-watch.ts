@@ -16,7 +16,10 @@ import { onePerCannotFail } from './properties/vacuity.ts';
 
 type AnyFunction = (...given: never[]) => unknown;
 
-/** Observes the calls that a search makes to a protocol and its properties. */
+/**
+ * Observes the calls that a search makes to a protocol and its properties, for the diagnostics that must see every call, such as the one
+ * for handlers that never have an effect.
+ */
 export class SearchWatch {
   /** By the name of a model function. */
   readonly #effects = new Map<string, UnusedEffects>();
@@ -99,7 +102,7 @@ export class SearchWatch {
   }
 }
 
-/** Gives a wrapper the type and the author of the function that it calls. */
+/** Gives a wrapper the type of the function that it calls, and links it to that function for source locations. */
 const inPlaceOf = <Run extends AnyFunction>(run: Run, wrapper: AnyFunction): Run =>
   // The wrapper takes and returns what the function does.
   markAsWrapper(wrapper, run) as Run;

@@ -1,3 +1,5 @@
+/** Measures which parts of the state have the most values and which keep growing, so that a report can explain a state-space explosion. */
+
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { shapeOf } from '../../language/values/shape.ts';
 import type { StateForm } from '../semantics/transition.ts';
@@ -15,7 +17,7 @@ export interface StatePart {
 }
 
 /**
- * The parts of states, with their sizes. Processes of one role count as one part.
+ * Measures the parts of some states. All processes of one role count as one part.
  * @param states in the order in which a search found them
  */
 export function statePartsOf(states: readonly StateForm[]): readonly StatePart[] {

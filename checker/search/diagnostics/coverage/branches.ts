@@ -1,3 +1,5 @@
+/** Finds the branches of the user's model and properties that no search reached, from the coverage probes that ran. */
+
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import type { Guard, Probe } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
@@ -21,13 +23,13 @@ export const hitsIn = (results: readonly CheckResult[]): readonly number[] => [
   ),
 ];
 
-/** The probes of all modules in which these ones are. */
+/** All probes of the modules that contain these probes. */
 export const probesAround = (hits: readonly number[]): readonly Probe[] =>
   instrumentation()?.code.probesAround(hits) ?? [];
 
 /**
- * The outermost branches that ran in none of some searches, and whose guards depend on the state. Each property must run its own branches, but
- * those of a helper function count wherever they ran. Witnesses are exempt, since they are not evaluated any more once they are reached.
+ * Finds the outermost branches that ran in none of the searches, and whose guards depend on the state. Each property must run its own
+ * branches, but those of a helper function count wherever they ran. Witnesses are exempt, since they are no longer evaluated once reached.
  */
 export function unreachedIn(results: readonly CheckResult[]): readonly Unreached[] {
   const hits = hitsIn(results);

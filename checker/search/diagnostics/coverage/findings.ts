@@ -1,3 +1,5 @@
+/** Turns branch coverage into warnings. A branch that never ran suggests a wrong guard, or a property that holds vacuously. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import { supports } from '../../../language/model/capabilities.ts';
@@ -15,7 +17,7 @@ export function coverageFindings(
   configuration: Configuration,
   results: readonly CheckResult[],
 ): readonly Finding[] {
-  // A violation is reason enough to look at the model, and a violated property is not evaluated any more.
+  // A violation already calls for a look at the model, and a violated property is no longer evaluated.
   if (results.some(({ outcome }) => outcome !== 'holds')) return [];
   if (!supports(configuration, 'coverage')) return [];
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
@@ -51,7 +53,7 @@ const unreachedConclusion = ({ property, guard, location }: Unreached): Finding 
         remedy: 'Correct the premise, or add a scope in which the conclusion is needed.',
       };
 
-/** The number of places that the note on async code lists. */
+/** The maximum number of locations that the note on async code lists. */
 const MOST_PLACES = 5;
 
 /** Application code has many branches that a test of concurrency is not meant to reach, so they share one note. */
@@ -100,7 +102,7 @@ function causeOf({ kind, text }: Guard): string {
   }
 }
 
-/** It has no line number, so that it survives edits elsewhere in the file. */
+/** The subject by which a spec accepts the warning. It has no line number, so that it survives edits elsewhere in the file. */
 const subjectOf = ({ kind, text, name }: Guard): string =>
   `${kind === 'case' ? 'case ' : ''}${shortened(text)}${name === undefined ? '' : ` in ${name}`}`;
 

@@ -1,3 +1,5 @@
+/** Connects the search to the branch coverage probes that the command's bundler inserts into the user's modules. */
+
 import type { UserCode } from '../../../loading/user-code.mjs';
 
 /** Instrumented code calls `onFirstHit` whenever it reaches a probe whose entry in `hits` is 0. */
@@ -7,7 +9,7 @@ export interface ProbeSink {
   onFirstHit: (id: number) => void;
 }
 
-/** What the command's bundle provides for branch coverage. */
+/** The probes' sink and source locations, which the command's bundle provides. */
 export interface Instrumentation {
   readonly sink: ProbeSink;
   readonly code: UserCode;

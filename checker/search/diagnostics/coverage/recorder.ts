@@ -1,3 +1,5 @@
+/** Measures branch coverage of the user's model and properties during a search. */
+
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
 import { abandonSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
@@ -21,7 +23,7 @@ export interface Coverage {
 type AnyFunction = (...given: never[]) => unknown;
 
 /**
- * Records the branches that one search runs. Probes count only inside the functions of the configuration that `watching` returns, so
+ * Records the branches that one search runs. Probes count only inside the functions of the configuration that `instrument` returns, so
  * declarations, initial states, replays and other searches in this thread do not.
  */
 export class CoverageRecorder {

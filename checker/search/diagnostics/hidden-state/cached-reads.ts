@@ -1,3 +1,5 @@
+/** Detects a model function that caches its own results under an incomplete key, which would make the search unsound. */
+
 import { isCollection, isImmutable, isRecord } from 'immutable';
 import type { Wrap } from '../../../language/model/transform.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -7,10 +9,10 @@ import { createFieldWatcher } from '../../../language/values/watch-fields.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
 
-/** The names of what a function read, by the part of its input. */
+/** The field names that a function read, for each object in its input. */
 type Reads = ReadonlyMap<object, ReadonlySet<string>>;
 
-/** What stands for the members of a collection, or for all fields of a Record. */
+/** Stands for all members of a collection, or all fields of a Record. */
 const ALL = 'the members of a collection';
 
 /**
@@ -21,7 +23,7 @@ const ALL = 'the members of a collection';
 export function cachedRead(configuration: Configuration, state: ModelState): string | undefined {
   let found: string | undefined;
   const wrap: Wrap = (name, run) =>
-    // The function gets and returns what the original does.
+    // The wrapper has the signature of the original.
     ((...given: readonly never[]) => {
       const [answer, first] = readsOf(run, given);
       const [, second] = readsOf(run, given);
@@ -45,7 +47,7 @@ function readsOf(
   const watched = createFieldWatcher(
     () => {},
     (of, name) => {
-      // Others were made by the function.
+      // Any other object was created by the function itself.
       if (!isRunning || !(isMarkedFrozen(of) || inputs.has(of))) return;
       const field = fieldRead(of, name);
       if (field !== undefined) reads.set(of, (reads.get(of) ?? new Set()).add(field));
@@ -64,7 +66,7 @@ const isInput = (value: unknown): value is object =>
     isPlain(value) &&
     !Object.values(value).some((one) => typeof one === 'function'));
 
-/** The name under which a field or a method is noted; undefined if it tells nothing about the state. */
+/** The name under which a read of a field or method is recorded; undefined if it reveals nothing about the state. */
 function fieldRead(of: object, name: string | symbol): string | undefined {
   if (isRecord(of))
     return (
@@ -77,7 +79,7 @@ function fieldRead(of: object, name: string | symbol): string | undefined {
   return isMember && name !== 'constructor' ? ALL : undefined;
 }
 
-/** What only the first call read: a field, if there is one. */
+/** The name of something that only the first call read, preferably a field. */
 function readOnlyIn(first: Reads, second: Reads): string | undefined {
   const missing = Array.from(first).flatMap(([of, names]) => {
     const again = second.get(of);

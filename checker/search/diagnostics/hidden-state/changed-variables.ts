@@ -1,3 +1,7 @@
+/**
+ * Detects hidden mutable state by taking a snapshot of all variables that a model can reach outside its state, before and after a search.
+ */
+
 import { types } from 'node:util';
 import { isImmutable, isRecord } from 'immutable';
 import { isUserModule } from '../../../language/findings/stack.ts';
@@ -21,7 +25,7 @@ export interface OuterVariable {
 /** The values in an object or in the outer variables of a function, each with the variable that leads to it. */
 type Contents = readonly (readonly [value: unknown, variable: OuterVariable])[];
 
-/** What any search in this process has changed. A cache that an earlier search has filled is still hidden state. */
+/** The changes of all earlier searches in this process. A cache that an earlier search filled is still hidden state. */
 const changedBefore = new WeakMap<object, readonly OuterVariable[]>();
 
 /**
@@ -73,7 +77,7 @@ const reachableFrom = (functions: readonly object[]): ReadonlyMap<object, Conten
 
 type VariablesOf = ReturnType<typeof readableVariables>;
 
-/** @param variable the one through which the object was reached */
+/** @param variable the variable through which the object was reached */
 function contentsOf(one: object, variable: OuterVariable, variablesOf: VariablesOf): Contents {
   const reader = typeof one === 'function' ? one : variable.reader;
   const variables = isOpaque(one) ? [] : variablesOf(one);
@@ -110,7 +114,7 @@ function capturedBy(run: object, scopesOf: ScopesOf): readonly object[] {
   return functions;
 }
 
-/** By source text, which is enough to tell who wrote a function, and which all its closures share. */
+/** Caches by source text whether the user wrote a function. All closures of a function share their source. */
 const isUserSource = new Map<string, boolean>();
 
 /**

@@ -1,3 +1,8 @@
+/**
+ * Reads closure variables, private fields and source positions through the V8 inspector, since JavaScript cannot reflect on them. The
+ * checks for hidden mutable state are built on this.
+ */
+
 import { type Runtime, Session } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
 
@@ -35,7 +40,7 @@ export type ScopesOf = (asked: object) => readonly object[];
 
 /**
  * Runs code that inspects closures. JavaScript cannot do that itself, so this opens a session with the Node.js inspector.
- * @param ofProgram if given, only functions from the same script have scopes, which excludes those of Node.js
+ * @param sameScriptAs if set, only functions from the same script have scopes, which excludes those of Node.js
  */
 export function withScopes<Result>(
   run: (scopesOf: ScopesOf) => Result,
@@ -121,7 +126,7 @@ export function hiddenSlotsOf(asked: object): readonly string[] {
   return names;
 }
 
-/** What the inspector reports about an object: its scopes and, for a function, the id of its script. */
+/** The inspector's report on an object: its scopes and, for a function, the id of its script. */
 interface Inspection {
   readonly scopes: readonly object[];
   readonly script?: string | undefined;

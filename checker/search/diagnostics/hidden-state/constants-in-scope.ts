@@ -1,3 +1,5 @@
+/** Collects the constants that a model's functions can read, so that the purity check can detect comparisons with them by `===`. */
+
 import { isCollection, isImmutable, isRecord } from 'immutable';
 import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
 import type { ModelConstants } from '../../../language/values/clones.ts';
@@ -9,7 +11,7 @@ import { withScopes } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';
 import { readableVariables } from './readable-variables.ts';
 
-/** For each function that was examined before, the objects that it can read. */
+/** Caches the objects that each function can read. */
 const known = new WeakMap<object, readonly object[]>();
 
 /** The objects in the variables that the functions in a value can read outside of themselves, such as the constants of their module. */
@@ -44,12 +46,12 @@ const objectsIn = ([value]: readonly [unknown, string]): readonly object[] =>
 export const isObject = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);
 
-/** How deep in the constants of a module parts are looked for, as in `CONFIG.modes.idle`. */
+/** The depth to which the parts of a module's constants are collected, as in `CONFIG.modes.idle`. */
 const DEPTH = 3;
 
 /**
- * The objects that the functions of a configuration can read outside of themselves, and the parts of these, by their keys. In a test of purity
- * they take the places of equal parts of states, so that a comparison with a constant by identity shows.
+ * The objects that a configuration's functions can read in outer scopes, and their parts, by canonical key. The purity check substitutes
+ * them for equal parts of states, which exposes a comparison with a constant by identity.
  */
 export function constantsOf(configuration: object): ModelConstants {
   const all = new Set(objectsInScope(configuration));
@@ -76,7 +78,7 @@ const partsOf = (one: object): readonly object[] =>
       : []
   ).filter((part) => typeof part === 'object' && part !== null);
 
-/** The keys of the objects that were found before; empty for those that cannot be parts of states. */
+/** Caches the key of each object; empty for an object that cannot be part of a state. */
 const keys = new WeakMap<object, string>();
 
 function keyOf(one: object): string {
@@ -94,7 +96,7 @@ function keyOf(one: object): string {
   }
 }
 
-/** Whether `toStateValue` would return a value that has a key itself. Unlike that, this freezes nothing. */
+/** Whether `toStateValue` would return this value unchanged. Unlike that function, this one freezes nothing. */
 function isAsInStates(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;

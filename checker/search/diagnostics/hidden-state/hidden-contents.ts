@@ -1,3 +1,5 @@
+/** Reads the contents of built-in objects that have no fields, such as Maps and buffers, so that changes to them count as hidden state. */
+
 import { types } from 'node:util';
 import { crc32 } from 'node:zlib';
 import { isCollection } from 'immutable';
@@ -7,9 +9,12 @@ export const { isProxy } = types;
 /** Objects whose contents are in no field, but can be iterated. The names are compared, since Node.js loads some of these classes when they are first used. */
 const ITERATED = /^\[object (URLSearchParams|Headers|FormData)\]$/;
 
-/** What is in an object and in none of its fields, of bytes a digest, of weak references how often they changed; undefined if it has fields only. */
+/**
+ * The contents of an object that are not in its fields: entries, a digest of bytes, or the number of writes to a weak collection. Undefined
+ * for an ordinary object.
+ */
 export function hiddenContents(one: object): readonly unknown[] | undefined {
-  // What a proxy returns may be made up.
+  // A proxy can return anything, so its contents mean nothing.
   if (isProxy(one)) return [];
   if (types.isMap(one) || types.isSet(one) || isCollection(one) || ITERATED.test(tagOf(one)))
     return [...(one as Iterable<unknown>)].flat();
@@ -27,7 +32,10 @@ export function hiddenContents(one: object): readonly unknown[] | undefined {
 
 const tagOf = (one: object): string => Object.prototype.toString.call(one);
 
-/** By WeakMap or WeakSet of a model: how often it was written to since it was first seen. What is in it also depends on the garbage collector. */
+/**
+ * The number of writes to each WeakMap or WeakSet since it was first seen. Its entries depend on the garbage collector, so they are not
+ * used.
+ */
 const writes = new WeakMap<object, number>();
 
 function writesTo(one: object): number {

@@ -6,7 +6,10 @@ import { hiddenSlotsOf, withScopes } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';
 import { watchPendingWork } from './pending-work.ts';
 
-/** The inspector of Node.js. Each question takes up to a few milliseconds. */
+/**
+ * The Node.js implementation of `Inspector`, through which the modelling language finds state that is hidden in closures and private
+ * fields. Each query takes up to a few milliseconds.
+ */
 export const NODE_INSPECTOR: Inspector = {
   hiddenSlotsOf,
   isProxy,

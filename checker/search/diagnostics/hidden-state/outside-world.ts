@@ -1,19 +1,21 @@
+/** Records the environment variables and files that models and specs read. They are hidden inputs: if one changes, results may too. */
+
 import { crc32 } from 'node:zlib';
 import { ModelError } from '../../../language/errors.ts';
 import { encodingFlaw } from '../../../loading/encoding.mjs';
 import { isCalling } from '../../engine/limits/running-call.ts';
 
-/** What models and specs have read outside of the program, by name, each with a digest of what they found. */
+/** A digest of each external input that was read, by its description. */
 const readings = new Map<string, string>();
 
-/** What was read again and had changed. */
+/** The inputs whose value had changed when they were read again. */
 const changed: string[] = [];
 
 export const changedReadings = (): readonly string[] => [...changed];
 
 export const readingsSoFar = (): Readonly<Record<string, string>> => Object.fromEntries(readings);
 
-/** The functions of `node:fs` with which a module can read while it is loaded, and what they read. */
+/** The functions of `node:fs` that a module can call while it loads, and what each one reads. */
 const READING = { readFileSync: 'the file', readdirSync: 'the folder', existsSync: 'the path' };
 
 /** Records which environment variables, files and folders models and specs read from now on. */
@@ -23,7 +25,7 @@ export function observeReadings(process: { env: NodeJS.ProcessEnv }, fs: object)
   process.env = new Proxy(process.env, {
     get: read,
     has: (env, name) => read(env, name) !== undefined,
-    // Otherwise a proxy defines the variable, which Node.js refuses.
+    // Without this trap, the proxy would define the property, which Node.js rejects.
     set: (env, name, value) => Reflect.set(env, name, value),
   });
   for (const [name, what] of Object.entries(READING)) {
@@ -39,16 +41,16 @@ export function observeReadings(process: { env: NodeJS.ProcessEnv }, fs: object)
   }
 }
 
-/** Node.js reads it in place of bytes that are not UTF-8, so that different texts become one. */
+/** Node.js substitutes this character for invalid UTF-8, so different files could decode to the same string. */
 const REPLACEMENT = '\ufffd';
 
-/** @throws ModelError if the bytes of a file that a model reads as UTF-8 are none */
+/** @throws ModelError if a file that a model reads as UTF-8 is not valid UTF-8 */
 function refuseEncoding(file: unknown, bytes: Uint8Array): void {
   const flaw = encodingFlaw(bytes);
   if (flaw !== undefined) throw new ModelError(`A model reads ${file} as UTF-8, but ${flaw}.`);
 }
 
-/** The bytes of a file, which a model may convert to a text later. */
+/** Makes the bytes of a file validate their encoding if the model converts them to a string later. */
 const withCheckedText = (file: unknown, bytes: Uint8Array): Uint8Array =>
   Object.assign(bytes, {
     toString(...given: readonly unknown[]): string {

@@ -1,8 +1,13 @@
+/**
+ * Detects timers, microtasks and promise callbacks that a supposedly synchronous function schedules, since their effects would escape the
+ * search.
+ */
+
 import { createHook } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 import { callSites } from '../model/call-sites.ts';
 
-/** The first piece of work that the watched function has left for later. */
+/** Describes the first piece of work that the watched function scheduled. */
 let pending: string | undefined;
 const WORK: Readonly<Record<string, string>> = {
   Timeout: 'a timer',
@@ -26,7 +31,7 @@ const hook = createHook({
   },
 });
 
-/** Watches synchronous code. The returned function ends this, and names a timer or a callback that the code has left for later. */
+/** Starts watching synchronous code. The returned function stops watching, and names a timer or callback that the code scheduled. */
 export function watchPendingWork(): () => string | undefined {
   pending = undefined;
   hook.enable();

@@ -1,3 +1,5 @@
+/** Tests that a model and its properties are pure, by evaluating them in a state and in a structurally equal clone of it. */
+
 import { callNamed, FunctionFailed, ImpurityError, ModelError } from '../../../language/errors.ts';
 import type { Predicate } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -11,13 +13,13 @@ import { casesOf, type PredicateInput } from '../../semantics/evaluate-predicate
 import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
 
-/** The answers of a model and its spec in one state, by function. A function with several alternatives has several. */
+/** The results of a model and its spec in one state, by function. A function has one result for each alternative. */
 type Answers = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Calls the model and its spec in a state and in its twin.
- * @param call as of `findImpurity`
- * @throws ModelError naming the function whose answers differ
+ * Evaluates the model and its spec in a state and in its clone.
+ * @param call as in `findImpurity`
+ * @throws ModelError naming the function whose results differ
  */
 export function refuseImpurity(
   configuration: Configuration,
@@ -73,7 +75,7 @@ function answersIn(
   for (const { transition, target, step: taken } of successors) {
     note(actionOf(transition), () => stringifyForm(system.form(target)));
     if (system.key(target) === system.key(state)) continue;
-    // The parts that did not change are other objects now.
+    // In the clone, even the unchanged parts are different objects.
     const after = system.view(copier ? system.copy(target, copier) : target);
     const step = taken && copier ? { ...taken, after: copier.copyOf(taken.after) } : taken;
     note('a bound', () => String(exceededBound(configuration, target, after)?.name));

@@ -1,3 +1,5 @@
+/** Lists the outer variables that a function can read, so that the checks for hidden mutable state know what to watch. */
+
 import { isObject } from '../../../language/validators.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';
 import { isOfBundle, isOfCall, type ScopesOf } from './closure-inspection.ts';

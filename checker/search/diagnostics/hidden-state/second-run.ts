@@ -1,3 +1,7 @@
+/**
+ * Tests whether a changed outer variable affects a model's results, by comparing them with those of a freshly loaded copy of the program.
+ */
+
 import { HIDDEN_STATE_REMEDY, ModelError } from '../../../language/errors.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -18,9 +22,7 @@ import { lastStateOf, statesOf } from '../../trace/execution.ts';
 import type { SearchPath } from '../../trace/trace.ts';
 import { cachedRead } from './cached-reads.ts';
 
-/**
- * The results of a model in a second run of the same program. All modules are loaded from scratch, so no earlier call can influence them.
- */
+/** Evaluates a model in a fresh copy of the program. All modules are loaded from scratch, so no earlier call can influence the results. */
 export type SecondRun = (selection: Selection, question: Question) => Iterable<FirstAnswers>;
 
 interface Question {
@@ -31,7 +33,7 @@ interface Question {
 }
 
 interface FirstAnswers extends StateResults {
-  /** The result of `cachedRead`. It is not thrown, because the second run has its own error classes. */
+  /** The result of `findCachedRead`. It is not thrown, because the fresh copy has its own error classes. */
   readonly remembered: string | undefined;
 }
 
@@ -40,7 +42,7 @@ const STATES = 8;
 
 /**
  * The results of a model that has just been loaded. In each state its processes, messages and actions are first called in reverse order, so a
- * function that caches its first result, or numbers values as it meets them, returns something else than in the first run.
+ * function that caches its first result, or numbers values as it meets them, returns a different result than in the original program.
  */
 export function* firstAnswersOf(
   declared: Configuration,
@@ -79,7 +81,7 @@ function reversedIn({ kind }: ModelInstance, state: ModelState): ModelState {
   };
 }
 
-/** Loads the program once more. Only the command can. */
+/** Loads a fresh copy of the program. Only the command can do this. */
 let reload: (() => Promise<SecondRun>) | undefined;
 
 export function knowSecondRun(load: () => Promise<SecondRun>): void {
@@ -88,7 +90,7 @@ export function knowSecondRun(load: () => Promise<SecondRun>): void {
 
 /**
  * Compares the results of a model with those of freshly loaded copies: one copy for each of some deep states, and one for the initial states.
- * Within one run, a cache with an incomplete key always repeats its own mistake. Does nothing where the program cannot be reloaded.
+ * Within one copy, a cache with an incomplete key always repeats its wrong result. Does nothing where the program cannot be reloaded.
  * @throws ModelError with the first result that differs
  */
 export async function compareWithFreshCopies(

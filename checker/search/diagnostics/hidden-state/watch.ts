@@ -1,3 +1,5 @@
+/** The `hidden-state` warning: reports variables that a model changes outside its state, which can make a search miss violations. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Exploration } from '../../engine/engine.ts';
@@ -7,11 +9,10 @@ import type { OuterVariable } from './changed-variables.ts';
 import { compareWithFreshCopies } from './second-run.ts';
 
 /**
- * Reports what a model changes outside its state.
- * @param changes made by `watchVariables` before the search
+ * Returns a function to call after the search. It reports each changed variable, and throws a ModelError if the change demonstrably affects
+ * a result.
+ * @param changes created by `watchVariables` before the search
  * @param isRound whether this is a round of a guided search, after which a later round would find the variables unchanged
- * @returns a function to call after the search, which names each variable that has changed, and throws a ModelError if the change is shown to
- * affect a result
  */
 export function watchHiddenState(
   configuration: Configuration,

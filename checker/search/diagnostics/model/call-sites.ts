@@ -1,4 +1,7 @@
-/** Describes the innermost calls that led to a running function, as V8 sees them. This is much cheaper than a source location. */
+/**
+ * Formats the innermost `count` V8 stack frames that called a running function. Diagnostics use the result to distinguish call sites in the
+ * user's code, which is much cheaper than resolving a source location.
+ */
 export function callSites(
   called: object,
   count: number,

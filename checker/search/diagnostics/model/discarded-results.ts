@@ -1,3 +1,5 @@
+/** Warns about lost updates of immutable collections, a common bug in models. */
+
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable, List } from 'immutable';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
@@ -17,7 +19,7 @@ export function discardedResults(sample: Sample): readonly Finding[] {
   const findings = new Map<unknown, Finding>();
   let current = '';
   const wrap: Wrap = (name, run) =>
-    // The function gets and returns what the original does.
+    // The wrapper has the signature of the original.
     ((...given: readonly never[]) => {
       current = name;
       return run(...given);
@@ -54,7 +56,7 @@ const findingOn = (name: string, method: string, location?: SourceLocation): Fin
   remedy: `Keep the result, as in { ...state, field: state.field.${method}(…) }.`,
 });
 
-/** Notes each call of a method that returns a copy of an immutable receiver. Returns a function that ends this. */
+/** Patches a method to report each call that returns a copy of an immutable receiver. Returns a function that restores the method. */
 function observeUpdates(prototype: object, method: string, note: (called: () => unknown) => void) {
   const own = Object.getOwnPropertyDescriptor(prototype, method);
   const original: () => unknown = Reflect.get(prototype, method);

@@ -1,3 +1,8 @@
+/**
+ * Finds method calls whose results are discarded in a function's syntax tree, and matches them with calls at run time. The warning about
+ * lost updates of immutable collections is built on this.
+ */
+
 import type { Node } from 'estree';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
 import { callSites } from './call-sites.ts';
@@ -5,7 +10,7 @@ import { callSites } from './call-sites.ts';
 /** A call of a method whose result is discarded. */
 export interface DiscardingCall {
   readonly method: string;
-  /** What `siteOfCall` returns during this call. */
+  /** The value that `siteOfCall` returns during this call. */
   readonly site: string;
 }
 
@@ -22,7 +27,7 @@ export function discardingCallsOf(run: object): readonly DiscardingCall[] {
     const name = nameOfMethod(call);
     // `map` is also called for the effects of its callback.
     if (name === undefined || name.name === 'map') return [];
-    // V8 places a call at the name of its method, or behind it if the name is a keyword.
+    // V8 locates a call at the name of its method, or after it if the name is a keyword.
     return name.range!.map((offset) => {
       const lines = source.slice(start - prefix, offset - prefix).split('\n');
       return {

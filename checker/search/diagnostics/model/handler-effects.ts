@@ -1,3 +1,5 @@
+/** Warns about message handlers that never have an effect, which usually means that their conditions are wrong. */
+
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';

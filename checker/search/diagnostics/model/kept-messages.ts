@@ -2,7 +2,10 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isObject } from '../../../language/validators.ts';
 
-/** Finds what `ignored: 'kept'` distorts: ignored messages stay in flight forever, where properties and bounds count them. */
+/**
+ * Warns about side effects of the network option `ignored: 'kept'`: ignored messages stay in flight forever, where properties and bounds
+ * count them.
+ */
 export class KeptMessages {
   /** The properties that read the messages in flight. */
   readonly #readers = new Set<string>();
@@ -19,7 +22,7 @@ export class KeptMessages {
     });
   }
 
-  /** @param cuts the number of transitions that each bound pruned */
+  /** @param pruned the number of transitions that each bound pruned */
   findings({ environment, bounds }: Configuration, cuts: ArrayLike<number>): readonly Finding[] {
     if (environment.ignored !== 'kept') return [];
     const filled = bounds.filter(

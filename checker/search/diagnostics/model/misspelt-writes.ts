@@ -1,3 +1,5 @@
+/** Warns about a misspelt field in an object literal, which silently adds a field instead of updating one. */
+
 import type { Node } from 'estree';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
@@ -34,7 +36,7 @@ export function misspeltWrites({ configuration, functions, states, objects }: Sa
     }
   };
   const wrap: Wrap = (name, run) =>
-    // The function gets and returns what the original does.
+    // The wrapper has the signature of the original.
     ((...given: readonly never[]) => {
       const outcome = run(...given);
       for (const one of toAlternatives(outcome)) note(name, run, given[0], one);
@@ -49,7 +51,7 @@ export function misspeltWrites({ configuration, functions, states, objects }: Sa
   return [...findings.values()];
 }
 
-/** The names in some code that may be those of fields. Each is written in an object literal, or may be read. */
+/** The possible field names in some code. Each use is either a write in an object literal or a possible read. */
 function usesIn(node?: Node, parent?: Node): readonly { name: unknown; isWrite: boolean }[] {
   if (node === undefined) return [];
   if (node.type === 'Literal') return [{ name: node.value, isWrite: false }];
@@ -67,7 +69,7 @@ const shapesOf = (objects: Iterable<object>): readonly Shape[] => [
   ...new Map(Array.from(objects, Object.keys).map((names) => [names.join(), names])).values(),
 ];
 
-/** The only field by which a later shape exceeds an earlier one, with the field of the earlier shape that it resembles. */
+/** Finds each field that is the only addition to an earlier shape, paired with the earlier field that it resembles. */
 const addedFields = (earlier: readonly Shape[], later: readonly Shape[]) =>
   earlier.flatMap((before) =>
     later.flatMap((after) => {

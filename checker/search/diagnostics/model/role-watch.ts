@@ -15,7 +15,10 @@ import { runAttributed } from '../../engine/limits/running-call.ts';
 
 const ORDER = 'A mutable role keeps the order of insertion, unless it has unordered: true.';
 
-/** Follows the calls of the functions of roles: to test the objects of mutable roles, and to explain the rejection of pure ones. */
+/**
+ * Observes the calls of roles' functions during a search. For mutable roles, it tests that cloning their objects preserves their behaviour.
+ * For pure roles, it remembers the last call, so that an error can name the likely cause.
+ */
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
   const guards = new Map(mutable.map(([name]) => [name, new CopyGuard()]));
@@ -42,7 +45,7 @@ export function watchRoles(model: ModelInstance) {
         });
         return guard.findings(role);
       }),
-    /** Adds the place and the remedy to an error that has ended the search. */
+    /** Adds the location and the remedy to an error that ended the search. */
     explain(error: unknown): unknown {
       const adding = (text: string) =>
         Object.assign(Object(error), { message: `${Object(error).message} ${text}` });

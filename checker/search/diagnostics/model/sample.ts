@@ -5,7 +5,10 @@ import { isPlain } from '../../../language/values/canonical-key.ts';
 import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 
-/** The input of the diagnostics that compare the syntax of a model with what it does. */
+/**
+ * A sample of a search's states, with the user's functions. Diagnostics that compare a model's syntax with its behaviour, such as the one
+ * for misspelt fields, take it as input.
+ */
 export interface Sample {
   readonly configuration: Configuration;
   /** The user's functions that the model and its properties can reach. */

@@ -1,3 +1,5 @@
+/** Warns about messages that no receiver handles, which usually means a misspelt kind or the wrong receiver. */
+
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { suggestion } from '../../../language/suggestions.ts';
 import { joinNames } from '../../../language/values/format.ts';

@@ -1,3 +1,5 @@
+/** Warns about reads of fields that do not exist, which are usually misspelt, and rejects reads that cannot be intended. */
+
 import { isCollection, isRecord } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
@@ -36,7 +38,7 @@ interface Read {
 }
 
 /**
- * Calls the model and its properties in some states, and finds the fields that they read in vain. Models also run without the compiler, and
+ * Calls the model and its properties in some states, and finds their reads of missing fields. Models also run without type checking, and
  * then a misspelt field is undefined, so that `!(trem > 3)` is true in every state.
  * @param hasInKey whether the canonical key of any value in the search contains all these substrings
  * @throws ModelError if no object of its type can have the field
@@ -70,7 +72,7 @@ const mayHaveAnyField = (of: object): boolean =>
 const fieldsOf = (of: object): readonly string[] =>
   isRecord(of) ? recordTypeOf(of).fields : isPlain(of) ? Object.keys(of) : [];
 
-/** Whether the search has met the field in a value that could take the place of this one, as in a union of types. */
+/** Whether the search saw the field in another value that could occur instead of this one, as in a union type. */
 function isOfAnother({ name, of }: UnknownField, hasInKey: HasInKey): boolean {
   if (mayHaveAnyField(of)) return hasInKey([fieldInKey(name)]);
   return isRecord(of) && hasInKey([fieldInKey(name), fieldInKey('#record')]);
@@ -124,12 +126,12 @@ function impossibleRead({ field: { name, of, isAsked }, of: kind }: Read): strin
 
 function readsIn(configuration: Configuration, states: readonly ModelState[]): readonly Read[] {
   const reads: Read[] = [];
-  const kinds = new Map<unknown, Read['of']>();
+  const kinds = new Map<unknown, Read['ownerKind']>();
   let current: Pick<Read, 'name' | 'property'> = { name: '', property: undefined };
   let readsBeforeCall = Infinity;
   const watched = createFieldWatcher(
     (field) => {
-      // Every call of some methods is noted as a possible misuse, and a stack for each would be too slow.
+      // Every call of some methods is recorded as a possible misuse, and capturing a stack for each would be too slow.
       const locate = field.misuse ? () => undefined : callerLocation();
       reads.push({ ...current, field, of: kinds.get(field.of), locate });
     },

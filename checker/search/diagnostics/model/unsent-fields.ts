@@ -1,3 +1,5 @@
+/** Warns about handlers that read a field that their messages never have. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
@@ -31,7 +33,7 @@ export class UnsentFields {
     });
   }
 
-  /** Describes each read of a field that no message of its kind has, given all messages of a search. */
+  /** Reports each read of a field that no message of its kind has, among all messages of a search. */
   among(messages: Iterable<Message>): readonly Finding[] {
     if (this.#missingReads.size === 0) return [];
     const fields = new Map<string, Set<string>>();

@@ -1,3 +1,5 @@
+/** Warns about a forgotten `return` before `step(…)`, and about a `send(…)` that is never passed to a step. */
+
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
 import {
@@ -9,7 +11,7 @@ import {
 import { type Evidence, joined, unless } from '../evidence.ts';
 import { callSites } from './call-sites.ts';
 
-/** The number of calls of a function that are followed. After that, it is followed only if it creates more than it returns. */
+/** The number of calls of a function that are tracked. Later calls are tracked only if it creates more effects than it returns. */
 const FOLLOWED = 128;
 
 /** A call of `step` or `send` in the source. */
@@ -20,7 +22,7 @@ interface Site {
   isUsed: boolean;
 }
 
-/** Finds the places where a model function creates steps that it never returns, or messages that no step sends. */
+/** Tracks the steps and messages that one function of a model creates, by call site. */
 export class UnusedEffects {
   readonly #name: string;
   #calls = 0;
@@ -33,7 +35,7 @@ export class UnusedEffects {
     this.#name = name;
   }
 
-  /** Calls the function. */
+  /** Calls the function, and tracks its effects. */
   follow<Result>(run: () => Result): Result {
     const before = createdEffects.count;
     if (this.#calls++ < FOLLOWED || this.#discardsEffects) createdEffects.note = this.#note;

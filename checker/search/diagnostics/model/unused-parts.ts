@@ -1,3 +1,5 @@
+/** Warns about the parts of a model that a complete check never exercised, because whatever depends on them is untested. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { mergeRuleCoverage, uniqueForms } from '../../../language/model/rules.ts';

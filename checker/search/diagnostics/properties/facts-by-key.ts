@@ -1,3 +1,8 @@
+/**
+ * Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by testing whether the key determines the
+ * whole fact across all states of a search.
+ */
+
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 
 /** The maximum number of facts to compare. */
@@ -29,10 +34,10 @@ export class FactsByKey {
   add(facts: readonly unknown[], keyOf: (fact: never) => unknown): void {
     for (const one of facts) {
       if (!this.#isOneEach) return;
-      // It is called with the facts that it was given before.
+      // `keyOf` has already been called with these facts, so they have its parameter type.
       const key = canonicalKey(keyOf(one as never));
       const fact = canonicalKey(one);
-      // With symmetry, a search may see only one of several processes in a place.
+      // With symmetry reduction, a search may see only one of the process ids that a field can hold.
       const hasOtherIds = [...fact.matchAll(ID)].some(([, id = '']) => !key.includes(id));
       const known = this.#facts.get(key) ?? fact;
       this.#isOneEach = !hasOtherIds && known === fact && ++this.#compared < MOST;

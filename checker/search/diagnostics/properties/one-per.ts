@@ -1,3 +1,5 @@
+/** Detects a vacuous use of `onePer`, the operator that asserts that no two recorded facts have the same key. */
+
 import { Set as ImmutableSet } from 'immutable';
 import type { OnePerListener } from '../../../language/property/predicates.ts';
 import { isObject } from '../../../language/validators.ts';
@@ -22,7 +24,7 @@ export class OnePerWatch {
   /** By the source of the key function, which is a new closure in each call. */
   readonly #uses = new Map<string, Use>();
 
-  /** @param about the world, or an object that contains it */
+  /** @param context the world, or an object that contains it */
   note(about: unknown, ...[facts, all, keyOf]: Parameters<OnePerListener>): void {
     const source = String(keyOf);
     const use = this.#uses.get(source) ?? { wholeKeyCalls: 0, facts: new FactsByKey() };

@@ -1,3 +1,5 @@
+/** Vacuity detection: derives the situations that must be reachable for a property to be meaningful, such as the trigger of `leadsTo`. */
+
 import { ModelError } from '../../../language/errors.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
@@ -12,7 +14,7 @@ export interface Premise {
   readonly otherwise: string;
 }
 
-/** One function for all premises: each new one is examined for constants (`hidden-state/constants-in-scope.ts`). */
+/** All premises share this function, because each new function is inspected for constants (`hidden-state/constants-in-scope.ts`). */
 const always = (): boolean => true;
 
 /** The premises of a property. The search looks for their witnesses together with the property. */
@@ -52,7 +54,7 @@ export function premisesOf({
   return premises;
 }
 
-/** A predicate that is true where two others are true of the same process or pair. One over the whole state concerns every process. */
+/** The conjunction of two predicates for the same process or pair. A predicate over the whole state applies to every process. */
 function both(one: Predicate, other: Predicate): Predicate {
   const holds = (view: unknown, world: unknown): boolean => {
     const locals = (role: string) => [...Reflect.get(Object(view), role)];
@@ -65,7 +67,7 @@ function both(one: Predicate, other: Predicate): Predicate {
   return { over: 'state', holds };
 }
 
-/** A predicate that is true where another is not, or fails: one on the end of a run may not expect other states. */
+/** The negation of a predicate. An exception counts as false before negation, since a predicate for final states may not expect others. */
 const opposite = (predicate: Predicate): Predicate =>
   wrapPredicate(predicate, (run) => {
     const isNot = (...given: never[]): boolean => {
@@ -76,11 +78,11 @@ const opposite = (predicate: Predicate): Predicate =>
         return true;
       }
     };
-    // It gets what the function gets.
+    // The wrapper takes the same arguments as the original.
     return markAsWrapper(isNot, run) as unknown as typeof run;
   });
 
-/** Why a predicate may have no case at all; undefined if every state is one. */
+/** Why a predicate might never be evaluated; undefined if it is evaluated in every state. */
 function whyWithoutCase(predicate: Predicate): string | undefined {
   switch (predicate.over) {
     case 'each':

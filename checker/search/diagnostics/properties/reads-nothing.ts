@@ -2,7 +2,7 @@ import type { Predicate, Verdict } from '../../../language/property/property.ts'
 import type { StateView } from '../../semantics/state-view.ts';
 import { hasNoParameters } from '../parameters.ts';
 
-/** Whether a predicate reads nothing of the state that it is given. A pure predicate then has the same result in every state. */
+/** Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. */
 export function readsNothing(predicate: Predicate, { view, world }: StateView): boolean {
   switch (predicate.over) {
     case 'state': {
@@ -22,7 +22,7 @@ export function readsNothing(predicate: Predicate, { view, world }: StateView): 
   }
 }
 
-/** Whether a function reads nothing of the objects that it passes through `noted`. */
+/** Whether a function reads nothing of the objects that it passes through `track`. */
 function isBlind(run: (noted: (value: unknown) => unknown) => Verdict): boolean {
   let isRead = false;
   const note =

@@ -1,3 +1,5 @@
+/** The warnings about properties that pass without testing anything: vacuous invariants, and witnesses that are true initially. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { CheckResult, PropertyResult } from '../../engine/result.ts';
 import { type Evidence, joined, unless } from '../evidence.ts';

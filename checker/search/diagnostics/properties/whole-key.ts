@@ -1,3 +1,5 @@
+/** Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by mutating each part of a fact. */
+
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { mapParts } from '../../../language/values/map-parts.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
@@ -18,7 +20,7 @@ export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): bool
   return true;
 }
 
-/** Values that differ from another in one part each. */
+/** Yields values that each differ from `value` in one part. */
 function* othersLike(value: unknown): Generator<unknown, void, void> {
   const parts: unknown[] = [];
   const hasParts =
