@@ -3,7 +3,7 @@ import type { Subject } from '../language/model/subject.ts';
 import { isLiveness, type Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { CloneCache } from '../language/values/clones.ts';
-import { refuseImpurity } from './diagnostics/hidden-state/purity.ts';
+import { assertPure } from './diagnostics/hidden-state/purity.ts';
 import type { Exploration, PropertyDecision } from './engine/engine.ts';
 import type { Deadline } from './engine/limits/deadline.ts';
 import { setActivity } from './engine/limits/running-call.ts';
@@ -125,7 +125,7 @@ export function refuseImpurityIn(
 ): void {
   for (const run of runs)
     for (const state of statesOf(run))
-      refuseImpurity(configuration, run.system, state, 0, new CloneCache());
+      assertPure(configuration, run.system, state, 0, new CloneCache());
 }
 
 function violationAt(property: Property<Subject>, moment: PredicateInput) {

@@ -1,5 +1,5 @@
 import type { Configuration } from '../language/spec/configuration.ts';
-import type { Evidence } from './diagnostics/evidence.ts';
+import type { DiagnosticEvidence } from './diagnostics/evidence.ts';
 import type { PropertyResult, SearchOptions, SearchStatistics } from './engine/result.ts';
 
 /** The search that a model brings with it because its states are not values, as with code that runs against a real database. */
@@ -16,7 +16,7 @@ export interface Executed
     >,
     Required<Pick<SearchStatistics, 'reexecution'>>,
     Pick<SearchStatistics, 'method'>,
-    Evidence {
+    DiagnosticEvidence {
   readonly properties: readonly PropertyResult[];
   /** The number of moves that each bound pruned, by its name. */
   readonly cuts: Readonly<Record<string, number>>;

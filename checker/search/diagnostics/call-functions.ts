@@ -19,51 +19,51 @@ export function callFunctions(
   configuration: Configuration,
   states: readonly ModelState[],
   wrapFor: (property?: string) => Wrap,
-  seen: (view: StateView) => void = () => {},
+  onState: (view: StateView) => void = () => {},
 ): void {
-  const model = withHistory(wrapModelFunctions(configuration.model, wrapFor()), wrapFor());
+  const model = wrapHistory(wrapModelFunctions(configuration.model, wrapFor()), wrapFor());
   const system = transitionSystemOf({ ...configuration, model });
   const predicates = configuration.properties.flatMap((property) =>
     predicatesOf(property).map((one) =>
-      wrapPredicate(one, (run) => wrapFor(property.name)(`property "${property.name}"`, run)),
+      wrapPredicate(one, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
     ),
   );
-  const ofSteps = predicates.filter(({ over }) => OF_STEPS.includes(over));
-  const judge = (all: readonly Predicate[], moment: PredicateInput) => {
-    for (const predicate of all) attempt(() => [...casesOf(predicate, moment)]);
+  const stepPredicates = predicates.filter(({ over }) => STEP_PREDICATES.includes(over));
+  const evaluate = (selected: readonly Predicate[], input: PredicateInput) => {
+    for (const predicate of selected) attempt(() => [...casesOf(predicate, input)]);
   };
   const viewOf = (state: ModelState) => {
     checkDeadline();
     const view = system.view(state);
-    seen(view);
+    onState(view);
     return view;
   };
   for (const state of states) {
     const before = viewOf(state);
-    judge(predicates, { state: before });
+    evaluate(predicates, { state: before });
     attempt(() => {
       for (const { target, step } of system.successors(state))
-        judge(ofSteps, { state: viewOf(target), before, step });
+        evaluate(stepPredicates, { state: viewOf(target), before, step });
     });
   }
 }
 
 /** Also wraps the observers of a model's history. The function that records their events is not wrapped, since it may belong to Holds. */
-function withHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
+function wrapHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
   if (model.history === undefined) return model;
-  const notes = Object.entries(model.history.note).map(([role, run]) => [
+  const observers = Object.entries(model.history.note).map(([role, fn]) => [
     role,
-    run && wrap(`history note of role ${role}`, run),
+    fn && wrap(`history note of role ${role}`, fn),
   ]);
-  return { ...model, history: { ...model.history, note: Object.fromEntries(notes) } };
+  return { ...model, history: { ...model.history, note: Object.fromEntries(observers) } };
 }
 
-const OF_STEPS: readonly Predicate['over'][] = ['states', 'step', 'refinement'];
+const STEP_PREDICATES: readonly Predicate['over'][] = ['states', 'step', 'refinement'];
 
 /** Ignores exceptions, because functions may also be called in states outside the bounds, where they are allowed to fail. */
-function attempt(run: () => void): void {
+function attempt(fn: () => void): void {
   try {
-    run();
+    fn();
   } catch {
     // The search reports the exceptions within the bounds.
   }

@@ -7,8 +7,8 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { CheckResult, PropertyResult } from '../engine/result.ts';
 import { coverageFindings } from './coverage/findings.ts';
 import type { Diagnostic } from './diagnostic.ts';
-import { type Evidence, joined, standing } from './evidence.ts';
-import { unusedParts } from './model/unused-parts.ts';
+import { type DiagnosticEvidence, mergeEvidence, unrefutedFindings } from './evidence.ts';
+import { findUnusedParts } from './model/unused-parts.ts';
 import { vacuousProperties } from './properties/vacuity.ts';
 import { reductionFindings } from './reductions.ts';
 
@@ -31,8 +31,8 @@ export function diagnose(
   // A resumed search has not repeated the earlier calls, so it may lack a refutation.
   const hasSeenAll = isExhaustive && results.every(({ restored }) => restored === undefined);
   const findings = [
-    ...standing(hasSeenAll ? results : withoutAbsences(results)),
-    ...(isExhaustive ? unusedParts(configurations, results) : []),
+    ...unrefutedFindings(hasSeenAll ? results : withoutAbsences(results)),
+    ...(isExhaustive ? findUnusedParts(configurations, results) : []),
     ...(isExhaustive ? vacuousProperties(combined) : []),
     ...(isExhaustive ? coverageFindings(configuration, results) : []),
     ...reductionFindings(results),
@@ -40,7 +40,7 @@ export function diagnose(
   const diagnostics = findings.map((finding) => diagnosticOf(finding, configurations));
   return {
     ...combined,
-    diagnostics: diagnostics.toSorted(bySeverityAndPlace),
+    diagnostics: diagnostics.toSorted(bySeverityAndLocation),
     properties: combined.properties.map((property) => withFindings(property, findings)),
   };
 }
@@ -49,13 +49,13 @@ export function diagnose(
  * Drops the findings that claim that something never happened in a complete scope, since the rest of the check might have refuted them. An
  * incomplete search reports only findings that are valid regardless.
  */
-function withoutAbsences(results: readonly CheckResult[]): readonly Evidence[] {
-  const isSeen = ({ code }: Finding) => CODES[code].needs === 'one scope';
+function withoutAbsences(results: readonly CheckResult[]): readonly DiagnosticEvidence[] {
+  const isConclusive = ({ code }: Finding) => CODES[code].needs === 'one scope';
   const evidence = results.map(({ complete, findings = [], refuted = [] }) => ({
-    findings: complete ? findings.filter(isSeen) : findings,
+    findings: complete ? findings.filter(isConclusive) : findings,
     refuted,
   }));
-  return [joined(evidence)];
+  return [mergeEvidence(evidence)];
 }
 
 function diagnosticOf(finding: Finding, configurations: readonly Configuration[]): Diagnostic {
@@ -86,16 +86,16 @@ function diagnosticOf(finding: Finding, configurations: readonly Configuration[]
 const isPartial = (configurations: readonly Configuration[]): boolean =>
   configurations.some(({ variant, isOneOfSeveral }) => variant !== undefined || isOneOfSeveral);
 
-const bySeverityAndPlace = (one: Diagnostic, other: Diagnostic): number =>
+const bySeverityAndLocation = (one: Diagnostic, other: Diagnostic): number =>
   Number(one.severity === 'note') - Number(other.severity === 'note') ||
   Number((one.file ?? '') > (other.file ?? '')) - Number((one.file ?? '') < (other.file ?? '')) ||
   (one.line ?? 0) - (other.line ?? 0);
 
 /** Repeats the findings about a property in its own result. */
 function withFindings(property: PropertyResult, findings: readonly Finding[]): PropertyResult {
-  const own = findings.filter((finding) => finding.property === property.name);
-  const vacuous = own.find(({ code }) => code === 'vacuous-property');
-  const notes = own.filter((one) => one.code !== 'vacuous-property').map(({ seen }) => seen);
+  const related = findings.filter((finding) => finding.property === property.name);
+  const vacuous = related.find(({ code }) => code === 'vacuous-property');
+  const notes = related.filter((one) => one.code !== 'vacuous-property').map(({ seen }) => seen);
   return {
     ...(vacuous && property.status === 'holds' && { untested: vacuous.seen }),
     ...property,

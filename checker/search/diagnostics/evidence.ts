@@ -4,26 +4,28 @@ import { CODES } from '../../language/findings/codes.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
 
 /** The findings of one search, as plain data. */
-export interface Evidence {
+export interface DiagnosticEvidence {
   readonly findings?: readonly Finding[];
   /** The keys of the findings that this search disproves, for example by taking an action that another scope never takes. */
   readonly refuted?: readonly string[];
 }
 
 /** Joins the evidence of several diagnostics about one search. */
-export const joined = (all: readonly Evidence[]): Required<Evidence> => ({
+export const mergeEvidence = (
+  all: readonly DiagnosticEvidence[],
+): Required<DiagnosticEvidence> => ({
   findings: all.flatMap(({ findings = [] }) => findings),
   refuted: all.flatMap(({ refuted = [] }) => refuted),
 });
 
 /** Reports a finding that something never happened, or refutes the finding if it did happen. */
-export const unless = (hasHappened: boolean, finding: Finding): Evidence =>
+export const reportUnless = (hasHappened: boolean, finding: Finding): DiagnosticEvidence =>
   hasHappened ? { refuted: [findingKey(finding)] } : { findings: [finding] };
 
 /** The distinct findings that remain valid when all scopes are considered. */
-export function standing(scopes: readonly Evidence[]): readonly Finding[] {
+export function unrefutedFindings(scopes: readonly DiagnosticEvidence[]): readonly Finding[] {
   const keys = scopes.map(({ findings = [] }) => new Set(findings.map(findingKey)));
-  const { findings, refuted } = joined(scopes);
+  const { findings, refuted } = mergeEvidence(scopes);
   const byKey = new Map<string, Finding>();
   for (const finding of findings)
     if (!byKey.has(findingKey(finding))) byKey.set(findingKey(finding), finding);

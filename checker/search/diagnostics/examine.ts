@@ -11,13 +11,13 @@ import type { ModelState } from '../semantics/transition-system.ts';
 import { replayPath, startsOfPaths } from '../trace/build-trace.ts';
 import { lastStateOf, type ModelExecution, statesOf } from '../trace/execution.ts';
 import type { SearchPath } from '../trace/trace.ts';
-import { type Evidence, joined } from './evidence.ts';
-import { Receivers, unhandledMessages } from './model/unhandled-messages.ts';
-import { unknownFields } from './model/unknown-fields.ts';
+import { type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
+import { findUnhandledMessages, Receivers } from './model/unhandled-messages.ts';
+import { findUnknownFields } from './model/unknown-fields.ts';
 import { readsNothing } from './properties/reads-nothing.ts';
 
 /** The result of examining a finished search. */
-export interface Examination extends Evidence {
+export interface Examination extends DiagnosticEvidence {
   /** Why a property cannot fail, by its name. */
   readonly whyVacuous: ReadonlyMap<string, string | undefined>;
   /** The executions that lead to the sample of states. */
@@ -37,14 +37,14 @@ export function examine(configuration: Configuration, exploration: Exploration):
     decision.kind === 'found' && !isWitness(properties[at]!.kind) ? decision.path : [],
   );
   const starts = startsOfPaths(configuration, [...violations, ...samples]);
-  const replayed = (path: SearchPath) => replayPath(configuration, path, starts)[0]!;
-  const runs = samples.map(replayed);
+  const replay = (path: SearchPath) => replayPath(configuration, path, starts)[0]!;
+  const executions = samples.map(replay);
   // Functions read the most in states that are far apart.
   const states = [
-    ...[...violations.map(replayed), ...runs].map(lastStateOf),
-    ...runs.flatMap(statesOf),
+    ...[...violations.map(replay), ...executions].map(lastStateOf),
+    ...executions.flatMap(statesOf),
   ];
-  const fields = unknownFields(configuration, states, exploration.hasKeyContaining);
+  const fields = findUnknownFields(configuration, states, exploration.hasKeyContaining);
   const system = transitionSystemOf(configuration);
   const view = states[0] && system.view(states[0]);
   const held = properties.filter(
@@ -54,8 +54,8 @@ export function examine(configuration: Configuration, exploration: Exploration):
     if (view && readsNothing(predicate, view)) return 'it reads nothing of the state';
     const isMet = (state: ModelState) =>
       findViolation(predicate, { state: system.view(state) }) === undefined;
-    const isMetAtOnce = kind === 'eventually' && system.initial.every(isMet);
-    return isMetAtOnce ? 'its goal is already true in every initial state' : undefined;
+    const isMetInitially = kind === 'eventually' && system.initial.every(isMet);
+    return isMetInitially ? 'its goal is already true in every initial state' : undefined;
   };
   // In an incomplete search a later value may have the field, but it may also explain a violation.
   const isViolated = (name?: string) =>
@@ -69,8 +69,8 @@ export function examine(configuration: Configuration, exploration: Exploration):
     ...((model.kind === 'system' && model.findings?.(complete)) || []),
   ];
   return {
-    ...joined([{ findings }, unhandledMessages(model, sent, complete)]),
-    samples: runs,
+    ...mergeEvidence([{ findings }, findUnhandledMessages(model, sent, complete)]),
+    samples: executions,
     states,
     whyVacuous: new Map(held.map((property) => [property.name, whyVacuous(property)])),
   };

@@ -8,7 +8,7 @@ import { positionOf } from './hidden-state/closure-inspection.ts';
  * finding.
  * @returns undefined for functions of Holds and of packages, and outside the command, where the inspector knows only transformed code
  */
-export function functionLocation(run: object): SourceLocation | undefined {
-  const position = positionOf(unwrapFunction(run), functionLocation);
+export function functionLocation(fn: object): SourceLocation | undefined {
+  const position = positionOf(unwrapFunction(fn), functionLocation);
   return position && locationInBundle(position.lineNumber + 1, position.columnNumber + 1);
 }

@@ -27,9 +27,9 @@ function wrongSymmetry(results: readonly CheckResult[]): readonly Finding[] {
 }
 
 function sampledPurity(results: readonly CheckResult[]): readonly Finding[] {
-  const places = new Set(results.flatMap(({ sampledCalls = [] }) => sampledCalls));
-  if (places.size === 0) return [];
-  const names = Array.from(places, (place) => place.replace(/^.*?: /, ''));
+  const calls = new Set(results.flatMap(({ sampledCalls = [] }) => sampledCalls));
+  if (calls.size === 0) return [];
+  const names = Array.from(calls, (call) => call.replace(/^.*?: /, ''));
   return [
     {
       code: 'sampled-purity',

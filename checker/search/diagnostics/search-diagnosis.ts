@@ -7,12 +7,12 @@ import { setActivity } from '../engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
-import { type Evidence, joined } from './evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
 import { type Examination, examine } from './examine.ts';
 import { watchVariables } from './hidden-state/changed-variables.ts';
 import { watchHiddenState } from './hidden-state/watch.ts';
-import { discardedResults } from './model/discarded-results.ts';
-import { misspeltWrites } from './model/misspelt-writes.ts';
+import { findDiscardedResults } from './model/discarded-results.ts';
+import { findMisspeltWrites } from './model/misspelt-writes.ts';
 import { sampleOf } from './model/sample.ts';
 import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
@@ -37,16 +37,17 @@ export class SearchDiagnosis {
       ...configuration,
       properties: [...configuration.properties, ...witnesses],
     };
-    const outer = watchesHiddenState ? watchVariables(configuration) : undefined;
+    const outerVariables = watchesHiddenState ? watchVariables(configuration) : undefined;
     this.#hiddenState =
-      outer && watchHiddenState(configuration, outer.changes, round !== undefined);
-    this.#functions = outer?.functions ?? [];
+      outerVariables &&
+      watchHiddenState(configuration, outerVariables.changes, round !== undefined);
+    this.#functions = outerVariables?.functions ?? [];
   }
 
   /** The configuration for the engine, with its functions wrapped for observation. */
-  watching(model: ModelInstance): Configuration {
-    const watched = this.#watch.watching({ ...this.configuration, model });
-    return this.#recorder?.watching(watched) ?? watched;
+  instrument(model: ModelInstance): Configuration {
+    const watched = this.#watch.instrument({ ...this.configuration, model });
+    return this.#recorder?.instrument(watched) ?? watched;
   }
 
   /**
@@ -59,15 +60,15 @@ export class SearchDiagnosis {
     results: readonly PropertyResult[],
     deadline: Deadline,
   ): Promise<
-    Evidence & Pick<CheckResult, 'properties' | 'coverage'> & Pick<Examination, 'samples'>
+    DiagnosticEvidence & Pick<CheckResult, 'properties' | 'coverage'> & Pick<Examination, 'samples'>
   > {
     setActivity('checking a sample of states');
-    const ofRoles = await deadline.run(() => this.#watch.roles.findings());
+    const roleFindings = await deadline.run(() => this.#watch.roles.findings());
     const examined = await deadline.run(() => examine(this.configuration, exploration));
-    await deadline.run(() => this.#recorder?.stutter(examined.samples));
+    await deadline.run(() => this.#recorder?.evaluateOnStuttering(examined.samples));
     const hidden = (await this.#hiddenState?.(exploration, deadline)) ?? [];
     // These calls come last, because they could set a changed variable back to its first value.
-    const lost = await deadline.run(() => this.#lostUpdates(examined.states));
+    const lost = await deadline.run(() => this.#findLostUpdates(examined.states));
     const first = this.configuration.properties.length - this.#premises.length;
     const missing = this.#premises.filter(
       (_, at) => exploration.decisions[first + at]?.kind === 'nothing',
@@ -76,9 +77,9 @@ export class SearchDiagnosis {
       missing.find(({ witness }) => witness.name === name)?.otherwise ??
       examined.whyVacuous.get(name);
     return {
-      ...joined([
+      ...mergeEvidence([
         examined,
-        { findings: [...lost, ...hidden, ...ofRoles] },
+        { findings: [...lost, ...hidden, ...roleFindings] },
         this.#watch.evidence(this.configuration, exploration),
         trivialWitnesses(results),
       ]),
@@ -95,11 +96,11 @@ export class SearchDiagnosis {
   /** Adds the location and the remedy to an error that ended the search. */
   readonly explain = (error: unknown): unknown => this.#watch.roles.explain(error);
 
-  #lostUpdates(states: readonly ModelState[]): readonly Finding[] {
+  #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {
     // The actions of async code belong to the checker.
     const isAsync = this.configuration.model.actions.some(({ checksItself }) => checksItself);
     if (isAsync || this.#functions.length === 0) return [];
     const sample = sampleOf(this.configuration, this.#functions, states);
-    return [...discardedResults(sample), ...misspeltWrites(sample)];
+    return [...findDiscardedResults(sample), ...findMisspeltWrites(sample)];
   }
 }

@@ -6,15 +6,15 @@ import { wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { markAsWrapper } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
-import { type Evidence, joined, unless } from './evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
-import { KeptMessages } from './model/kept-messages.ts';
+import { IgnoredMessageWatch } from './model/kept-messages.ts';
 import { watchRoles } from './model/role-watch.ts';
 import { UnusedEffects } from './model/unused-effects.ts';
 import { OnePerWatch } from './properties/one-per.ts';
 import { onePerCannotFail } from './properties/vacuity.ts';
 
-type AnyFunction = (...given: never[]) => unknown;
+type AnyFunction = (...args: never[]) => unknown;
 
 /**
  * Observes the calls that a search makes to a protocol and its properties, for the diagnostics that must see every call, such as the one
@@ -26,7 +26,7 @@ export class SearchWatch {
   /** By the name of a property. */
   readonly #onePers = new Map<string, OnePerWatch>();
   readonly #handlers = new HandlerEffects();
-  readonly #kept = new KeptMessages();
+  readonly #ignoredMessages = new IgnoredMessageWatch();
   readonly roles: ReturnType<typeof watchRoles>;
 
   constructor({ model }: Configuration) {
@@ -34,75 +34,70 @@ export class SearchWatch {
   }
 
   /** The same configuration with its functions observed. */
-  watching(configuration: Configuration): Configuration {
+  instrument(configuration: Configuration): Configuration {
     const { model, properties } = configuration;
     if (model.kind === 'system') return configuration;
     return {
       ...configuration,
-      model: wrapModelFunctions(model, (...given) => this.#watchedFunction(...given)),
-      properties: properties.map((property) => this.#watchedProperty(property, configuration)),
+      model: wrapModelFunctions(model, (...args) => this.#wrapFunction(...args)),
+      properties: properties.map((property) => this.#wrapProperty(property, configuration)),
     };
   }
 
   evidence(
     configuration: Configuration,
-    { complete, prunedCounts: cuts, restored }: Exploration,
-  ): Evidence {
+    { complete, prunedCounts: pruned, restored }: Exploration,
+  ): DiagnosticEvidence {
     // A resumed search has not repeated all of the earlier calls.
     const hasSeenAll = complete && restored === undefined;
     const isSymmetric = configuration.model.symmetricValues.some(({ length }) => length > 1);
     const onePers = hasSeenAll ? [...this.#onePers].filter(([, { hasFacts }]) => hasFacts) : [];
-    return joined([
+    return mergeEvidence([
       ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasSeenAll)),
       hasSeenAll ? this.#handlers.evidence() : {},
-      { findings: this.#kept.findings(configuration, cuts) },
+      { findings: this.#ignoredMessages.findings(configuration, pruned) },
       ...onePers.map(([name, watch]) =>
-        unless(!watch.cannotFail(isSymmetric), onePerCannotFail(name)),
+        reportUnless(!watch.cannotFail(isSymmetric), onePerCannotFail(name)),
       ),
     ]);
   }
 
-  #watchedFunction<Run extends AnyFunction>(
-    name: string,
-    run: Run,
-    isHandler = false,
-    role = '',
-  ): Run {
+  #wrapFunction<Fn extends AnyFunction>(name: string, fn: Fn, isHandler = false, role = ''): Fn {
     const effects = this.#effects.get(name) ?? new UnusedEffects(name);
     this.#effects.set(name, effects);
-    return inPlaceOf(run, (...given) => {
-      const outcome = effects.follow(() => this.roles.call(name, role, run, given));
-      if (isHandler) this.#handlers.note(name, run, given[0], outcome);
+    return asWrapperOf(fn, (...args) => {
+      const outcome = effects.track(() => this.roles.call(name, role, fn, args));
+      if (isHandler) this.#handlers.record(name, fn, args[0], outcome);
       return outcome;
     });
   }
 
   /** Every predicate gets the world, or an object that contains it, as its last argument. */
-  #watchedProperty(
+  #wrapProperty(
     property: Property<Subject>,
     { model, environment }: Configuration,
   ): Property<Subject> {
     const { name } = property;
     const onePer = this.#onePers.get(name) ?? new OnePerWatch();
     this.#onePers.set(name, onePer);
-    const forKeys = <Run extends AnyFunction>(run: Run) =>
-      inPlaceOf(run, (...given) =>
+    const watchOnePer = <Fn extends AnyFunction>(fn: Fn) =>
+      asWrapperOf(fn, (...args) =>
         withOnePerListener(
-          (...call) => onePer.note(given.at(-1), ...call),
-          () => run(...given),
+          (...call) => onePer.record(args.at(-1), ...call),
+          () => fn(...args),
         ),
       );
-    const forMessages = <Run extends AnyFunction>(run: Run) =>
+    const watchInFlight = <Fn extends AnyFunction>(fn: Fn) =>
       // The watched world has the type of the original.
-      inPlaceOf(run, (...given) =>
-        run(...given.slice(0, -1), this.#kept.watched(name, given.at(-1)) as never),
+      asWrapperOf(fn, (...args) =>
+        fn(...args.slice(0, -1), this.#ignoredMessages.watch(name, args.at(-1)) as never),
       );
-    const watched = model.history === undefined ? property : wrapProperty(property, forKeys);
-    return environment.ignored === 'kept' ? wrapProperty(watched, forMessages) : watched;
+    const watched = model.history === undefined ? property : wrapProperty(property, watchOnePer);
+    return environment.ignored === 'kept' ? wrapProperty(watched, watchInFlight) : watched;
   }
 }
 
 /** Gives a wrapper the type of the function that it calls, and links it to that function for source locations. */
-const inPlaceOf = <Run extends AnyFunction>(run: Run, wrapper: AnyFunction): Run =>
+const asWrapperOf = <Fn extends AnyFunction>(fn: Fn, wrapper: AnyFunction): Fn =>
   // The wrapper takes and returns what the function does.
-  markAsWrapper(wrapper, run) as Run;
+  markAsWrapper(wrapper, fn) as Fn;

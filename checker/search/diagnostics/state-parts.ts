@@ -24,14 +24,18 @@ export function statePartsOf(states: readonly StateForm[]): readonly StatePart[]
   const seen = new Map<string, { readonly values: Set<string>; readonly most: [number, number] }>();
   for (const [index, state] of states.entries())
     for (const [slot, value] of Object.entries(state))
-      for (const { name, form, size } of partsOf(slot.replace(/-\d+$/, ''), value)) {
-        const { values, most } = seen.get(name) ?? { values: new Set(), most: [0, 0] };
-        seen.set(name, { values, most });
+      for (const { name, form, size } of flattenParts(slot.replace(/-\d+$/, ''), value)) {
+        const { values, most: maxima } = seen.get(name) ?? { values: new Set(), most: [0, 0] };
+        seen.set(name, { values, most: maxima });
         values.add(stringifyForm(form));
-        if (index < states.length / 2) most[0] = Math.max(most[0], size);
-        most[1] = Math.max(most[1], size);
+        if (index < states.length / 2) maxima[0] = Math.max(maxima[0], size);
+        maxima[1] = Math.max(maxima[1], size);
       }
-  return [...seen].map(([name, { values, most }]) => ({ name, values: values.size, most }));
+  return [...seen].map(([name, { values, most: maxima }]) => ({
+    name,
+    values: values.size,
+    most: maxima,
+  }));
 }
 
 interface Part {
@@ -40,12 +44,12 @@ interface Part {
   readonly size: number;
 }
 
-function partsOf(name: string, form: Json): readonly Part[] {
+function flattenParts(name: string, form: Json): readonly Part[] {
   const shape = shapeOf(form);
   const collection = (members: readonly Json[]) => [
     { name, form, size: members.length },
     // Messages in flight are only counted.
-    ...(name === 'network' ? [] : members.flatMap((one) => partsOf(`${name}[]`, one))),
+    ...(name === 'network' ? [] : members.flatMap((one) => flattenParts(`${name}[]`, one))),
   ];
   switch (shape.is) {
     case 'atom':
@@ -58,7 +62,7 @@ function partsOf(name: string, form: Json): readonly Part[] {
     case 'record':
       // A field with # is added by the checker, such as `#down`. It wraps the state of the process.
       return Object.entries(shape.fields).flatMap(([field, inside]) =>
-        partsOf(field.startsWith('#') ? name : `${name}.${field}`, inside),
+        flattenParts(field.startsWith('#') ? name : `${name}.${field}`, inside),
       );
   }
 }

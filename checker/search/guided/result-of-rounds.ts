@@ -1,5 +1,5 @@
 import { mergeRuleCoverage } from '../../language/model/rules.ts';
-import { joined } from '../diagnostics/evidence.ts';
+import { mergeEvidence } from '../diagnostics/evidence.ts';
 import { combineProperties, sumActionCounts } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 
@@ -17,7 +17,7 @@ export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
     seconds: sum(({ seconds }) => seconds),
   };
   // A later round cannot see that an earlier one has filled a hidden cache, so the findings of all rounds count.
-  const common = { ...last, ...joined(results), ...effort };
+  const common = { ...last, ...mergeEvidence(results), ...effort };
   if (last.complete || last.stopped === 'continuations exhausted') return common;
   const properties = combineProperties(results);
   return {

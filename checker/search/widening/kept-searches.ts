@@ -1,7 +1,7 @@
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
-import { readingsSoFar } from '../diagnostics/hidden-state/outside-world.ts';
+import { inputDigests } from '../diagnostics/hidden-state/outside-world.ts';
 import { type GuidedProgress, unsearched } from './guided-plan.ts';
 import { keyOf, type Searched } from './results.ts';
 
@@ -58,7 +58,7 @@ export class KeptSearches {
     this.#path = path;
     this.#owner = { spec, variant };
     this.#files = files;
-    this.#program = JSON.stringify([program, readingsSoFar()]);
+    this.#program = JSON.stringify([program, inputDigests()]);
     const content = keptIn(path, files);
     const isSame = content.program === this.#program;
     const { searches, earlier, guided } = isSame ? content : outdated(content);

@@ -2,7 +2,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, List, Record } from 'immutabl
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { cachedRead } from '../../../checker/search/diagnostics/hidden-state/cached-reads.ts';
+import { findCachedRead } from '../../../checker/search/diagnostics/hidden-state/cached-reads.ts';
 import { transitionSystemOf } from '../../../checker/search/semantics/configured-system.ts';
 
 class Account extends Record({ owner: 'Ann', sum: 3 }) {}
@@ -31,7 +31,7 @@ function readOf(holds: (state: State) => boolean): string | undefined {
   const model = system({ name: 'bank', define: () => behaviour(START, {}) });
   const bank = spec(model, { about: 'a bank', properties: [invariant('it is so', holds)] });
   const configuration = configure(bank, {});
-  return cachedRead(configuration, transitionSystemOf(configuration).initial[0]!);
+  return findCachedRead(configuration, transitionSystemOf(configuration).initial[0]!);
 }
 
 test.each<[string, (state: State) => unknown, (state: State) => boolean]>([

@@ -7,7 +7,7 @@ import { isWitness } from '../../semantics/evaluate-predicate.ts';
 import { instrumentation } from './instrumentation.ts';
 
 /** A branch that never ran, although the code before it did. */
-export interface Unreached {
+export interface UnreachedBranch {
   readonly location: SourceLocation;
   readonly guard: Guard;
   /** The property that should have evaluated it; undefined for a branch of the model. */
@@ -31,7 +31,7 @@ export const probesAround = (hits: readonly number[]): readonly Probe[] =>
  * Finds the outermost branches that ran in none of the searches, and whose guards depend on the state. Each property must run its own
  * branches, but those of a helper function count wherever they ran. Witnesses are exempt, since they are no longer evaluated once reached.
  */
-export function unreachedIn(results: readonly CheckResult[]): readonly Unreached[] {
+export function findUnreachedBranches(results: readonly CheckResult[]): readonly UnreachedBranch[] {
   const hits = hitsIn(results);
   const anywhere = new Set(hits);
   const probes = probesAround(hits);
@@ -39,25 +39,25 @@ export function unreachedIn(results: readonly CheckResult[]): readonly Unreached
   for (const { id, within, kind } of probes)
     if (inHelpers.has(within) || (kind === 'function' && anywhere.has(id))) inHelpers.add(id);
   const missedBy = (ids: readonly number[], isShared: (id: number) => boolean) => {
-    const own = new Set(ids);
-    const hasRun = (id: number) => own.has(id) || (isShared(id) && anywhere.has(id));
+    const ownHits = new Set(ids);
+    const hasRun = (id: number) => ownHits.has(id) || (isShared(id) && anywhere.has(id));
     return probes
-      .filter(({ id, within, after }) => !hasRun(id) && own.has(within) && own.has(after))
-      .flatMap((probe) => unreached(probe, anywhere) ?? []);
+      .filter(({ id, within, after }) => !hasRun(id) && ownHits.has(within) && ownHits.has(after))
+      .flatMap((probe) => toUnreachedBranch(probe, anywhere) ?? []);
   };
   const properties = results.flatMap((result) => result.properties);
   const names = new Set(properties.flatMap(({ name, kind }) => (isWitness(kind) ? [] : name)));
-  const ofProperties = [...names].flatMap((property) => {
-    const own = results.flatMap(({ coverage }) => coverage?.properties[property] ?? []);
-    const missed = missedBy(own, (id) => inHelpers.has(id));
+  const propertyBranches = [...names].flatMap((property) => {
+    const ownHits = results.flatMap(({ coverage }) => coverage?.properties[property] ?? []);
+    const missed = missedBy(ownHits, (id) => inHelpers.has(id));
     return missed.flatMap((one) => (one.guard.isVerdict ? [] : { ...one, property }));
   });
-  const ofModel = results.flatMap(({ coverage }) => coverage?.model ?? []);
-  return [...missedBy(ofModel, () => true), ...ofProperties];
+  const modelHits = results.flatMap(({ coverage }) => coverage?.model ?? []);
+  return [...missedBy(modelHits, () => true), ...propertyBranches];
 }
 
 /** Undefined if the branch is not expected to run, for example because only parameters and constants decide it. */
-function unreached(probe: Probe, ran: ReadonlySet<number>): Unreached | undefined {
+function toUnreachedBranch(probe: Probe, ran: ReadonlySet<number>): UnreachedBranch | undefined {
   const guard = probe.guard();
   const span = guard?.inputs.some((id) => ran.has(id)) ? probe.span() : undefined;
   return guard && span && { location: { file: span.file, line: span.line }, guard };

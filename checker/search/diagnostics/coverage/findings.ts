@@ -7,7 +7,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { Guard } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
-import { hitsIn, probesAround, type Unreached, unreachedIn } from './branches.ts';
+import { findUnreachedBranches, hitsIn, probesAround, type UnreachedBranch } from './branches.ts';
 
 /**
  * The branches that ran in no scope. Every search must be complete.
@@ -21,17 +21,17 @@ export function coverageFindings(
   if (results.some(({ outcome }) => outcome !== 'holds')) return [];
   if (!supports(configuration, 'coverage')) return [];
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
-  const unreached = unreachedIn(results);
-  const ofModel = unreached.filter(({ property }) => property === undefined);
+  const unreached = findUnreachedBranches(results);
+  const modelBranches = unreached.filter(({ property }) => property === undefined);
   // Only async code has actions that belong to the checker.
   const isAsync = configuration.model.actions.some(({ checksItself }) => checksItself);
   return [
-    ...(isAsync ? unreachedCode(ofModel) : ofModel.map(unreachedBranch)),
+    ...(isAsync ? unreachedCode(modelBranches) : modelBranches.map(unreachedBranch)),
     ...unreached.flatMap((branch) => unreachedConclusion(branch) ?? []),
   ];
 }
 
-const unreachedBranch = ({ location, guard }: Unreached): Finding => ({
+const unreachedBranch = ({ location, guard }: UnreachedBranch): Finding => ({
   code: 'unreached-branch',
   subject: subjectOf(guard),
   location: guard.location,
@@ -40,12 +40,16 @@ const unreachedBranch = ({ location, guard }: Unreached): Finding => ({
   remedy: 'Correct the guard, add a scope that reaches the branch, or delete it.',
 });
 
-const unreachedConclusion = ({ property, guard, location }: Unreached): Finding | undefined =>
+const unreachedConclusion = ({
+  property,
+  guard,
+  location,
+}: UnreachedBranch): Finding | undefined =>
   property === undefined
     ? undefined
     : {
         code: 'unreached-conclusion',
-        subject: `${shortened(guard.text)} in ${property}`,
+        subject: `${truncateGuard(guard.text)} in ${property}`,
         property,
         location: guard.location,
         seen: `"${property}" holds vacuously, in whole or in part: its conclusion at ${formatLocation(location)} was never evaluated, because ${causeOf(guard)}.`,
@@ -54,11 +58,11 @@ const unreachedConclusion = ({ property, guard, location }: Unreached): Finding 
       };
 
 /** The maximum number of locations that the note on async code lists. */
-const MOST_PLACES = 5;
+const MAX_LOCATIONS = 5;
 
 /** Application code has many branches that a test of concurrency is not meant to reach, so they share one note. */
-function unreachedCode(branches: readonly Unreached[]): readonly Finding[] {
-  const places = [...new Set(branches.map(({ location }) => formatLocation(location)))];
+function unreachedCode(branches: readonly UnreachedBranch[]): readonly Finding[] {
+  const locations = [...new Set(branches.map(({ location }) => formatLocation(location)))];
   const [first] = branches;
   if (first === undefined) return [];
   return [
@@ -66,7 +70,7 @@ function unreachedCode(branches: readonly Unreached[]): readonly Finding[] {
       code: 'unreached-code',
       subject: 'async code',
       location: first.location,
-      seen: `No interleaving ran the code at ${joinNames(places, 'conjunction', MOST_PLACES)}.`,
+      seen: `No interleaving ran the code at ${joinNames(locations, 'conjunction', MAX_LOCATIONS)}.`,
       why: 'A race in that code would not be found.',
       remedy: 'To see all branches in an editor, add --output lcov=lcov.info.',
     },
@@ -85,7 +89,7 @@ function notMeasured(results: readonly CheckResult[]): Finding {
 }
 
 function causeOf({ kind, text }: Guard): string {
-  const quoted = `\`${shortened(text)}\``;
+  const quoted = `\`${truncateGuard(text)}\``;
   switch (kind) {
     case 'true':
       return `${quoted} was never true`;
@@ -104,12 +108,12 @@ function causeOf({ kind, text }: Guard): string {
 
 /** The subject by which a spec accepts the warning. It has no line number, so that it survives edits elsewhere in the file. */
 const subjectOf = ({ kind, text, name }: Guard): string =>
-  `${kind === 'case' ? 'case ' : ''}${shortened(text)}${name === undefined ? '' : ` in ${name}`}`;
+  `${kind === 'case' ? 'case ' : ''}${truncateGuard(text)}${name === undefined ? '' : ` in ${name}`}`;
 
-const MOST_CHARACTERS = 60;
+const MAX_GUARD_LENGTH = 60;
 
-const shortened = (text: string): string =>
-  text.length > MOST_CHARACTERS ? `${text.slice(0, MOST_CHARACTERS - 3).trimEnd()}...` : text;
+const truncateGuard = (text: string): string =>
+  text.length > MAX_GUARD_LENGTH ? `${text.slice(0, MAX_GUARD_LENGTH - 3).trimEnd()}...` : text;
 
 /** For the report after a pass, such as `every branch of models/raft.ts ran`; undefined if coverage says nothing. */
 export function coverageSummary(

@@ -20,7 +20,7 @@ export interface Coverage {
   readonly properties: Readonly<Record<string, readonly number[]>>;
 }
 
-type AnyFunction = (...given: never[]) => unknown;
+type AnyFunction = (...args: never[]) => unknown;
 
 /**
  * Records the branches that one search runs. Probes count only inside the functions of the configuration that `instrument` returns, so
@@ -44,27 +44,27 @@ export class CoverageRecorder {
     sink.onFirstHit = onFirstHit;
   }
 
-  watching(configuration: Configuration): Configuration {
+  instrument(configuration: Configuration): Configuration {
     const properties = configuration.properties.map((property) => {
       const hits = this.#properties.get(property.name) ?? new Uint8Array(this.#model.length);
       this.#properties.set(property.name, hits);
-      return wrapProperty(property, (run) => this.#counting(hits, run));
+      return wrapProperty(property, (fn) => this.#recordHits(hits, fn));
     });
     this.#stepInvariants = properties.filter(({ kind }) => kind === 'step-invariant');
-    return { ...configuration, model: this.#watchedModel(configuration.model), properties };
+    return { ...configuration, model: this.#instrumentModel(configuration.model), properties };
   }
 
   /**
    * Evaluates the step invariants on steps that change nothing, which a search skips. In a correct model no step leaves a final state, so
    * `!isFinal(before) || after === before` reaches its conclusion only there, although it is not vacuous.
    */
-  stutter(samples: readonly ModelExecution[]): void {
+  evaluateOnStuttering(samples: readonly ModelExecution[]): void {
     if (this.#stepInvariants.length === 0) return;
     for (const { system, steps } of samples)
       for (const { target, step } of steps) {
         const state = system.view(target);
-        const moment = { state, before: state, step: step && { ...step, before: step.after } };
-        for (const property of this.#stepInvariants) evaluate(property, moment);
+        const input = { state, before: state, step: step && { ...step, before: step.after } };
+        for (const property of this.#stepInvariants) evaluate(property, input);
       }
   }
 
@@ -73,43 +73,47 @@ export class CoverageRecorder {
     return { model: idsIn(this.#model), properties: Object.fromEntries(properties) };
   }
 
-  #watchedModel(model: ModelInstance): ModelInstance {
-    const counting = <F extends AnyFunction>(run: F) => this.#counting(this.#model, run);
+  #instrumentModel(model: ModelInstance): ModelInstance {
+    const recordHits = <F extends AnyFunction>(fn: F) => this.#recordHits(this.#model, fn);
     const initials = new Set<AnyFunction>(Object.values(model.roles).map(({ initial }) => initial));
-    const ofRoles = wrapModelFunctions({ ...model, actions: [] }, (_, run) =>
-      initials.has(run) ? run : counting(run),
+    const withRoles = wrapModelFunctions({ ...model, actions: [] }, (_, fn) =>
+      initials.has(fn) ? fn : recordHits(fn),
     );
     const actions = model.actions.map(
       ({ act, each, choices, ...action }): SystemAction => ({
         ...action,
-        act: counting(act),
-        ...(each && { each: { members: counting(each.members), act: counting(each.act) } }),
-        ...(choices && { choices: counting(choices) }),
+        act: recordHits(act),
+        ...(each && { each: { members: recordHits(each.members), act: recordHits(each.act) } }),
+        ...(choices && { choices: recordHits(choices) }),
       }),
     );
     const { history } = model;
-    if (history === undefined || history.checksItself) return { ...ofRoles, actions };
-    const observers = Object.entries(history.note).map(([role, run]) => [
+    if (history === undefined || history.checksItself) return { ...withRoles, actions };
+    const observers = Object.entries(history.note).map(([role, fn]) => [
       role,
-      run && counting(run),
+      fn && recordHits(fn),
     ]);
     const note = Object.fromEntries(observers);
-    return { ...ofRoles, actions, history: { ...history, note, record: counting(history.record) } };
+    return {
+      ...withRoles,
+      actions,
+      history: { ...history, note, record: recordHits(history.record) },
+    };
   }
 
-  #counting<F extends AnyFunction>(hits: Uint8Array, run: F): F {
+  #recordHits<F extends AnyFunction>(hits: Uint8Array, fn: F): F {
     const sink = this.#sink;
-    const counted = (...given: never[]) => {
+    const wrapper = (...args: never[]) => {
       const outer = sink.hits;
       sink.hits = hits;
       try {
-        return run(...given);
+        return fn(...args);
       } finally {
         sink.hits = outer;
       }
     };
-    // The wrapper has the type of `run`.
-    return markAsWrapper(counted, run) as unknown as F;
+    // The wrapper has the type of `fn`.
+    return markAsWrapper(wrapper, fn) as unknown as F;
   }
 }
 
@@ -122,9 +126,9 @@ function onFirstHit(this: ProbeSink, id: number): void {
   this.hits[id] = 1;
 }
 
-function evaluate(property: Property<Subject>, moment: PredicateInput): void {
+function evaluate(property: Property<Subject>, input: PredicateInput): void {
   try {
-    reasonOf(property, moment);
+    reasonOf(property, input);
   } catch {
     // A predicate may rely on something having changed.
   }

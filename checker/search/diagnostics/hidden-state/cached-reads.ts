@@ -20,42 +20,45 @@ const ALL = 'the members of a collection';
  * key that lacks part of the input. This shows only in a freshly loaded program, whose caches are empty.
  * @returns a clause that names the function and the field, or undefined if there is none
  */
-export function cachedRead(configuration: Configuration, state: ModelState): string | undefined {
+export function findCachedRead(
+  configuration: Configuration,
+  state: ModelState,
+): string | undefined {
   let found: string | undefined;
-  const wrap: Wrap = (name, run) =>
+  const wrap: Wrap = (name, fn) =>
     // The wrapper has the signature of the original.
-    ((...given: readonly never[]) => {
-      const [answer, first] = readsOf(run, given);
-      const [, second] = readsOf(run, given);
-      const field = readOnlyIn(first, second);
+    ((...args: readonly never[]) => {
+      const [result, first] = callAndRecordReads(fn, args);
+      const [, second] = callAndRecordReads(fn, args);
+      const field = readOnlyByFirst(first, second);
       if (field !== undefined) found ??= `${name} reads ${field} only in its first call`;
-      return answer;
-    }) as typeof run;
+      return result;
+    }) as typeof fn;
   callFunctions(configuration, [state], () => wrap);
   return found;
 }
 
-function readsOf(
-  run: (...given: never[]) => unknown,
-  given: readonly never[],
+function callAndRecordReads(
+  fn: (...args: never[]) => unknown,
+  args: readonly never[],
 ): readonly [answer: unknown, reads: Reads] {
   const reads = new Map<object, Set<string>>();
   const inputs = new Set(
-    given.flatMap((one) => [one, ...Object.values(Object(one))]).filter(isInput),
+    args.flatMap((one) => [one, ...Object.values(Object(one))]).filter(isInput),
   );
   let isRunning = true;
-  const watched = createFieldWatcher(
+  const watch = createFieldWatcher(
     () => {},
-    (of, name) => {
+    (owner, name) => {
       // Any other object was created by the function itself.
-      if (!isRunning || !(isMarkedFrozen(of) || inputs.has(of))) return;
-      const field = fieldRead(of, name);
-      if (field !== undefined) reads.set(of, (reads.get(of) ?? new Set()).add(field));
+      if (!isRunning || !(isMarkedFrozen(owner) || inputs.has(owner))) return;
+      const field = fieldRead(owner, name);
+      if (field !== undefined) reads.set(owner, (reads.get(owner) ?? new Set()).add(field));
     },
   );
-  const answer = run(...given.map((one) => watched(one) as never));
+  const result = fn(...args.map((one) => watch(one) as never));
   isRunning = false;
-  return [answer, reads];
+  return [result, reads];
 }
 
 /** Whether an argument, or a part of it, is a part of the state. Contexts have functions, and always the same processes. */
@@ -67,23 +70,24 @@ const isInput = (value: unknown): value is object =>
     !Object.values(value).some((one) => typeof one === 'function'));
 
 /** The name under which a read of a field or method is recorded; undefined if it reveals nothing about the state. */
-function fieldRead(of: object, name: string | symbol): string | undefined {
-  if (isRecord(of))
+function fieldRead(owner: object, name: string | symbol): string | undefined {
+  if (isRecord(owner))
     return (
-      recordTypeOf(of).fields.find((field) => field === name) ?? (name in of ? ALL : undefined)
+      recordTypeOf(owner).fields.find((field) => field === name) ??
+      (name in owner ? ALL : undefined)
     );
-  if (!isImmutable(of) && !Array.isArray(of))
-    return typeof name === 'string' && Object.hasOwn(of, name) ? name : undefined;
+  if (!isImmutable(owner) && !Array.isArray(owner))
+    return typeof name === 'string' && Object.hasOwn(owner, name) ? name : undefined;
   if (name === 'size' || name === 'length') return name;
-  const isMember = typeof Reflect.get(of, name) === 'function' || Object.hasOwn(of, name);
+  const isMember = typeof Reflect.get(owner, name) === 'function' || Object.hasOwn(owner, name);
   return isMember && name !== 'constructor' ? ALL : undefined;
 }
 
 /** The name of something that only the first call read, preferably a field. */
-function readOnlyIn(first: Reads, second: Reads): string | undefined {
-  const missing = Array.from(first).flatMap(([of, names]) => {
-    const again = second.get(of);
-    return again?.has(ALL) ? [] : [...names].filter((name) => !again?.has(name));
+function readOnlyByFirst(first: Reads, second: Reads): string | undefined {
+  const missing = Array.from(first).flatMap(([owner, names]) => {
+    const secondNames = second.get(owner);
+    return secondNames?.has(ALL) ? [] : [...names].filter((name) => !secondNames?.has(name));
   });
   return missing.find((name) => name !== ALL) ?? missing[0];
 }

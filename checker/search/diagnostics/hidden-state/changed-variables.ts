@@ -13,7 +13,7 @@ import { syntaxOf } from '../../engine/function-syntax.ts';
 import { type ScopesOf, scriptUrlOf, withScopes } from './closure-inspection.ts';
 import { functionsIn, isObject } from './constants-in-scope.ts';
 import { hiddenContents, isProxy } from './hidden-contents.ts';
-import { changedReadings } from './outside-world.ts';
+import { changedInputs } from './outside-world.ts';
 import { isBundled, readableVariables } from './readable-variables.ts';
 
 /** A variable outside the state, with the first function through which the model can reach it. */
@@ -35,18 +35,20 @@ const changedBefore = new WeakMap<object, readonly OuterVariable[]>();
 export function watchVariables({ model, properties }: Configuration) {
   const functions = functionsIn([model, properties]);
   const before = reachableFrom(functions);
-  const readingsBefore = changedReadings().length;
+  const inputChangesBefore = changedInputs().length;
   const changes = (): readonly OuterVariable[] => {
     const now = reachableFrom(functions);
-    const changed = [...before].flatMap(([one, contents]) => {
-      const variables = changesIn(contents, now.get(one));
-      if (variables.length > 0) changedBefore.set(one, variables);
-      return changedBefore.get(one) ?? [];
+    const changed = [...before].flatMap(([object, contents]) => {
+      const variables = changesIn(contents, now.get(object));
+      if (variables.length > 0) changedBefore.set(object, variables);
+      return changedBefore.get(object) ?? [];
     });
-    const readings = changedReadings().slice(readingsBefore);
-    return [...changed, ...readings.map((name) => ({ name, reader: undefined }))];
+    const changedInputNames = changedInputs().slice(inputChangesBefore);
+    return [...changed, ...changedInputNames.map((name) => ({ name, reader: undefined }))];
   };
-  const own = [...before.keys()].filter((one) => typeof one === 'function' && !isOpaque(one));
+  const own = [...before.keys()].filter(
+    (object) => typeof object === 'function' && !isOpaque(object),
+  );
   return { functions: own, changes };
 }
 
@@ -59,11 +61,11 @@ const reachableFrom = (functions: readonly object[]): ReadonlyMap<object, Conten
         functions.map((reader) => [reader, { name: '', reader }]),
       );
       const all = new Map<object, Contents>();
-      for (const [one, variable] of found) {
-        const contents = contentsOf(one, variable, variablesOf);
-        all.set(one, contents);
-        const inner = functions.includes(one) ? wrappedBy(one, scopesOf) : [];
-        const others = [...valuesFor(found.keys(), one), ...inner];
+      for (const [object, variable] of found) {
+        const contents = contentsOf(object, variable, variablesOf);
+        all.set(object, contents);
+        const inner = functions.includes(object) ? wrappedBy(object, scopesOf) : [];
+        const others = [...valuesFor(found.keys(), object), ...inner];
         const next = [...contents, ...others.map((value) => [value, variable] as const)];
         const mutable = next.flatMap(([value, via]) =>
           mutableIn(value).map((own) => [own, via] as const),
@@ -78,39 +80,39 @@ const reachableFrom = (functions: readonly object[]): ReadonlyMap<object, Conten
 type VariablesOf = ReturnType<typeof readableVariables>;
 
 /** @param variable the variable through which the object was reached */
-function contentsOf(one: object, variable: OuterVariable, variablesOf: VariablesOf): Contents {
-  const reader = typeof one === 'function' ? one : variable.reader;
-  const variables = isOpaque(one) ? [] : variablesOf(one);
+function contentsOf(object: object, variable: OuterVariable, variablesOf: VariablesOf): Contents {
+  const reader = typeof object === 'function' ? object : variable.reader;
+  const variables = isOpaque(object) ? [] : variablesOf(object);
   return [
-    ...partsOf(one).map((part) => [part, variable] as const),
+    ...shallowContents(object).map((part) => [part, variable] as const),
     ...variables.map(
-      ([value, name]) => [value, isProxy(one) ? variable : { name, reader }] as const,
+      ([value, name]) => [value, isProxy(object) ? variable : { name, reader }] as const,
     ),
   ];
 }
 
 /** The user's functions that a function of Holds or of a package wraps, directly or through other closures. */
-function wrappedBy(one: object, scopesOf: ScopesOf): readonly object[] {
-  if (typeof one !== 'function' || !isOpaque(one)) return [];
-  const all = new Set<object>([one]);
-  for (const run of all)
-    if (isOpaque(run)) for (const inner of capturedBy(run, scopesOf)) all.add(inner);
-  return [...all].filter((run) => syntaxOf(run) !== undefined && !isOpaque(run));
+function wrappedBy(object: object, scopesOf: ScopesOf): readonly object[] {
+  if (typeof object !== 'function' || !isOpaque(object)) return [];
+  const all = new Set<object>([object]);
+  for (const fn of all)
+    if (isOpaque(fn)) for (const inner of capturedBy(fn, scopesOf)) all.add(inner);
+  return [...all].filter((fn) => syntaxOf(fn) !== undefined && !isOpaque(fn));
 }
 
 /** Caches `capturedBy`, since wrappers do not change. */
 const captured = new WeakMap<object, readonly object[]>();
 
 /** The functions that a closure uses from the calls that created it. */
-function capturedBy(run: object, scopesOf: ScopesOf): readonly object[] {
-  const known = captured.get(run);
+function capturedBy(fn: object, scopesOf: ScopesOf): readonly object[] {
+  const known = captured.get(fn);
   if (known !== undefined) return known;
   // The last two are the scope of the module and the private fields.
-  const calls = scopesOf(run).slice(0, -2);
-  const functions = (syntaxOf(run)?.freeNames ?? []).flatMap((name) =>
+  const calls = scopesOf(fn).slice(0, -2);
+  const functions = (syntaxOf(fn)?.freeNames ?? []).flatMap((name) =>
     functionsIn(Reflect.get(calls.find((scope) => Object.hasOwn(scope, name)) ?? {}, name)),
   );
-  captured.set(run, functions);
+  captured.set(fn, functions);
   return functions;
 }
 
@@ -121,9 +123,9 @@ const isUserSource = new Map<string, boolean>();
  * Whether the variables of a function, or the private fields of an instance, belong to Holds or to a package and so may change. The command's
  * bundle leaves those out by itself.
  */
-function isOpaque(one: object): boolean {
-  if (isBundled() || isProxy(one)) return false;
-  const code: unknown = typeof one === 'function' ? one : one.constructor;
+function isOpaque(object: object): boolean {
+  if (isBundled() || isProxy(object)) return false;
+  const code: unknown = typeof object === 'function' ? object : object.constructor;
   if (typeof code !== 'function' || syntaxOf(code) === undefined) return false;
   const source = Function.prototype.toString.call(code);
   if (!isUserSource.has(source)) isUserSource.set(source, isUserModule(scriptUrlOf(code)));
@@ -131,8 +133,8 @@ function isOpaque(one: object): boolean {
 }
 
 /** The values that a WeakMap has for these keys. Its other entries depend on the garbage collector. */
-const valuesFor = (keys: Iterable<object>, one: object): readonly unknown[] =>
-  types.isWeakMap(one) ? Array.from(keys, (key) => one.get(key)) : [];
+const valuesFor = (keys: Iterable<object>, object: object): readonly unknown[] =>
+  types.isWeakMap(object) ? Array.from(keys, (key) => object.get(key)) : [];
 
 /** The value, if it is mutable. Record types are left out, because they initialise themselves on their first call. */
 function mutableIn(value: unknown): readonly object[] {
@@ -150,10 +152,11 @@ function mutableIn(value: unknown): readonly object[] {
 const isMutable = (value: object): boolean => Reflect.get(value, '__ownerID') !== undefined;
 
 /** The contents of an object, read without calling getters. The functions of the global object belong to Node.js. */
-const partsOf = (one: object): readonly unknown[] =>
-  hiddenContents(one) ??
-  Object.values(Object.getOwnPropertyDescriptors(one)).flatMap(({ value, enumerable }) =>
-    (enumerable || one instanceof RegExp) && !(one === globalThis && typeof value === 'function')
+const shallowContents = (object: object): readonly unknown[] =>
+  hiddenContents(object) ??
+  Object.values(Object.getOwnPropertyDescriptors(object)).flatMap(({ value, enumerable }) =>
+    (enumerable || object instanceof RegExp) &&
+    !(object === globalThis && typeof value === 'function')
       ? [value]
       : [],
   );

@@ -26,32 +26,32 @@ const WRAPPED = /^\[\[(Target|TargetFunction|BoundThis)\]\]$/;
 const MIN_MODULE_VARIABLES = 64;
 
 /** Whether a scope is the top level of a bundle, which declares `nameClass` (see `loading/modules/program-bundle.mjs`). */
-export const isOfBundle = (scope: object): boolean => Object.hasOwn(scope, 'nameClass');
+export const isBundleScope = (scope: object): boolean => Object.hasOwn(scope, 'nameClass');
 
 /** Whether a scope belongs to a function call, in which case the functions in it are part of the model. */
-export const isOfCall = (scope: object): boolean =>
-  !isOfBundle(scope) && Object.keys(scope).length < MIN_MODULE_VARIABLES;
+export const isCallScope = (scope: object): boolean =>
+  !isBundleScope(scope) && Object.keys(scope).length < MIN_MODULE_VARIABLES;
 
 /**
  * Returns the closure scopes of a function or generator as objects, without the global scope. For an object it returns the private fields,
  * and for a proxy or a bound function the target.
  */
-export type ScopesOf = (asked: object) => readonly object[];
+export type ScopesOf = (target: object) => readonly object[];
 
 /**
  * Runs code that inspects closures. JavaScript cannot do that itself, so this opens a session with the Node.js inspector.
  * @param sameScriptAs if set, only functions from the same script have scopes, which excludes those of Node.js
  */
 export function withScopes<Result>(
-  run: (scopesOf: ScopesOf) => Result,
-  ofProgram?: object,
+  action: (scopesOf: ScopesOf) => Result,
+  sameScriptAs?: object,
 ): Result {
   const session = new Session();
   session.connect();
   try {
-    const program = ofProgram && inspect(session, ofProgram).script;
-    return run((asked) => {
-      const { script = program, scopes } = inspect(session, asked);
+    const program = sameScriptAs && inspect(session, sameScriptAs).script;
+    return action((target) => {
+      const { script = program, scopes } = inspect(session, target);
       return program === undefined || script === program ? scopes : [];
     });
   } finally {
@@ -60,11 +60,11 @@ export function withScopes<Result>(
 }
 
 /** Where a function begins in its script, counted from 0; undefined if it is native, bound, or in another script than `neighbour`. */
-export function positionOf(asked: object, neighbour: object): ScriptPosition | undefined {
+export function positionOf(target: object, neighbour: object): ScriptPosition | undefined {
   const session = new Session();
   session.connect();
   try {
-    const { script, position } = inspect(session, asked);
+    const { script, position } = inspect(session, target);
     return script === inspect(session, neighbour).script ? position : undefined;
   } finally {
     session.disconnect();
@@ -75,11 +75,11 @@ export function positionOf(asked: object, neighbour: object): ScriptPosition | u
 const scriptUrls = new Map<string, string>();
 
 /** The path or URL of the script that defines a function; empty if it has none. */
-export function scriptUrlOf(asked: object): string {
+export function scriptUrlOf(target: object): string {
   const session = new Session();
   session.connect();
   try {
-    const { script } = inspect(session, asked);
+    const { script } = inspect(session, target);
     if (script === undefined) return '';
     if (!scriptUrls.has(script)) {
       // Enabling the debugger announces every script. It stays on only for this moment, since it slows down WebAssembly.
@@ -106,12 +106,12 @@ interface Properties extends Runtime.GetPropertiesReturnType {
 }
 
 /** The names of the private fields and internal slots of an object, such as `#rows` and `[[PromiseState]]`. */
-export function hiddenSlotsOf(asked: object): readonly string[] {
+export function hiddenSlotsOf(target: object): readonly string[] {
   if (IS_DENO) return [];
   const session = new Session();
   let names: readonly string[] = [];
   session.connect();
-  Reflect.set(mainGlobal, MAILBOX, asked);
+  Reflect.set(mainGlobal, MAILBOX, target);
   session.post('Runtime.evaluate', { expression: `globalThis['${MAILBOX}']` }, (_, { result }) =>
     session.post(
       'Runtime.getProperties',
@@ -133,9 +133,9 @@ interface Inspection {
   readonly position?: ScriptPosition | undefined;
 }
 
-function inspect(session: Session, asked: object): Inspection {
+function inspect(session: Session, target: object): Inspection {
   if (IS_DENO) return { scopes: [] };
-  const mailbox = { asked, scopes: [] as object[], fields: {} };
+  const mailbox = { asked: target, scopes: [] as object[], fields: {} };
   let position: (ScriptPosition & { readonly scriptId: string }) | undefined;
   Reflect.set(mainGlobal, MAILBOX, mailbox);
   session.post(

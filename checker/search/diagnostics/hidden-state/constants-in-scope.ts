@@ -12,19 +12,19 @@ import { isProxy } from './hidden-contents.ts';
 import { readableVariables } from './readable-variables.ts';
 
 /** Caches the objects that each function can read. */
-const known = new WeakMap<object, readonly object[]>();
+const readableCache = new WeakMap<object, readonly object[]>();
 
 /** The objects in the variables that the functions in a value can read outside of themselves, such as the constants of their module. */
 const objectsInScope = (value: unknown): ReadonlySet<object> =>
   withScopes((scopesOf) => {
     const variablesOf = readableVariables(scopesOf);
     const found = new Set<object>(functionsIn(value));
-    for (const one of found) {
-      if (typeof one !== 'function') continue;
+    for (const object of found) {
+      if (typeof object !== 'function') continue;
       checkDeadline();
-      const readable = known.get(one) ?? variablesOf(one).flatMap(objectsIn);
-      known.set(one, readable);
-      for (const other of readable) found.add(other);
+      const readable = readableCache.get(object) ?? variablesOf(object).flatMap(objectsIn);
+      readableCache.set(object, readable);
+      for (const reachable of readable) found.add(reachable);
     }
     return found;
   });
@@ -35,7 +35,7 @@ export function functionsIn(value: unknown, seen: Set<unknown> = new Set()): rea
   seen.add(value);
   if (typeof value === 'function') return [unwrapFunction(value)];
   return isPlain(value) || Array.isArray(value)
-    ? Object.values(value).flatMap((one) => functionsIn(one, seen))
+    ? Object.values(value).flatMap((object) => functionsIn(object, seen))
     : [];
 }
 
@@ -47,66 +47,66 @@ export const isObject = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);
 
 /** The depth to which the parts of a module's constants are collected, as in `CONFIG.modes.idle`. */
-const DEPTH = 3;
+const MAX_DEPTH = 3;
 
 /**
  * The objects that a configuration's functions can read in outer scopes, and their parts, by canonical key. The purity check substitutes
  * them for equal parts of states, which exposes a comparison with a constant by identity.
  */
 export function constantsOf(configuration: object): ModelConstants {
-  const all = new Set(objectsInScope(configuration));
-  let last: readonly object[] = [...all];
-  for (let depth = 0; depth < DEPTH; depth++) {
-    last = last.flatMap(partsOf).filter((one) => !all.has(one));
-    for (const one of last) all.add(one);
+  const constants = new Set(objectsInScope(configuration));
+  let frontier: readonly object[] = [...constants];
+  for (let depth = 0; depth < MAX_DEPTH; depth++) {
+    frontier = frontier.flatMap(childObjects).filter((object) => !constants.has(object));
+    for (const object of frontier) constants.add(object);
   }
   const byKey = new Map<string, readonly object[]>();
-  for (const one of all) {
-    const key = keys.get(one) ?? keyOf(one);
-    keys.set(one, key);
-    if (key !== '') byKey.set(key, [...(byKey.get(key) ?? []), one]);
+  for (const object of constants) {
+    const key = keyCache.get(object) ?? keyOf(object);
+    keyCache.set(object, key);
+    if (key !== '') byKey.set(key, [...(byKey.get(key) ?? []), object]);
   }
   return byKey;
 }
 
 /** The objects in an object, an array, a native Map or a Set. */
-const partsOf = (one: object): readonly object[] =>
-  (!isProxy(one) && (one instanceof Map || one instanceof Set)
-    ? [...one.values()]
-    : isPlain(one) || Array.isArray(one)
-      ? Object.values(one)
+const childObjects = (object: object): readonly object[] =>
+  (!isProxy(object) && (object instanceof Map || object instanceof Set)
+    ? [...object.values()]
+    : isPlain(object) || Array.isArray(object)
+      ? Object.values(object)
       : []
   ).filter((part) => typeof part === 'object' && part !== null);
 
 /** Caches the key of each object; empty for an object that cannot be part of a state. */
-const keys = new WeakMap<object, string>();
+const keyCache = new WeakMap<object, string>();
 
-function keyOf(one: object): string {
+function keyOf(object: object): string {
   try {
-    const isData = isPlain(one) || Array.isArray(one) || isImmutable(one);
+    const isData = isPlain(object) || Array.isArray(object) || isImmutable(object);
     // Immutable.js has one object for all empty collections of a kind. Another empty one may be a cache that is about to be filled.
-    const isEmpty = isCollection(one)
-      ? one.isEmpty()
-      : Object.keys(one).length === 0 && !Object.isFrozen(one);
+    const isEmpty = isCollection(object)
+      ? object.isEmpty()
+      : Object.keys(object).length === 0 && !Object.isFrozen(object);
     // The prototypes of Immutable.js have the marks of collections.
-    const key = isData && !isEmpty && !Object.hasOwn(one, 'constructor') && canonicalKey(one);
-    return key && isAsInStates(one) ? key : '';
+    const key = isData && !isEmpty && !Object.hasOwn(object, 'constructor') && canonicalKey(object);
+    return key && isNormalised(object) ? key : '';
   } catch {
     return '';
   }
 }
 
 /** Whether `toStateValue` would return this value unchanged. Unlike that function, this one freezes nothing. */
-function isAsInStates(value: unknown): boolean {
+function isNormalised(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;
   if (isCollection(value))
-    return value.every((part, key) => isAsInStates(key) && isAsInStates(part));
-  if (isRecord(value)) return value.toSeq().every(isAsInStates);
+    return value.every((part, key) => isNormalised(key) && isNormalised(part));
+  if (isRecord(value)) return value.toSeq().every(isNormalised);
   return (
     Object.getPrototypeOf(value) !== null &&
     Object.values(Object.getOwnPropertyDescriptors(value)).every(
-      (field) => field.get === undefined && isAsInStates(field.value),
+      (field) => field.get === undefined && isNormalised(field.value),
     )
   );
 }

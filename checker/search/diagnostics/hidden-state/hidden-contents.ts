@@ -7,30 +7,35 @@ import { isCollection } from 'immutable';
 export const { isProxy } = types;
 
 /** Objects whose contents are in no field, but can be iterated. The names are compared, since Node.js loads some of these classes when they are first used. */
-const ITERATED = /^\[object (URLSearchParams|Headers|FormData)\]$/;
+const ITERABLE_TAGS = /^\[object (URLSearchParams|Headers|FormData)\]$/;
 
 /**
  * The contents of an object that are not in its fields: entries, a digest of bytes, or the number of writes to a weak collection. Undefined
  * for an ordinary object.
  */
-export function hiddenContents(one: object): readonly unknown[] | undefined {
+export function hiddenContents(object: object): readonly unknown[] | undefined {
   // A proxy can return anything, so its contents mean nothing.
-  if (isProxy(one)) return [];
-  if (types.isMap(one) || types.isSet(one) || isCollection(one) || ITERATED.test(tagOf(one)))
-    return [...(one as Iterable<unknown>)].flat();
-  if (types.isWeakMap(one) || types.isWeakSet(one)) return [writesTo(one)];
-  if (types.isDate(one)) return [Number(one)];
-  if (one instanceof URL) return [String(one)];
-  if (!types.isAnyArrayBuffer(one) && !ArrayBuffer.isView(one)) return undefined;
-  const buffer = ArrayBuffer.isView(one) ? one.buffer : one;
+  if (isProxy(object)) return [];
+  if (
+    types.isMap(object) ||
+    types.isSet(object) ||
+    isCollection(object) ||
+    ITERABLE_TAGS.test(tagOf(object))
+  )
+    return [...(object as Iterable<unknown>)].flat();
+  if (types.isWeakMap(object) || types.isWeakSet(object)) return [writesTo(object)];
+  if (types.isDate(object)) return [Number(object)];
+  if (object instanceof URL) return [String(object)];
+  if (!types.isAnyArrayBuffer(object) && !ArrayBuffer.isView(object)) return undefined;
+  const buffer = ArrayBuffer.isView(object) ? object.buffer : object;
   // A detached buffer, such as that of a WebAssembly memory that has grown, has no bytes and cannot be read.
   if (buffer.byteLength === 0) return [0];
   // Several small views of Node.js share a buffer.
-  const offset = ArrayBuffer.isView(one) ? one.byteOffset : 0;
-  return [crc32(new Uint8Array(buffer, offset, one.byteLength))];
+  const offset = ArrayBuffer.isView(object) ? object.byteOffset : 0;
+  return [crc32(new Uint8Array(buffer, offset, object.byteLength))];
 }
 
-const tagOf = (one: object): string => Object.prototype.toString.call(one);
+const tagOf = (object: object): string => Object.prototype.toString.call(object);
 
 /**
  * The number of writes to each WeakMap or WeakSet since it was first seen. Its entries depend on the garbage collector, so they are not
@@ -38,17 +43,17 @@ const tagOf = (one: object): string => Object.prototype.toString.call(one);
  */
 const writes = new WeakMap<object, number>();
 
-function writesTo(one: object): number {
-  const known = writes.get(one);
+function writesTo(object: object): number {
+  const known = writes.get(object);
   if (known !== undefined) return known;
-  writes.set(one, 0);
-  const name = types.isWeakMap(one) ? 'set' : 'add';
-  const write: unknown = Reflect.get(one, name);
+  writes.set(object, 0);
+  const name = types.isWeakMap(object) ? 'set' : 'add';
+  const write: unknown = Reflect.get(object, name);
   if (typeof write === 'function')
-    Reflect.defineProperty(one, name, {
-      value(...given: readonly unknown[]): unknown {
-        writes.set(one, writes.get(one)! + 1);
-        return Reflect.apply(write, one, given);
+    Reflect.defineProperty(object, name, {
+      value(...args: readonly unknown[]): unknown {
+        writes.set(object, writes.get(object)! + 1);
+        return Reflect.apply(write, object, args);
       },
     });
   return 0;

@@ -5,11 +5,11 @@
 
 import { createHook } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
-import { callSites } from '../model/call-sites.ts';
+import { formatCallSites } from '../model/call-sites.ts';
 
 /** Describes the first piece of work that the watched function scheduled. */
 let pending: string | undefined;
-const WORK: Readonly<Record<string, string>> = {
+const WORK_DESCRIPTIONS: Readonly<Record<string, string>> = {
   Timeout: 'a timer',
   Immediate: 'a setImmediate callback',
   Microtask: 'a microtask',
@@ -23,11 +23,13 @@ const hook = createHook({
     // Node.js queues ticks of its own, for example in console.log.
     if (
       type === 'TickObject' &&
-      callSites(process.nextTick, 1, ([call]) => call?.getFileName() ?? '').startsWith('node:')
+      formatCallSites(process.nextTick, 1, ([call]) => call?.getFileName() ?? '').startsWith(
+        'node:',
+      )
     )
       return;
     if (type === 'Timeout') timers.push(resource);
-    pending ??= WORK[type];
+    pending ??= WORK_DESCRIPTIONS[type];
   },
 });
 

@@ -14,90 +14,90 @@ import type { ModelState, Successor, TransitionSystem } from '../../semantics/tr
 import { actionOf } from '../../semantics/transition-text.ts';
 
 /** The results of a model and its spec in one state, by function. A function has one result for each alternative. */
-type Answers = ReadonlyMap<string, readonly string[]>;
+type Results = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Evaluates the model and its spec in a state and in its clone.
  * @param call as in `findImpurity`
  * @throws ModelError naming the function whose results differ
  */
-export function refuseImpurity(
+export function assertPure(
   configuration: Configuration,
   system: TransitionSystem,
   state: ModelState,
   call: number,
-  twins: CloneCache,
+  clones: CloneCache,
 ): void {
-  const run = (copier?: Cloner) =>
-    answersIn(configuration, system, copier ? system.copy(state, copier) : state, copier);
-  const answers = run();
-  const different = findImpurity(answers, call, keyOf, run, twins);
+  const evaluate = (cloner?: Cloner) =>
+    evaluateAll(configuration, system, cloner ? system.copy(state, cloner) : state, cloner);
+  const results = evaluate();
+  const different = findImpurity(results, call, keyOf, evaluate, clones);
   if (different === undefined) return;
-  const { another, impurity } = different;
-  const allOf = (from: Answers, name: string) => from.get(name)?.join(' or ') ?? 'nothing';
-  const names = [...answers.keys(), ...another.keys()].filter(
-    (one) => allOf(answers, one) !== allOf(another, one),
+  const { another: otherResults, impurity } = different;
+  const formatResults = (from: Results, name: string) => from.get(name)?.join(' or ') ?? 'nothing';
+  const names = [...results.keys(), ...otherResults.keys()].filter(
+    (one) => formatResults(results, one) !== formatResults(otherResults, one),
   );
   // If a step leads to other states, properties differ there, too.
   const name = names.find((one) => !one.startsWith('property ')) ?? names[0]!;
   const { message } = new ImpurityError(
     formatForm(system.form(state)),
-    allOf(answers, name),
-    allOf(another, name),
+    formatResults(results, name),
+    formatResults(otherResults, name),
     impurity,
   );
   throw new ModelError(`${configuration.spec}: ${name} ${message}`);
 }
 
-const keyOf = (answers: Answers): string => JSON.stringify([...answers].sort());
+const keyOf = (results: Results): string => JSON.stringify([...results].sort());
 
-function answersIn(
+function evaluateAll(
   configuration: Configuration,
   system: TransitionSystem,
   state: ModelState,
-  copier: Cloner | undefined,
-): Answers {
+  cloner: Cloner | undefined,
+): Results {
   const { model, properties } = configuration;
-  const answers = new Map<string, readonly string[]>();
-  const note = (name: string, run: () => string) =>
-    answers.set(name, [...(answers.get(name) ?? []), answerOf(name, run)].sort());
-  const judge = (moment: PredicateInput) => {
+  const results = new Map<string, readonly string[]>();
+  const record = (name: string, evaluate: () => string) =>
+    results.set(name, [...(results.get(name) ?? []), tryEvaluate(name, evaluate)].sort());
+  const evaluateProperties = (input: PredicateInput) => {
     for (const property of properties)
-      note(`property "${property.name}"`, () => String(isEachTrue(property.predicate, moment)));
+      record(`property "${property.name}"`, () => String(isEachTrue(property.predicate, input)));
   };
   const before = system.view(state);
-  judge({ state: before });
+  evaluateProperties({ state: before });
   let successors: readonly Successor[] = [];
-  note('the model', () => {
+  record('the model', () => {
     successors = system.successors(state);
     return '';
   });
   for (const { transition, target, step: taken } of successors) {
-    note(actionOf(transition), () => stringifyForm(system.form(target)));
+    record(actionOf(transition), () => stringifyForm(system.form(target)));
     if (system.key(target) === system.key(state)) continue;
     // In the clone, even the unchanged parts are different objects.
-    const after = system.view(copier ? system.copy(target, copier) : target);
-    const step = taken && copier ? { ...taken, after: copier.copyOf(taken.after) } : taken;
-    note('a bound', () => String(exceededBound(configuration, target, after)?.name));
-    judge({ state: after, before, step });
+    const after = system.view(cloner ? system.copy(target, cloner) : target);
+    const step = taken && cloner ? { ...taken, after: cloner.copyOf(taken.after) } : taken;
+    record('a bound', () => String(exceededBound(configuration, target, after)?.name));
+    evaluateProperties({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;
     const { role, self, kind } = step;
-    note(`history note of role ${role}`, () =>
+    record(`history note of role ${role}`, () =>
       canonicalKey(model.history?.note[role]?.(step.before, step.after, self, kind)),
     );
   }
-  return answers;
+  return results;
 }
 
 /** Does not stop at the first case that is false: the reason is not needed, and takes longer than the other cases. */
-const isEachTrue = (predicate: Predicate, moment: PredicateInput): boolean =>
-  Array.from(casesOf(predicate, moment), ({ verdict }) => verdict === true).every(Boolean);
+const isEachTrue = (predicate: Predicate, input: PredicateInput): boolean =>
+  Array.from(casesOf(predicate, input), ({ verdict }) => verdict === true).every(Boolean);
 
-function answerOf(name: string, run: () => string): string {
+function tryEvaluate(name: string, evaluate: () => string): string {
   try {
     return callNamed(
       () => name,
-      () => withCallsForbidden(name, run),
+      () => withCallsForbidden(name, evaluate),
     );
   } catch (error) {
     if (error instanceof FunctionFailed) return 'an exception';

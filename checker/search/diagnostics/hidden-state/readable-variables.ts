@@ -2,7 +2,7 @@
 
 import { isObject } from '../../../language/validators.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';
-import { isOfBundle, isOfCall, type ScopesOf } from './closure-inspection.ts';
+import { isBundleScope, isCallScope, type ScopesOf } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';
 
 /** Variables by their names in the bundle. Each has its value and the name that the user knows. */
@@ -13,7 +13,7 @@ type Variable = readonly [value: unknown, name: string];
 let variablesOfModules: (() => Variables) | undefined;
 
 /** Sets the function that returns the variables of the modules of models and specs. */
-export function knowVariables(all: () => Variables): void {
+export function registerModuleVariables(all: () => Variables): void {
   variablesOfModules = () => ({ ...all(), globalThis: [globalThis, 'globalThis'] });
 }
 
@@ -21,7 +21,7 @@ export function knowVariables(all: () => Variables): void {
 export const isBundled = (): boolean => variablesOfModules !== undefined;
 
 /** The functions that are not closures of a call, so that all their outer variables belong to modules. */
-const ofModules = new WeakSet<object>();
+const moduleLevelFunctions = new WeakSet<object>();
 
 /** Globals that Holds itself uses, so that no variable in a bundle has such a name. */
 const GLOBALS = [
@@ -50,40 +50,41 @@ let outerNames: ReadonlySet<string> | undefined;
 export function readableVariables(scopesOf: ScopesOf): (one: object) => readonly Variable[] {
   const variables = variablesOfModules?.();
   const byValue = new Map(Object.values(variables ?? {}).map((one) => [one[0], one]));
-  const inside = (one: object) => {
+  const inspectVariables = (one: object) => {
     const scopes = scopesOf(one);
-    const bundle = outerNames === undefined && scopes.find(isOfBundle);
+    const bundle = outerNames === undefined && scopes.find(isBundleScope);
     if (bundle) outerNames = new Set([...GLOBALS, ...Object.keys(bundle)]);
-    return scopes.filter(isOfCall).flatMap(variablesIn);
+    return scopes.filter(isCallScope).flatMap(variablesIn);
   };
-  const ofObject = (one: object): readonly Variable[] => {
-    if (isProxy(one) || isGenerator(one)) return inside(one);
-    const made = variables ? byValue.get(one.constructor) : classOf(one);
-    const fields = hasPrivateFields(one.constructor) ? inside(one) : [];
-    return made === undefined ? fields : [made, ...fields];
+  const variablesOfObject = (one: object): readonly Variable[] => {
+    if (isProxy(one) || isGenerator(one)) return inspectVariables(one);
+    const ownClass = variables ? byValue.get(one.constructor) : classOf(one);
+    const fields = hasPrivateFields(one.constructor) ? inspectVariables(one) : [];
+    return ownClass === undefined ? fields : [ownClass, ...fields];
   };
   return (one) => {
-    if (typeof one !== 'function') return ofObject(one);
+    if (typeof one !== 'function') return variablesOfObject(one);
     const names = syntaxOf(one)?.freeNames;
     if (variables === undefined)
-      return names ? usedVariables(one, names, scopesOf(one)) : inside(one);
-    const isOfModule = (name: string) => Object.hasOwn(variables, name);
-    const isKnown = names?.every((name) => isOfModule(name) || outerNames?.has(name));
+      return names ? usedVariables(one, names, scopesOf(one)) : inspectVariables(one);
+    const isModuleVariable = (name: string) => Object.hasOwn(variables, name);
+    const isKnown = names?.every((name) => isModuleVariable(name) || outerNames?.has(name));
     // A scope also has the variables of other closures. A class may have static private fields.
     const isUsed = ([, name]: Variable) => names?.includes(name) !== false || name.startsWith('#');
-    const closure = isKnown || ofModules.has(one) ? [] : inside(one).filter(isUsed);
-    if (closure.length === 0) ofModules.add(one);
-    return [...(names ?? []).filter(isOfModule).map((name) => variables[name]!), ...closure];
+    const closure =
+      isKnown || moduleLevelFunctions.has(one) ? [] : inspectVariables(one).filter(isUsed);
+    if (closure.length === 0) moduleLevelFunctions.add(one);
+    return [...(names ?? []).filter(isModuleVariable).map((name) => variables[name]!), ...closure];
   };
 }
 
 /** Resolves the free names of a function in its scopes, innermost first. */
 function usedVariables(
-  run: object,
+  fn: object,
   names: readonly string[],
   scopes: readonly object[],
 ): readonly Variable[] {
-  const source = Function.prototype.toString.call(run);
+  const source = Function.prototype.toString.call(fn);
   return names.flatMap((name): readonly Variable[] => {
     const scope = scopes.find((one) => Object.hasOwn(one, name));
     if (scope === undefined) return [];
@@ -108,13 +109,16 @@ function classOf({ constructor }: object): Variable | undefined {
 }
 
 /** Whether a class, or one that it extends, may have private fields. Inspecting them takes 2 ms for each object. */
-function hasPrivateFields(made: unknown): boolean {
+function hasPrivateFields(ownClass: unknown): boolean {
   // Some global classes of Node.js come from a bundle, too.
-  if (typeof made !== 'function' || Reflect.get(globalThis, made.name) === made) return false;
-  const source = String(made);
+  if (typeof ownClass !== 'function' || Reflect.get(globalThis, ownClass.name) === ownClass)
+    return false;
+  const source = String(ownClass);
   // In the bundle, only classes outside Holds have this call: see `scriptFrom`.
-  const isOfHolds = isBundled() && !source.includes('__name');
-  return (!isOfHolds && source.includes('.#')) || hasPrivateFields(Object.getPrototypeOf(made));
+  const isHoldsClass = isBundled() && !source.includes('__name');
+  return (
+    (!isHoldsClass && source.includes('.#')) || hasPrivateFields(Object.getPrototypeOf(ownClass))
+  );
 }
 
 const isGenerator = (one: object): boolean =>
@@ -123,5 +127,5 @@ const isGenerator = (one: object): boolean =>
 /** The variables in a scope. The functions of a module need not belong to the model. */
 function variablesIn(scope: object): readonly Variable[] {
   const all = Object.entries(scope).map(([name, value]) => [value, name] as const);
-  return isOfCall(scope) ? all : all.filter(([value]) => typeof value !== 'function');
+  return isCallScope(scope) ? all : all.filter(([value]) => typeof value !== 'function');
 }

@@ -20,34 +20,37 @@ import type { ModelState } from '../../semantics/transition-system.ts';
 import { replayPath } from '../../trace/build-trace.ts';
 import { lastStateOf, statesOf } from '../../trace/execution.ts';
 import type { SearchPath } from '../../trace/trace.ts';
-import { cachedRead } from './cached-reads.ts';
+import { findCachedRead } from './cached-reads.ts';
 
 /** Evaluates a model in a fresh copy of the program. All modules are loaded from scratch, so no earlier call can influence the results. */
-export type SecondRun = (selection: Selection, question: Question) => Iterable<FirstAnswers>;
+export type FreshCopy = (
+  selection: Selection,
+  question: EvaluationRequest,
+) => Iterable<FreshResults>;
 
-interface Question {
+interface EvaluationRequest {
   /** The state to evaluate, encoded by `dataOf`; undefined for the initial states and their successors. */
   readonly data: Json | undefined;
   /** The names of the properties to evaluate. A search may check only some of those in the spec. */
   readonly names: readonly string[];
 }
 
-interface FirstAnswers extends StateResults {
+interface FreshResults extends StateResults {
   /** The result of `findCachedRead`. It is not thrown, because the fresh copy has its own error classes. */
-  readonly remembered: string | undefined;
+  readonly cachedRead: string | undefined;
 }
 
 /** The number of states that are evaluated in a fresh copy of the program. */
-const STATES = 8;
+const MAX_STATES = 8;
 
 /**
  * The results of a model that has just been loaded. In each state its processes, messages and actions are first called in reverse order, so a
  * function that caches its first result, or numbers values as it meets them, returns a different result than in the original program.
  */
-export function* firstAnswersOf(
+export function* freshResultsOf(
   declared: Configuration,
-  { data, names }: Question,
-): Iterable<FirstAnswers> {
+  { data, names }: EvaluationRequest,
+): Iterable<FreshResults> {
   const { model } = declared;
   const properties = declared.properties.filter(({ name }) => names.includes(name));
   const configuration = { ...declared, properties };
@@ -64,14 +67,14 @@ export function* firstAnswersOf(
     configuration,
     data === undefined ? data : deserialiseState(data),
     (state) => {
-      remembered ??= cachedRead(reversed, reversedIn(model, state));
+      remembered ??= findCachedRead(reversed, reverseProcesses(model, state));
     },
   );
-  for (const answers of all) yield { ...answers, remembered };
+  for (const results of all) yield { ...results, cachedRead: remembered };
 }
 
 /** A state of a model, for the model with its processes in reverse order. */
-function reversedIn({ kind }: ModelInstance, state: ModelState): ModelState {
+function reverseProcesses({ kind }: ModelInstance, state: ModelState): ModelState {
   if (kind === 'system') return state;
   // The model is a protocol.
   const { processes, ...others } = state as ProtocolState;
@@ -82,9 +85,9 @@ function reversedIn({ kind }: ModelInstance, state: ModelState): ModelState {
 }
 
 /** Loads a fresh copy of the program. Only the command can do this. */
-let reload: (() => Promise<SecondRun>) | undefined;
+let reload: (() => Promise<FreshCopy>) | undefined;
 
-export function knowSecondRun(load: () => Promise<SecondRun>): void {
+export function registerFreshCopyLoader(load: () => Promise<FreshCopy>): void {
   reload = load;
 }
 
@@ -102,8 +105,8 @@ export async function compareWithFreshCopies(
   setActivity('comparing with a freshly loaded model');
   const deep = await deadline.run(() => deepStates(configuration, samples).flatMap(serialiseState));
   for (const data of [...deep, undefined]) {
-    const second = await reload();
-    await deadline.run(() => compareAnswers(configuration, data, second));
+    const freshCopy = await reload();
+    await deadline.run(() => compareResults(configuration, data, freshCopy));
   }
 }
 
@@ -112,42 +115,47 @@ function deepStates(
   configuration: Configuration,
   paths: readonly SearchPath[],
 ): readonly ModelState[] {
-  const runs = paths.map((path) => replayPath(configuration, path)[0]!);
-  const before = runs.slice(0, 1).flatMap((run) => statesOf(run).toReversed().slice(1));
-  return [...runs.map(lastStateOf), ...before].slice(0, STATES);
+  const executions = paths.map((path) => replayPath(configuration, path)[0]!);
+  const before = executions
+    .slice(0, 1)
+    .flatMap((execution) => statesOf(execution).toReversed().slice(1));
+  return [...executions.map(lastStateOf), ...before].slice(0, MAX_STATES);
 }
 
 /** @throws ModelError with the first result that differs */
-function compareAnswers(
+function compareResults(
   configuration: Configuration,
   data: Json | undefined,
-  second: SecondRun,
+  freshCopy: FreshCopy,
 ): void {
   const { spec } = configuration;
-  const place = `${spec}: a function of the model or a property`;
+  const description = `${spec}: a function of the model or a property`;
   const names = configuration.properties.map(({ name }) => name);
-  const others = second(selectionOf(configuration), { data, names })[Symbol.iterator]();
+  const others = freshCopy(selectionOf(configuration), { data, names })[Symbol.iterator]();
   const own = sampleResults(configuration, data === undefined ? data : deserialiseState(data));
   for (;;) {
-    const [{ value: here, done }, { value: there }] = runAttributed(place, () => [
+    const [{ value: original, done }, { value: freshValue }] = runAttributed(description, () => [
       own.next(),
       others.next(),
     ]);
-    if (done || here === undefined) break;
-    const fresh: FirstAnswers | undefined = there;
-    if (fresh?.remembered !== undefined)
+    if (done || original === undefined) break;
+    const fresh: FreshResults | undefined = freshValue;
+    if (fresh?.cachedRead !== undefined)
       throw new ModelError(
-        `${spec}: ${fresh.remembered}, so it caches its result outside the state.\n  state: ${here.state()}\n${HIDDEN_STATE_REMEDY}`,
+        `${spec}: ${fresh.cachedRead}, so it caches its result outside the state.\n  state: ${original.state()}\n${HIDDEN_STATE_REMEDY}`,
       );
-    for (const question of new Set([...here.results.keys(), ...(fresh?.results.keys() ?? [])])) {
-      const [one, another] = [here.results.get(question), fresh?.results.get(question)];
+    for (const question of new Set([
+      ...original.results.keys(),
+      ...(fresh?.results.keys() ?? []),
+    ])) {
+      const [one, another] = [original.results.get(question), fresh?.results.get(question)];
       if (one?.key !== another?.key)
-        throw differentAnswers(spec, question, here.state(), one, another);
+        throw hiddenStateError(spec, question, original.state(), one, another);
     }
   }
 }
 
-const differentAnswers = (
+const hiddenStateError = (
   spec: string,
   question: string,
   state: string,

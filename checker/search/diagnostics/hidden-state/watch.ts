@@ -28,14 +28,14 @@ export function watchHiddenState(
     const isPlanned =
       stopped === 'continuations exhausted' ||
       (isRound && (stopped === 'states' || stopped === 'partial search exhausted'));
-    const isCutShort = stopped !== undefined && !isPlanned;
-    if (changed.size > 0 && !isCutShort)
+    const wasInterrupted = stopped !== undefined && !isPlanned;
+    if (changed.size > 0 && !wasInterrupted)
       await compareWithFreshCopies(configuration, samples, deadline);
-    return Array.from(changed.values(), findingOn);
+    return Array.from(changed.values(), hiddenStateFinding);
   };
 }
 
-const findingOn = ({ name, reader }: OuterVariable): Finding => ({
+const hiddenStateFinding = ({ name, reader }: OuterVariable): Finding => ({
   code: 'hidden-state',
   // The command adds the file to the name of a module's variable.
   subject: name.split(' in ', 1)[0]!,

@@ -8,32 +8,32 @@ import type { Wrap } from '../../../language/model/transform.ts';
 import { isMethod } from '../../../language/values/record-fields.ts';
 import { callFunctions } from '../call-functions.ts';
 import { discardingCallsOf, siteOfCall } from './discarding-calls.ts';
-import type { Sample } from './sample.ts';
+import type { ModelSample } from './sample.ts';
 
 /**
  * Finds statements such as `acks.add(from);` whose receiver is immutable. The syntax shows which calls discard their results, and a sample of
  * states shows on which values they are made. Most models have no such statement, and are not called at all.
  */
-export function discardedResults(sample: Sample): readonly Finding[] {
+export function findDiscardedResults(sample: ModelSample): readonly Finding[] {
   const statements = sample.functions.flatMap(discardingCallsOf);
   const findings = new Map<unknown, Finding>();
   let current = '';
-  const wrap: Wrap = (name, run) =>
+  const wrap: Wrap = (name, fn) =>
     // The wrapper has the signature of the original.
-    ((...given: readonly never[]) => {
+    ((...args: readonly never[]) => {
       current = name;
-      return run(...given);
-    }) as typeof run;
+      return fn(...args);
+    }) as typeof fn;
   const values = [List(), ImmutableMap(), ImmutableSet(), ...sample.objects];
   const prototypes = new Set(values.filter(isImmutable).map(Object.getPrototypeOf));
   const restore = [...new Set(statements.map(({ method }) => method))].flatMap((method) =>
     [...prototypes]
       .filter((one) => isMethod(one, method))
       .map((prototype) =>
-        observeUpdates(prototype, method, (called) => {
-          const site = siteOfCall(method, called);
-          if (!statements.some((one) => one.site === site) || !isCalledByUser(called)()) return;
-          const finding = findingOn(current, method, callerLocation()());
+        observeUpdates(prototype, method, (callee) => {
+          const site = siteOfCall(method, callee);
+          if (!statements.some((one) => one.site === site) || !isCalledByUser(callee)()) return;
+          const finding = discardedResultFinding(current, method, callerLocation()());
           if (!findings.has(finding.site)) findings.set(finding.site, finding);
         }),
       ),
@@ -46,7 +46,11 @@ export function discardedResults(sample: Sample): readonly Finding[] {
   return [...findings.values()];
 }
 
-const findingOn = (name: string, method: string, location?: SourceLocation): Finding => ({
+const discardedResultFinding = (
+  name: string,
+  method: string,
+  location?: SourceLocation,
+): Finding => ({
   code: 'discarded-result',
   subject: `${method} in ${name}`,
   site: `${location?.file}:${location?.line}`,
@@ -57,17 +61,23 @@ const findingOn = (name: string, method: string, location?: SourceLocation): Fin
 });
 
 /** Patches a method to report each call that returns a copy of an immutable receiver. Returns a function that restores the method. */
-function observeUpdates(prototype: object, method: string, note: (called: () => unknown) => void) {
-  const own = Object.getOwnPropertyDescriptor(prototype, method);
+function observeUpdates(
+  prototype: object,
+  method: string,
+  onUpdate: (callee: () => unknown) => void,
+) {
+  const descriptor = Object.getOwnPropertyDescriptor(prototype, method);
   const original: () => unknown = Reflect.get(prototype, method);
-  function observed(this: object, ...given: readonly unknown[]): unknown {
+  function observed(this: object, ...args: readonly unknown[]): unknown {
     // Inside `withMutations`, a method changes its receiver.
     const isMutable = Reflect.get(this, '__ownerID') !== undefined;
-    const result: unknown = Reflect.apply(original, this, given);
-    if (!isMutable && isImmutable(result)) note(observed);
+    const result: unknown = Reflect.apply(original, this, args);
+    if (!isMutable && isImmutable(result)) onUpdate(observed);
     return result;
   }
   Object.defineProperty(prototype, method, { value: observed, configurable: true, writable: true });
   return () =>
-    own ? Object.defineProperty(prototype, method, own) : Reflect.deleteProperty(prototype, method);
+    descriptor
+      ? Object.defineProperty(prototype, method, descriptor)
+      : Reflect.deleteProperty(prototype, method);
 }

@@ -5,7 +5,7 @@
 
 import type { Node } from 'estree';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
-import { callSites } from './call-sites.ts';
+import { formatCallSites } from './call-sites.ts';
 
 /** A call of a method whose result is discarded. */
 export interface DiscardingCall {
@@ -15,10 +15,10 @@ export interface DiscardingCall {
 }
 
 /** The calls of methods in a function that are statements, or the whole body of a callback of `forEach`. */
-export function discardingCallsOf(run: object): readonly DiscardingCall[] {
-  const root = syntaxOf(run)?.node;
+export function discardingCallsOf(fn: object): readonly DiscardingCall[] {
+  const root = syntaxOf(fn)?.node;
   if (root === undefined) return [];
-  const source = Function.prototype.toString.call(run);
+  const source = Function.prototype.toString.call(fn);
   // The parser has seen the source with a prefix.
   const prefix = root.range![1] - source.length;
   const discarded = (call: Node | undefined, start: number): readonly DiscardingCall[] => {
@@ -38,13 +38,13 @@ export function discardingCallsOf(run: object): readonly DiscardingCall[] {
   };
   const callsIn = (node: Node, start: number, parent?: Node): readonly DiscardingCall[] => {
     const isFunction = parent !== undefined && 'params' in node;
-    const own = isFunction ? startOf(node, parent) : start;
+    const functionStart = isFunction ? startOf(node, parent) : start;
     const isLoopBody =
       node.type === 'ArrowFunctionExpression' && nameOfMethod(parent)?.name === 'forEach';
     const statement = node.type === 'ExpressionStatement' ? node.expression : undefined;
     return [
-      ...discarded(isLoopBody ? node.body : statement, own),
-      ...childrenOf(node).flatMap((child) => callsIn(child, own, node)),
+      ...discarded(isLoopBody ? node.body : statement, functionStart),
+      ...childrenOf(node).flatMap((child) => callsIn(child, functionStart, node)),
     ];
   };
   return callsIn(root, prefix);
@@ -57,15 +57,15 @@ function nameOfMethod(call: Node | undefined) {
 }
 
 /** A method begins with its name. */
-const startOf = (run: Node, parent: Node): number =>
+const startOf = (fn: Node, parent: Node): number =>
   (parent.type === 'MethodDefinition' || (parent.type === 'Property' && parent.method)
     ? parent.key
-    : run
+    : fn
   ).range![0];
 
 /** The method, line and column of the call of a running function, counted from the start of the calling function. */
-export function siteOfCall(method: string, called: (...given: never[]) => unknown): string {
-  return callSites(called, 1, ([call]) => {
+export function siteOfCall(method: string, callee: (...args: never[]) => unknown): string {
+  return formatCallSites(callee, 1, ([call]) => {
     const lines = Number(call?.getLineNumber()) - Number(call?.getEnclosingLineNumber());
     const first = lines === 0 ? Number(call?.getEnclosingColumnNumber()) : 1;
     return `${method} ${lines} ${Number(call?.getColumnNumber()) - first}`;

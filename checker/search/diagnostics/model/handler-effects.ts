@@ -2,12 +2,12 @@
 
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { type Evidence, joined, unless } from '../evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 import { functionLocation } from '../function-location.ts';
 import { hasNoParameters } from '../parameters.ts';
 
 interface Handler {
-  readonly run: object;
+  readonly fn: object;
   hasEffect: boolean;
 }
 
@@ -16,24 +16,24 @@ export class HandlerEffects {
   readonly #called = new Map<string, Handler>();
 
   /** @param name the role and the kind of message */
-  note(name: string, run: object, local: unknown, outcome: unknown): void {
-    const handler = this.#called.get(name) ?? { run, hasEffect: false };
+  record(name: string, fn: object, local: unknown, result: unknown): void {
+    const handler = this.#called.get(name) ?? { fn, hasEffect: false };
     if (handler.hasEffect) return;
-    handler.hasEffect = toAlternatives(outcome).some((step) => isEffective(step, local));
+    handler.hasEffect = toAlternatives(result).some((step) => isEffective(step, local));
     this.#called.set(name, handler);
   }
 
   /** Meaningful only after a complete search. */
-  evidence(): Evidence {
-    return joined(
-      Array.from(this.#called, ([name, { run, hasEffect }]) => {
+  evidence(): DiagnosticEvidence {
+    return mergeEvidence(
+      Array.from(this.#called, ([name, { fn, hasEffect }]) => {
         const [role, ...kind] = name.split(' ');
         // `() => false` ignores a message on purpose.
-        const isIntended = hasEffect || hasNoParameters(run);
-        return unless(isIntended, {
+        const isIntended = hasEffect || hasNoParameters(fn);
+        return reportUnless(isIntended, {
           code: 'handler-without-effect',
           subject: name,
-          location: isIntended ? undefined : functionLocation(run),
+          location: isIntended ? undefined : functionLocation(fn),
           seen: `The handler of "${kind.join(' ')}" in role ${role} ran, but never had an effect.`,
           why: 'It never changed the state, sent a message or set a timer, so the message plays no part.',
           remedy: 'Check its conditions. To ignore the message on purpose, write () => false.',

@@ -6,27 +6,27 @@ import { isObject } from '../../../language/validators.ts';
  * Warns about side effects of the network option `ignored: 'kept'`: ignored messages stay in flight forever, where properties and bounds
  * count them.
  */
-export class KeptMessages {
+export class IgnoredMessageWatch {
   /** The properties that read the messages in flight. */
   readonly #readers = new Set<string>();
 
   /** Wraps the world, or the object that contains it, to record whether a property reads `inFlight`. */
-  watched(property: string, about: unknown): unknown {
-    if (!isObject(about)) return about;
-    return new Proxy(about, {
+  watch(property: string, context: unknown): unknown {
+    if (!isObject(context)) return context;
+    return new Proxy(context, {
       get: (target, name) => {
         if (name === 'inFlight') this.#readers.add(property);
         const value: unknown = Reflect.get(target, name);
-        return name === 'world' ? this.watched(property, value) : value;
+        return name === 'world' ? this.watch(property, value) : value;
       },
     });
   }
 
   /** @param pruned the number of transitions that each bound pruned */
-  findings({ environment, bounds }: Configuration, cuts: ArrayLike<number>): readonly Finding[] {
+  findings({ environment, bounds }: Configuration, pruned: ArrayLike<number>): readonly Finding[] {
     if (environment.ignored !== 'kept') return [];
     const filled = bounds.filter(
-      ({ measure }, at) => measure.over === 'in-flight' && (cuts[at] ?? 0) > 0,
+      ({ measure }, at) => measure.over === 'in-flight' && (pruned[at] ?? 0) > 0,
     );
     return [
       ...Array.from(this.#readers, (property): Finding => {

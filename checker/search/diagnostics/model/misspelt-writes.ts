@@ -10,38 +10,43 @@ import { intendedName } from '../../../language/suggestions.ts';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
 import { callFunctions } from '../call-functions.ts';
 import { functionLocation } from '../function-location.ts';
-import { objectsIn, type Sample } from './sample.ts';
+import { type ModelSample, objectsIn } from './sample.ts';
 
 /**
  * Finds writes such as `{ ...lock, helt: false }`, which the compiler accepts. A field that nothing reads may exist only to be shown in traces,
  * so it is reported only if it is added to an object that has a field with almost the same name.
  */
-export function misspeltWrites({ configuration, functions, states, objects }: Sample): Finding[] {
-  const uses = functions.flatMap((run) => usesIn(syntaxOf(run)?.node));
+export function findMisspeltWrites({
+  configuration,
+  functions,
+  states,
+  objects,
+}: ModelSample): Finding[] {
+  const uses = functions.flatMap((fn) => usesIn(syntaxOf(fn)?.node));
   const isUnread = (field: string) => {
-    const own = uses.filter(({ name }) => name === field);
-    return own.length > 0 && own.every(({ isWrite }) => isWrite);
+    const ownUses = uses.filter(({ name }) => name === field);
+    return ownUses.length > 0 && ownUses.every(({ isWrite }) => isWrite);
   };
   const suspects = (before: Iterable<object>, after: Iterable<object>) =>
     addedFields(shapesOf(before), shapesOf(after)).filter(([field]) => isUnread(field));
   if (suspects(objects, objects).length === 0) return [];
   const findings = new Map<string, Finding>();
   const steps = new Map<unknown, () => SourceLocation | undefined>();
-  const note = (name: string, run: object, before: unknown, result: unknown) => {
+  const checkResult = (name: string, fn: object, before: unknown, result: unknown) => {
     const after = result instanceof Step ? result.next : result;
-    for (const [field, meant] of suspects(objectsIn(before), objectsIn(after))) {
+    for (const [field, intended] of suspects(objectsIn(before), objectsIn(after))) {
       if (findings.has(field + name)) continue;
-      const location = steps.get(result)?.() ?? functionLocation(run);
-      findings.set(field + name, misspeltWrite(name, field, meant, location));
+      const location = steps.get(result)?.() ?? functionLocation(fn);
+      findings.set(field + name, misspeltWriteFinding(name, field, intended, location));
     }
   };
-  const wrap: Wrap = (name, run) =>
+  const wrap: Wrap = (name, fn) =>
     // The wrapper has the signature of the original.
-    ((...given: readonly never[]) => {
-      const outcome = run(...given);
-      for (const one of toAlternatives(outcome)) note(name, run, given[0], one);
+    ((...args: readonly never[]) => {
+      const outcome = fn(...args);
+      for (const one of toAlternatives(outcome)) checkResult(name, fn, args[0], one);
       return outcome;
-    }) as typeof run;
+    }) as typeof fn;
   createdEffects.note = (step) => steps.set(step, callerLocation());
   try {
     callFunctions(configuration, states, () => wrap);
@@ -58,8 +63,8 @@ function usesIn(node?: Node, parent?: Node): readonly { name: unknown; isWrite: 
   const key =
     node.type === 'MemberExpression' ? node.property : node.type === 'Property' && node.key;
   const isWrite = parent?.type === 'ObjectExpression';
-  const own = key && key.type === 'Identifier' ? [{ name: key.name, isWrite }] : [];
-  return [...own, ...childrenOf(node).flatMap((child) => usesIn(child, node))];
+  const ownUses = key && key.type === 'Identifier' ? [{ name: key.name, isWrite }] : [];
+  return [...ownUses, ...childrenOf(node).flatMap((child) => usesIn(child, node))];
 }
 
 type Shape = readonly string[];
@@ -73,22 +78,23 @@ const shapesOf = (objects: Iterable<object>): readonly Shape[] => [
 const addedFields = (earlier: readonly Shape[], later: readonly Shape[]) =>
   earlier.flatMap((before) =>
     later.flatMap((after) => {
-      const [field, another] = after.filter((name) => !before.includes(name));
-      const meant = field !== undefined && another === undefined && intendedName(field, before);
-      return meant ? [[field, meant] as const] : [];
+      const [field, secondField] = after.filter((name) => !before.includes(name));
+      const intended =
+        field !== undefined && secondField === undefined && intendedName(field, before);
+      return intended ? [[field, intended] as const] : [];
     }),
   );
 
-export const misspeltWrite = (
+export const misspeltWriteFinding = (
   name: string,
   field: string,
-  meant: string | undefined,
+  intended: string | undefined,
   location: SourceLocation | undefined,
 ): Finding => ({
   code: 'misspelt-field',
   subject: `${field} in ${name}`,
   location,
   seen: `"${name}" writes ${field}, a field that the object did not have and that nothing reads.`,
-  why: `The value never reaches ${meant}, so the model may lack some behaviour.`,
-  remedy: `Did you mean ${meant}?`,
+  why: `The value never reaches ${intended}, so the model may lack some behaviour.`,
+  remedy: `Did you mean ${intended}?`,
 });

@@ -13,7 +13,8 @@ import {
 import { checkDeadline } from '../../engine/limits/deadline.ts';
 import { runAttributed } from '../../engine/limits/running-call.ts';
 
-const ORDER = 'A mutable role keeps the order of insertion, unless it has unordered: true.';
+const INSERTION_ORDER_HINT =
+  'A mutable role keeps the order of insertion, unless it has unordered: true.';
 
 /**
  * Observes the calls of roles' functions during a search. For mutable roles, it tests that cloning their objects preserves their behaviour.
@@ -23,13 +24,13 @@ export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
   const guards = new Map(mutable.map(([name]) => [name, new CopyGuard()]));
   /** The function of a pure role that ran last, and its result. */
-  let last: { name: string; run: object; outcome?: unknown } | undefined;
+  let last: { name: string; fn: object; outcome?: unknown } | undefined;
   return {
-    call(name: string, role: string, run: (...given: never[]) => unknown, given: never[]): unknown {
+    call(name: string, role: string, fn: (...args: never[]) => unknown, args: never[]): unknown {
       caller.guard = guards.get(role);
-      last = caller.guard ? undefined : { name, run };
+      last = caller.guard ? undefined : { name, fn };
       try {
-        const outcome = run(...given);
+        const outcome = fn(...args);
         if (last) last.outcome = outcome;
         return outcome;
       } finally {
@@ -47,19 +48,21 @@ export function watchRoles(model: ModelInstance) {
       }),
     /** Adds the location and the remedy to an error that ended the search. */
     explain(error: unknown): unknown {
-      const adding = (text: string) =>
-        Object.assign(Object(error), { message: `${Object(error).message} ${text}` });
+      const withHint = (hint: string) =>
+        Object.assign(Object(error), { message: `${Object(error).message} ${hint}` });
       if (error instanceof Asymmetry)
-        return mutable.every(([, role]) => definitionOf(role)?.unordered) ? error : adding(ORDER);
+        return mutable.every(([, role]) => definitionOf(role)?.unordered)
+          ? error
+          : withHint(INSERTION_ORDER_HINT);
       if (last === undefined || !(error instanceof ModelError)) return error;
-      const { name, run, outcome } = last;
+      const { name, fn, outcome } = last;
       if (outcome instanceof Promise)
-        return asyncRejection(`${model.name}: "${name}"`, run, outcome);
-      if (error instanceof Mutation && !('outcome' in last)) return adding(USE_MUTABLE_ROLE);
+        return asyncRejection(`${model.name}: "${name}"`, fn, outcome);
+      if (error instanceof Mutation && !('outcome' in last)) return withHint(USE_MUTABLE_ROLE);
       return toAlternatives(outcome).some(
         (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
       )
-        ? adding(USE_MUTABLE_ROLE + definedAt(run))
+        ? withHint(USE_MUTABLE_ROLE + definedAt(fn))
         : error;
     },
   };

@@ -9,7 +9,7 @@ import type { ModelState } from '../../semantics/transition-system.ts';
  * A sample of a search's states, with the user's functions. Diagnostics that compare a model's syntax with its behaviour, such as the one
  * for misspelt fields, take it as input.
  */
-export interface Sample {
+export interface ModelSample {
   readonly configuration: Configuration;
   /** The user's functions that the model and its properties can reach. */
   readonly functions: readonly object[];
@@ -23,10 +23,10 @@ const MAX_STATES = 96;
 export function sampleOf(
   configuration: Configuration,
   functions: readonly object[],
-  all: readonly ModelState[],
-): Sample {
+  candidates: readonly ModelState[],
+): ModelSample {
   const system = transitionSystemOf(configuration);
-  const states = all.slice(0, MAX_STATES);
+  const states = candidates.slice(0, MAX_STATES);
   const objects = objectsIn(states.map((state) => system.view(state).view));
   return { configuration, functions, states, objects };
 }

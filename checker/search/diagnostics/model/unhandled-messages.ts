@@ -3,7 +3,7 @@
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { suggestion } from '../../../language/suggestions.ts';
 import { joinNames } from '../../../language/values/format.ts';
-import { type Evidence, joined, unless } from '../evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 
 /** The roles to which each kind of message was sent. */
 export class Receivers {
@@ -23,19 +23,22 @@ export class Receivers {
  * Finds the kinds of messages that were sent only to roles without a handler for them.
  * @param isComplete whether the search was complete. Otherwise a message may yet be sent to a role that handles it
  */
-export function unhandledMessages(
+export function findUnhandledMessages(
   model: ModelInstance,
   sent: Receivers,
   isComplete: boolean,
-): Evidence {
+): DiagnosticEvidence {
   const kindsOf = new Map(
     model.processes.map(({ roleName, role }) => [roleName, Object.keys(role.on ?? {})]),
   );
-  const evidenceOn = ([kind, receivers]: readonly [string, readonly string[]]): Evidence => {
+  const evidenceFor = ([kind, receivers]: readonly [
+    string,
+    readonly string[],
+  ]): DiagnosticEvidence => {
     const handlers = [...kindsOf].flatMap(([role, kinds]) => (kinds.includes(kind) ? role : []));
     const isHandled = receivers.some((role) => handlers.includes(role));
     if (!isHandled && handlers.length > 0 && !isComplete) return {};
-    return unless(isHandled, {
+    return reportUnless(isHandled, {
       code: 'unhandled-message',
       subject: kind,
       seen: `"${kind}" is sent only to ${joinNames(receivers)}, ${handlers.length === 0 ? 'and no role has a handler for it' : `but its handler is in ${joinNames(handlers)}`}.`,
@@ -46,5 +49,5 @@ export function unhandledMessages(
           : 'Check the receiver, or add a handler.',
     });
   };
-  return joined([...sent].sort().map(evidenceOn));
+  return mergeEvidence([...sent].sort().map(evidenceFor));
 }

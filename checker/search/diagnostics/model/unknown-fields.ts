@@ -16,7 +16,7 @@ import { ownFieldCount } from '../../../language/values/value.ts';
 import { createFieldWatcher, type UnknownField } from '../../../language/values/watch-fields.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
-import { misspeltWrite } from './misspelt-writes.ts';
+import { misspeltWriteFinding } from './misspelt-writes.ts';
 
 /** The maximum number of states in which the functions are called. */
 const MAX_STATES = 6;
@@ -33,7 +33,7 @@ interface Read {
   readonly property: string | undefined;
   readonly field: UnknownField;
   /** Set for the objects whose fields are the same in every state: the state itself, and the envelope of a message. */
-  readonly of: 'state' | 'envelope' | undefined;
+  readonly ownerKind: 'state' | 'envelope' | undefined;
   readonly locate: () => SourceLocation | undefined;
 }
 
@@ -43,24 +43,24 @@ interface Read {
  * @param hasInKey whether the canonical key of any value in the search contains all these substrings
  * @throws ModelError if no object of its type can have the field
  */
-export function unknownFields(
+export function findUnknownFields(
   configuration: Configuration,
   states: readonly ModelState[],
   hasInKey: HasInKey,
 ): readonly Finding[] {
   const findings = new Map<string, Finding | undefined>();
-  for (const read of readsIn(configuration, states.slice(0, MAX_STATES))) {
-    const { property, field, of } = read;
-    refuseImpossible(configuration.spec, read);
+  for (const read of collectReads(configuration, states.slice(0, MAX_STATES))) {
+    const { property, field, ownerKind: of } = read;
+    rejectImpossibleRead(configuration.spec, read);
     const subject = `${field.name} in ${property ?? read.name}`;
     if (field.misuse || findings.has(subject)) continue;
-    const meant = intendedName(field.name, fieldsOf(field.of));
+    const intended = intendedName(field.name, fieldsOf(field.of));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
     const isFixed = of === 'state' || !mayHaveAnyField(field.of);
-    const isSuspect = meant !== undefined || (isFixed && !field.isAsked && !field.isWritten);
+    const isSuspect = intended !== undefined || (isFixed && !field.isAsked && !field.isWritten);
     if (!isSuspect || !field.isByUser()) continue;
-    const isKnown = of !== 'state' && !field.isWritten && isOfAnother(field, hasInKey);
-    findings.set(subject, isKnown ? undefined : findingOn(read, subject, meant));
+    const isKnown = of !== 'state' && !field.isWritten && existsInSimilarValue(field, hasInKey);
+    findings.set(subject, isKnown ? undefined : unknownFieldFinding(read, subject, intended));
   }
   return [...findings.values()].filter((finding) => finding !== undefined);
 }
@@ -73,14 +73,14 @@ const fieldsOf = (of: object): readonly string[] =>
   isRecord(of) ? recordTypeOf(of).fields : isPlain(of) ? Object.keys(of) : [];
 
 /** Whether the search saw the field in another value that could occur instead of this one, as in a union type. */
-function isOfAnother({ name, of }: UnknownField, hasInKey: HasInKey): boolean {
+function existsInSimilarValue({ name, of }: UnknownField, hasInKey: HasInKey): boolean {
   if (mayHaveAnyField(of)) return hasInKey([fieldInKey(name)]);
   return isRecord(of) && hasInKey([fieldInKey(name), fieldInKey('#record')]);
 }
 
 /** @throws ModelError if a method is misused, or the object cannot have the field */
-function refuseImpossible(spec: string, read: Read): void {
-  const error = read.field.misuse ? read.field.misuse() : impossibleRead(read);
+function rejectImpossibleRead(spec: string, read: Read): void {
+  const error = read.field.misuse ? read.field.misuse() : explainImpossibleRead(read);
   if (error === undefined || !read.field.isByUser()) return;
   const location = read.locate();
   const where = location === undefined ? '' : `, at ${formatLocation(location)},`;
@@ -90,10 +90,10 @@ function refuseImpossible(spec: string, read: Read): void {
 const callerOf = ({ name, property }: Read): string =>
   property === undefined ? `function "${name}"` : name;
 
-function findingOn(read: Read, subject: string, meant: string | undefined): Finding {
+function unknownFieldFinding(read: Read, subject: string, intended: string | undefined): Finding {
   const { name, of, isWritten } = read.field;
   const location = read.locate();
-  if (isWritten) return misspeltWrite(read.name, name, meant, location);
+  if (isWritten) return misspeltWriteFinding(read.name, name, intended, location);
   const type = mayHaveAnyField(of) ? 'value' : isRecord(of) ? 'Record' : 'array or collection';
   const advice =
     isPlain(of) || isRecord(of)
@@ -104,14 +104,17 @@ function findingOn(read: Read, subject: string, meant: string | undefined): Find
     subject,
     property: read.property,
     location,
-    seen: `The ${callerOf(read)} reads ${name}, a field that no ${read.of ?? type} has.`,
+    seen: `The ${callerOf(read)} reads ${name}, a field that no ${read.ownerKind ?? type} has.`,
     why: 'The field is always undefined, so a condition on it always has the same result.',
-    remedy: meant === undefined ? `Check the name. ${advice}` : `Did you mean ${meant}?`,
+    remedy: intended === undefined ? `Check the name. ${advice}` : `Did you mean ${intended}?`,
   };
 }
 
 /** Explains a read that confuses two types. Any other name may be read on purpose, as a type guard does. */
-function impossibleRead({ field: { name, of, isAsked }, of: kind }: Read): string | undefined {
+function explainImpossibleRead({
+  field: { name, of, isAsked },
+  ownerKind: kind,
+}: Read): string | undefined {
   if (isAsked) return undefined;
   if (name in (originalPrototypes.get(of) ?? {}))
     return `"${name}", which is a getter or a method. Properties see only the fields of a mutable role, so expose it in the role's view.`;
@@ -124,16 +127,19 @@ function impossibleRead({ field: { name, of, isAsked }, of: kind }: Read): strin
     : undefined;
 }
 
-function readsIn(configuration: Configuration, states: readonly ModelState[]): readonly Read[] {
+function collectReads(
+  configuration: Configuration,
+  states: readonly ModelState[],
+): readonly Read[] {
   const reads: Read[] = [];
   const kinds = new Map<unknown, Read['ownerKind']>();
   let current: Pick<Read, 'name' | 'property'> = { name: '', property: undefined };
   let readsBeforeCall = Infinity;
-  const watched = createFieldWatcher(
+  const watch = createFieldWatcher(
     (field) => {
       // Every call of some methods is recorded as a possible misuse, and capturing a stack for each would be too slow.
       const locate = field.misuse ? () => undefined : callerLocation();
-      reads.push({ ...current, field, of: kinds.get(field.of), locate });
+      reads.push({ ...current, field, ownerKind: kinds.get(field.of), locate });
     },
     (of, name) => {
       // `all.size ?? all.length` accepts both arrays and collections.
@@ -143,15 +149,15 @@ function readsIn(configuration: Configuration, states: readonly ModelState[]): r
   );
   const watchFor =
     (property?: string): Wrap =>
-    (name, run) => {
+    (name, fn) => {
       // Watched values have the types of the originals.
-      return ((...given: readonly never[]) => {
+      return ((...args: readonly never[]) => {
         current = { name, property };
         readsBeforeCall = reads.length;
-        const result = run(...given.map((one) => watched(one) as never));
+        const result = fn(...args.map((one) => watch(one) as never));
         readsBeforeCall = Infinity;
         return result;
-      }) as typeof run;
+      }) as typeof fn;
     };
   callFunctions(configuration, states, watchFor, ({ view, world, inFlight }) => {
     kinds.set(view, 'state').set(world, 'state');

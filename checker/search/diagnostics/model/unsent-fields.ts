@@ -24,7 +24,7 @@ export class UnsentFields {
   readonly #missingReads = new Map<string, MissingRead>();
 
   /** Wraps a message so that reads of missing fields are recorded. */
-  watched(message: Delivered<Message>): Delivered<Message> {
+  watch(message: Delivered<Message>): Delivered<Message> {
     const { kind } = message;
     return watchOwnFields(message, ({ name: field, isByUser }) => {
       const subject = `${kind}.${field}`;
@@ -34,7 +34,7 @@ export class UnsentFields {
   }
 
   /** Reports each read of a field that no message of its kind has, among all messages of a search. */
-  among(messages: Iterable<Message>): readonly Finding[] {
+  findingsFor(messages: Iterable<Message>): readonly Finding[] {
     if (this.#missingReads.size === 0) return [];
     const fields = new Map<string, Set<string>>();
     for (const message of messages) {

@@ -8,11 +8,11 @@ import {
   Step,
   toAlternatives,
 } from '../../../language/model/effects.ts';
-import { type Evidence, joined, unless } from '../evidence.ts';
-import { callSites } from './call-sites.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
+import { formatCallSites } from './call-sites.ts';
 
 /** The number of calls of a function that are tracked. Later calls are tracked only if it creates more effects than it returns. */
-const FOLLOWED = 128;
+const TRACKED_CALLS = 128;
 
 /** A call of `step` or `send` in the source. */
 interface Site {
@@ -36,12 +36,13 @@ export class UnusedEffects {
   }
 
   /** Calls the function, and tracks its effects. */
-  follow<Result>(run: () => Result): Result {
+  track<Result>(invoke: () => Result): Result {
     const before = createdEffects.count;
-    if (this.#calls++ < FOLLOWED || this.#discardsEffects) createdEffects.note = this.#note;
+    if (this.#calls++ < TRACKED_CALLS || this.#discardsEffects)
+      createdEffects.note = this.#onEffect;
     try {
-      const result = run();
-      this.#discardsEffects ||= createdEffects.count - before > effectsIn(result);
+      const result = invoke();
+      this.#discardsEffects ||= createdEffects.count - before > countEffects(result);
       return result;
     } finally {
       createdEffects.note = undefined;
@@ -49,14 +50,14 @@ export class UnusedEffects {
   }
 
   /** @param isComplete whether the search was complete. Otherwise only a function that used none of its effects is reported */
-  evidence(isComplete: boolean): Evidence {
+  evidence(isComplete: boolean): DiagnosticEvidence {
     const sites = [...this.#sites];
     const isKnown = isComplete || sites.every(([, { isUsed }]) => !isUsed);
-    return joined(
+    return mergeEvidence(
       sites
         .filter(([, { isUsed }]) => isUsed || isKnown)
         .map(([site, { isStep, isUsed, locate }]) =>
-          unless(isUsed, {
+          reportUnless(isUsed, {
             code: isStep ? 'unused-step' : 'unsent-message',
             subject: this.#name,
             site,
@@ -69,9 +70,9 @@ export class UnusedEffects {
     );
   }
 
-  readonly #note = (effect: Step<unknown> | Send, by: object): void => {
+  readonly #onEffect = (effect: Step<unknown> | Send, creator: object): void => {
     const isStep = effect instanceof Step;
-    const key = `${isStep} ${callSites(by, 2, (calls) => calls.map((one) => one.getPosition()).join())}`;
+    const key = `${isStep} ${formatCallSites(creator, 2, (calls) => calls.map((one) => one.getPosition()).join())}`;
     const site = this.#sites.get(key) ?? { isStep, isUsed: false, locate: callerLocation() };
     this.#sites.set(key, site);
     if (!isStep) {
@@ -93,7 +94,7 @@ export class UnusedEffects {
 }
 
 /** The number of steps that a function has returned, plus the messages in them. */
-const effectsIn = (result: unknown): number =>
+const countEffects = (result: unknown): number =>
   toAlternatives(result)
     .filter((one) => one instanceof Step)
     .reduce((sum, { sends }) => sum + 1 + sends.length, 0);

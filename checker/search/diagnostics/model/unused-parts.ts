@@ -9,12 +9,12 @@ import { nameOfAction } from '../../semantics/transition-text.ts';
 import { functionLocation } from '../function-location.ts';
 
 /** The actions, handlers, faults and rules that played no part in any scope. Every search must be complete. */
-export const unusedParts = (
+export const findUnusedParts = (
   configurations: readonly Configuration[],
   results: readonly CheckResult[],
 ): readonly Finding[] => [
   ...untakenActions(configurations, results),
-  ...undecidingRules(configurations[0]!, results),
+  ...constantRules(configurations[0]!, results),
 ];
 
 function untakenActions(
@@ -28,11 +28,11 @@ function untakenActions(
     if (isOptional) untaken.delete(name);
   const functions = new Map(configurations.flatMap(({ model }) => functionsByAction(model)));
   return Array.from(untaken, (name) => {
-    const run = functions.get(name);
+    const fn = functions.get(name);
     return {
       code: 'action-never-taken',
       subject: name,
-      location: run && functionLocation(run),
+      location: fn && functionLocation(fn),
       seen: `"${name}" was never taken.`,
       why: 'Whatever depends on it is untested.',
       remedy: 'Check the conditions that lead to it, or add a scope in which it can happen.',
@@ -45,20 +45,20 @@ function functionsByAction({
   actions,
   roles,
 }: ModelInstance): readonly (readonly [string, object | undefined])[] {
-  const named = (functions: object = {}, nameOf: (name: string) => string) =>
-    Object.entries(functions).map(([name, run]) => [nameOf(name), run] as const);
+  const byName = (functions: object = {}, nameOf: (name: string) => string) =>
+    Object.entries(functions).map(([name, fn]) => [nameOf(name), fn] as const);
   return [
     ...actions.map(({ name, act, each }) => [name, each?.act ?? act] as const),
     ...Object.values(roles).flatMap((role) => [
-      ...named(role.actions, nameOfAction),
-      ...named(role.on, (kind) => `receive ${kind}`),
-      ...named(role.timers, (timer) => `timer ${timer}`),
-      ...named(role.recover && { recover: role.recover }, () => 'restart'),
+      ...byName(role.actions, nameOfAction),
+      ...byName(role.on, (kind) => `receive ${kind}`),
+      ...byName(role.timers, (timer) => `timer ${timer}`),
+      ...byName(role.recover && { recover: role.recover }, () => 'restart'),
     ]),
   ];
 }
 
-function undecidingRules(
+function constantRules(
   { rules, replacedRules = [], variedRules = [] }: Configuration,
   results: readonly CheckResult[],
 ): readonly Finding[] {

@@ -6,7 +6,7 @@
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 
 /** The maximum number of facts to compare. */
-const MOST = 4096;
+const MAX_FACTS = 4096;
 
 /** The id of a process in the key of a value. */
 const ID = /"#id":"([^"]+)"/g;
@@ -14,33 +14,33 @@ const ID = /"#id":"([^"]+)"/g;
 /** The facts that a `onePer` has received in all states of a search, by key. */
 export class FactsByKey {
   readonly #facts = new Map<string, string>();
-  #isOneEach = true;
+  #keyDeterminesFact = true;
   #compared = 0;
 
   /** Whether there were facts, and the key determined the whole fact in every execution. */
-  get isOneEach(): boolean {
-    return this.#isOneEach && this.#compared > 0;
+  get keyDeterminesFact(): boolean {
+    return this.#keyDeterminesFact && this.#compared > 0;
   }
 
-  get isOpen(): boolean {
-    return this.#isOneEach;
+  get isCollecting(): boolean {
+    return this.#keyDeterminesFact;
   }
 
   /** Gives up, because the facts were not in a set and so could repeat. */
   end(): void {
-    this.#isOneEach = false;
+    this.#keyDeterminesFact = false;
   }
 
   add(facts: readonly unknown[], keyOf: (fact: never) => unknown): void {
     for (const one of facts) {
-      if (!this.#isOneEach) return;
+      if (!this.#keyDeterminesFact) return;
       // `keyOf` has already been called with these facts, so they have its parameter type.
       const key = canonicalKey(keyOf(one as never));
       const fact = canonicalKey(one);
       // With symmetry reduction, a search may see only one of the process ids that a field can hold.
       const hasOtherIds = [...fact.matchAll(ID)].some(([, id = '']) => !key.includes(id));
       const known = this.#facts.get(key) ?? fact;
-      this.#isOneEach = !hasOtherIds && known === fact && ++this.#compared < MOST;
+      this.#keyDeterminesFact = !hasOtherIds && known === fact && ++this.#compared < MAX_FACTS;
       this.#facts.set(key, fact);
     }
   }

@@ -25,15 +25,15 @@ export class OnePerWatch {
   readonly #uses = new Map<string, Use>();
 
   /** @param context the world, or an object that contains it */
-  note(about: unknown, ...[facts, all, keyOf]: Parameters<OnePerListener>): void {
+  record(context: unknown, ...[facts, factList, keyOf]: Parameters<OnePerListener>): void {
     const source = String(keyOf);
     const use = this.#uses.get(source) ?? { wholeKeyCalls: 0, facts: new FactsByKey() };
     this.#uses.set(source, use);
-    const isSet = () => ImmutableSet.isSet(facts) || areInSets(all, about);
-    if (use.facts.isOpen && isSet()) use.facts.add(all, keyOf);
+    const isSet = () => ImmutableSet.isSet(facts) || areInSets(factList, context);
+    if (use.facts.isCollecting && isSet()) use.facts.add(factList, keyOf);
     else use.facts.end();
-    if (all.length === 0 || use.wholeKeyCalls < 0 || use.wholeKeyCalls === MAX_TESTS) return;
-    const isWhole = isSet() && all.every((fact) => isWholeKey(fact, keyOf));
+    if (factList.length === 0 || use.wholeKeyCalls < 0 || use.wholeKeyCalls === MAX_TESTS) return;
+    const isWhole = isSet() && factList.every((fact) => isWholeKey(fact, keyOf));
     use.wholeKeyCalls = isWhole ? use.wholeKeyCalls + 1 : -1;
   }
 
@@ -45,14 +45,15 @@ export class OnePerWatch {
   /** @param hasSymmetricValues whether the search may have seen only one of several interchangeable values in a fact */
   cannotFail(hasSymmetricValues: boolean): boolean {
     return [...this.#uses.values()].some(
-      ({ wholeKeyCalls, facts }) => wholeKeyCalls > 0 || (!hasSymmetricValues && facts.isOneEach),
+      ({ wholeKeyCalls, facts }) =>
+        wholeKeyCalls > 0 || (!hasSymmetricValues && facts.keyDeterminesFact),
     );
   }
 }
 
 /** Whether the history consists of sets, and these contain all the facts. */
-function areInSets(facts: readonly unknown[], about: unknown): boolean {
-  const world = isObject(about) && isObject(about['world']) ? about['world'] : about;
+function areInSets(facts: readonly unknown[], context: unknown): boolean {
+  const world = isObject(context) && isObject(context['world']) ? context['world'] : context;
   const history = isObject(world) ? world['history'] : undefined;
   const sets: readonly unknown[] = isObject(history) ? Object.values(history) : [];
   return (

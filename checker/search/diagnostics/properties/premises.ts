@@ -26,18 +26,18 @@ export function premisesOf({
 }: Property<Subject>): readonly Premise[] {
   if (isWitness(kind)) return [];
   const premises: Premise[] = [];
-  const otherwise = whyWithoutCase(predicate);
+  const otherwise = whyNeverEvaluated(predicate);
   if (otherwise !== undefined && 'holds' in predicate) {
-    const isOfSteps = predicate.over === 'step' || predicate.over === 'states';
+    const isStepPredicate = predicate.over === 'step' || predicate.over === 'states';
     const witness = { ...predicate, holds: always };
     premises.push({
-      witness: { kind: isOfSteps ? 'reachable-step' : 'reachable', name, predicate: witness },
+      witness: { kind: isStepPredicate ? 'reachable-step' : 'reachable', name, predicate: witness },
       otherwise,
     });
   }
   if (kind === 'deadlock-free')
     premises.push({
-      witness: { kind: 'reachable', name, predicate: opposite(predicate) },
+      witness: { kind: 'reachable', name, predicate: negation(predicate) },
       otherwise: 'every state is final',
     });
   if (trigger !== undefined)
@@ -47,7 +47,7 @@ export function premisesOf({
         otherwise: 'its trigger never occurs',
       },
       {
-        witness: { kind: 'reachable', name, predicate: both(trigger, opposite(predicate)) },
+        witness: { kind: 'reachable', name, predicate: conjunction(trigger, negation(predicate)) },
         otherwise: 'its goal is already true whenever its trigger is',
       },
     );
@@ -55,35 +55,35 @@ export function premisesOf({
 }
 
 /** The conjunction of two predicates for the same process or pair. A predicate over the whole state applies to every process. */
-function both(one: Predicate, other: Predicate): Predicate {
+function conjunction(first: Predicate, second: Predicate): Predicate {
   const holds = (view: unknown, world: unknown): boolean => {
     const locals = (role: string) => [...Reflect.get(Object(view), role)];
     const state = { view, world, locals, inFlight: [], listeners: () => [] };
     const trueCases = (predicate: Predicate) =>
       [...casesOf(predicate, { state })].flatMap((it) => (it.verdict === true ? it.label : []));
     const isSame = (a: string, b: string) => a === b || a === '' || b === '';
-    return trueCases(one).some((a) => trueCases(other).some((b) => isSame(a, b)));
+    return trueCases(first).some((a) => trueCases(second).some((b) => isSame(a, b)));
   };
   return { over: 'state', holds };
 }
 
 /** The negation of a predicate. An exception counts as false before negation, since a predicate for final states may not expect others. */
-const opposite = (predicate: Predicate): Predicate =>
-  wrapPredicate(predicate, (run) => {
-    const isNot = (...given: never[]): boolean => {
+const negation = (predicate: Predicate): Predicate =>
+  wrapPredicate(predicate, (fn) => {
+    const negated = (...args: never[]): boolean => {
       try {
-        return run(...given) !== true;
+        return fn(...args) !== true;
       } catch (error) {
         if (error instanceof ModelError) throw error;
         return true;
       }
     };
     // The wrapper takes the same arguments as the original.
-    return markAsWrapper(isNot, run) as unknown as typeof run;
+    return markAsWrapper(negated, fn) as unknown as typeof fn;
   });
 
 /** Why a predicate might never be evaluated; undefined if it is evaluated in every state. */
-function whyWithoutCase(predicate: Predicate): string | undefined {
+function whyNeverEvaluated(predicate: Predicate): string | undefined {
   switch (predicate.over) {
     case 'each':
       return `role ${predicate.role} has no process`;

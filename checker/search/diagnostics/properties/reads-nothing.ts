@@ -7,11 +7,11 @@ export function readsNothing(predicate: Predicate, { view, world }: StateView): 
   switch (predicate.over) {
     case 'state': {
       const { holds, checksItself } = predicate;
-      return !checksItself && isBlind((noted) => holds(noted(view), noted(world)));
+      return !checksItself && ignoresInputs((track) => holds(track(view), track(world)));
     }
     case 'states':
-      return isBlind((noted) =>
-        predicate.holds(noted(view), noted(view), noted(world), noted(world)),
+      return ignoresInputs((track) =>
+        predicate.holds(track(view), track(view), track(world), track(world)),
       );
     case 'each':
     case 'pair':
@@ -23,18 +23,20 @@ export function readsNothing(predicate: Predicate, { view, world }: StateView): 
 }
 
 /** Whether a function reads nothing of the objects that it passes through `track`. */
-function isBlind(run: (noted: (value: unknown) => unknown) => Verdict): boolean {
+function ignoresInputs(evaluate: (track: (value: unknown) => unknown) => Verdict): boolean {
   let isRead = false;
-  const note =
-    <Given extends readonly unknown[], Answer>(answer: (...given: Given) => Answer) =>
-    (...given: Given): Answer => {
+  const recordRead =
+    <Args extends readonly unknown[], Result>(trap: (...args: Args) => Result) =>
+    (...args: Args): Result => {
       isRead = true;
-      return answer(...given);
+      return trap(...args);
     };
   const { get, has, ownKeys } = Reflect;
-  const traps = { get: note(get), has: note(has), ownKeys: note(ownKeys) };
+  const traps = { get: recordRead(get), has: recordRead(has), ownKeys: recordRead(ownKeys) };
   try {
-    run((value) => (typeof value === 'object' && value !== null ? new Proxy(value, traps) : value));
+    evaluate((value) =>
+      typeof value === 'object' && value !== null ? new Proxy(value, traps) : value,
+    );
   } catch {
     return false;
   }

@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { CheckResult, PropertyResult } from '../../engine/result.ts';
-import { type Evidence, joined, unless } from '../evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 
 /** The properties that hold vacuously in every scope. */
 export const vacuousProperties = ({ properties }: CheckResult): readonly Finding[] =>
@@ -22,12 +22,12 @@ export const vacuousProperties = ({ properties }: CheckResult): readonly Finding
   );
 
 /** Finds the witnesses that need no step. */
-export const trivialWitnesses = (properties: readonly PropertyResult[]): Evidence =>
-  joined(
+export const trivialWitnesses = (properties: readonly PropertyResult[]): DiagnosticEvidence =>
+  mergeEvidence(
     properties
       .filter(({ kind, status }) => kind === 'reachable' && status === 'reached')
       .map(({ name, path }) =>
-        unless(path?.steps.length !== 0, {
+        reportUnless(path?.steps.length !== 0, {
           code: 'trivial-witness',
           subject: name,
           property: name,

@@ -7,7 +7,7 @@ import { isRising } from '../../../language/values/rising.ts';
 
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
 export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
-  const textOf = (one: unknown): string | undefined => {
+  const tryKeyOf = (one: unknown): string | undefined => {
     try {
       // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
       return canonicalKey(keyOf(one as never));
@@ -15,13 +15,13 @@ export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): bool
       return undefined;
     }
   };
-  const own = textOf(fact);
-  for (const other of othersLike(fact)) if (textOf(other) === own) return false;
+  const originalKey = tryKeyOf(fact);
+  for (const mutant of mutantsOf(fact)) if (tryKeyOf(mutant) === originalKey) return false;
   return true;
 }
 
 /** Yields values that each differ from `value` in one part. */
-function* othersLike(value: unknown): Generator<unknown, void, void> {
+function* mutantsOf(value: unknown): Generator<unknown, void, void> {
   const parts: unknown[] = [];
   const hasParts =
     typeof value === 'object' &&
@@ -31,15 +31,15 @@ function* othersLike(value: unknown): Generator<unknown, void, void> {
       parts.push(part);
       return part;
     });
-  if (parts.length === 0 || !hasParts) yield otherThan(value);
+  if (parts.length === 0 || !hasParts) yield differentValue(value);
   for (const [at, part] of parts.entries())
-    for (const other of othersLike(part)) {
+    for (const mutant of mutantsOf(part)) {
       let next = 0;
-      yield mapParts(Object(value), (one) => (next++ === at ? other : one));
+      yield mapParts(Object(value), (one) => (next++ === at ? mutant : one));
     }
 }
 
-function otherThan(value: unknown): unknown {
+function differentValue(value: unknown): unknown {
   switch (typeof value) {
     case 'string':
       return `${value}'`;

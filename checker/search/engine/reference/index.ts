@@ -5,7 +5,7 @@ import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { CloneCache } from '../../../language/values/clones.ts';
 import { constantsOf } from '../../diagnostics/hidden-state/constants-in-scope.ts';
-import { refuseImpurity } from '../../diagnostics/hidden-state/purity.ts';
+import { assertPure } from '../../diagnostics/hidden-state/purity.ts';
 import { actionNames } from '../../semantics/action-names.ts';
 import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
@@ -46,7 +46,7 @@ export const referenceEngine: Engine = {
         Math.min(stateNumber, search.minTakenCount) < ALWAYS_TESTED ||
         stateNumber % SAMPLED === 0
       )
-        refuseImpurity(configuration, system, state, stateNumber, clones);
+        assertPure(configuration, system, state, stateNumber, clones);
       else isSampled = true;
     };
     const { prefix } = options;

@@ -19,7 +19,7 @@ import {
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../../../../language/errors.ts';
-import { readingsSoFar } from '../../../diagnostics/hidden-state/outside-world.ts';
+import { inputDigests } from '../../../diagnostics/hidden-state/outside-world.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { SlotLayout } from '../slots/slots.ts';
 import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './append-only-file.ts';
@@ -68,7 +68,7 @@ interface Manifest {
   readonly question: SearchInputs;
   /** The version of Holds. Another version may intern values in a different order. */
   readonly holds?: string;
-  /** See `readingsSoFar`. */
+  /** See `inputDigests`. */
   readonly readings: Readonly<Record<string, string>>;
   readonly progress: Checkpoint;
   readonly files: Readonly<Record<string, FileExtent>>;
@@ -150,7 +150,7 @@ export class Folder {
 
   /** @throws UsageError if an environment variable or file that the model reads has changed since the checkpoint */
   requireSameReadings(): void {
-    const now = readingsSoFar();
+    const now = inputDigests();
     const other = Object.entries(this.#readings).find(
       ([name, found]) => (now[name] ?? found) !== found,
     );
@@ -173,7 +173,7 @@ export class Folder {
     const manifest: Manifest = {
       question: this.#inputs,
       holds: this.#holds,
-      readings: readingsSoFar(),
+      readings: inputDigests(),
       progress,
       files: Object.fromEntries(names.map((name) => [name, this.file(name).extent])),
     };

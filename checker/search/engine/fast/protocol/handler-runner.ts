@@ -121,7 +121,7 @@ export class HandlerRunner implements Handlers {
   #delivered(envelope: number): Delivered<Message> {
     const delivered = this.#values.delivered(envelope);
     if (currentCopier() === undefined) return delivered;
-    return this.#values.unsentFields.watched(delivered);
+    return this.#values.unsentFields.watch(delivered);
   }
 
   crash(process: number, local: number): readonly HandlerResult[] {

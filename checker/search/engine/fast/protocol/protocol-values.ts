@@ -182,7 +182,7 @@ export class ProtocolValues {
     const { messages } = this;
     // Only `envelopeOf` interns values here, and it accepts only messages.
     const all = Array.from({ length: messages.size }, (_, id) => messages.valueOf(id) as Message);
-    return this.unsentFields.among(all);
+    return this.unsentFields.findingsFor(all);
   }
 
   messageForm(envelope: number): MessageForm {
