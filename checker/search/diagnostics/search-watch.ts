@@ -8,7 +8,7 @@ import { markAsWrapper } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
-import { IgnoredMessageWatch } from './model/kept-messages.ts';
+import { IgnoredMessageWatch } from './model/ignored-messages.ts';
 import { watchRoles } from './model/role-watch.ts';
 import { UnusedEffects } from './model/unused-effects.ts';
 import { OnePerWatch } from './properties/one-per.ts';

@@ -1,7 +1,7 @@
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
-import { inputDigests } from '../diagnostics/hidden-state/outside-world.ts';
+import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
 import { type GuidedProgress, unsearched } from './guided-plan.ts';
 import { keyOf, type Searched } from './results.ts';
 

@@ -12,8 +12,8 @@ import { unwrapFunction } from '../../../language/values/wrappers.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';
 import { type ScopesOf, scriptUrlOf, withScopes } from './closure-inspection.ts';
 import { functionsIn, isObject } from './constants-in-scope.ts';
+import { changedInputs } from './external-inputs.ts';
 import { hiddenContents, isProxy } from './hidden-contents.ts';
-import { changedInputs } from './outside-world.ts';
 import { isBundled, readableVariables } from './readable-variables.ts';
 
 /** A variable outside the state, with the first function through which the model can reach it. */

@@ -6,7 +6,7 @@ import type { Exploration } from '../../engine/engine.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
 import { functionLocation } from '../function-location.ts';
 import type { OuterVariable } from './changed-variables.ts';
-import { compareWithFreshCopies } from './second-run.ts';
+import { compareWithFreshCopies } from './fresh-copy.ts';
 
 /**
  * Returns a function to call after the search. It reports each changed variable, and throws a ModelError if the change demonstrably affects

@@ -1,6 +1,6 @@
 import type { Predicate, Verdict } from '../../../language/property/property.ts';
 import type { StateView } from '../../semantics/state-view.ts';
-import { hasNoParameters } from '../parameters.ts';
+import { hasNoParameters } from '../has-no-parameters.ts';
 
 /** Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. */
 export function readsNothing(predicate: Predicate, { view, world }: StateView): boolean {

@@ -19,7 +19,7 @@ import {
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../../../../language/errors.ts';
-import { inputDigests } from '../../../diagnostics/hidden-state/outside-world.ts';
+import { inputDigests } from '../../../diagnostics/hidden-state/external-inputs.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { SlotLayout } from '../slots/slots.ts';
 import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './append-only-file.ts';
