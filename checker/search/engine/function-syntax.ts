@@ -27,7 +27,7 @@ export function syntaxOf(fn: object): FunctionSyntax | undefined {
 export const childrenOf = (node: Node): readonly Node[] =>
   Object.values(node)
     .flat()
-    .filter((one) => typeof one?.type === 'string');
+    .filter((child) => typeof child?.type === 'string');
 
 function parseFunction(source: string): FunctionSyntax | undefined {
   const asExpression = parseProgram(`(${source})`);

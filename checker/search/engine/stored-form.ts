@@ -83,11 +83,11 @@ export class StoredForm {
 
   readonly #fields = (form: object) =>
     Object.fromEntries(
-      Object.entries(form).map(([name, one]) => [unescapeFieldName(name), this.read(one)]),
+      Object.entries(form).map(([name, field]) => [unescapeFieldName(name), this.read(field)]),
     );
 
   #named(name: string): AnyRecord | undefined {
-    return this.#records.find((one) => Record.getDescriptiveName(one) === name);
+    return this.#records.find((record) => Record.getDescriptiveName(record) === name);
   }
 
   /** Missing fields get the type's defaults, and fields that the type no longer has are dropped. */
@@ -112,7 +112,7 @@ export class StoredForm {
   /** The only type with exactly these fields. This finds a type whose name has changed, for example through minification. */
   #withFields(names: readonly string[]): AnyRecord | undefined {
     const matching = this.#records.filter(
-      (one) => Object.keys(one.toObject()).toSorted().join() === names.toSorted().join(),
+      (record) => Object.keys(record.toObject()).toSorted().join() === names.toSorted().join(),
     );
     return matching.length === 1 ? matching[0] : undefined;
   }

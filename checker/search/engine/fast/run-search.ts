@@ -124,7 +124,9 @@ function collectFindings(
     (_, at) => states > 1 && compiled.propertyChecker.readsConstants(at),
   );
   const failing = failure && { error: failure, walk: failingWalk(search, failure) };
-  const walks = new Map(search.found.map((one) => [one.property, walkToFinding(search, one)]));
+  const walks = new Map(
+    search.found.map((finding) => [finding.property, walkToFinding(search, finding)]),
+  );
   return {
     ...(failing && { failure: { error: failing.error, path: paths.toFailure(failing.walk) } }),
     decisions: properties.map(({ kind }, property): PropertyDecision => {
@@ -238,11 +240,11 @@ async function completeProof(
   { states, compiled }: Search,
   seconds: () => number,
 ): Promise<boolean> {
-  const untested = compiled.transformations.reduce((sum, one) => sum + one.untested, 0);
+  const untested = compiled.transformations.reduce((sum, group) => sum + group.untested, 0);
   if (untested === 0) return true;
   if (states * untested > MAX_TESTS) return false;
   const recompiled = compile({ ...configuration, provesSymmetry: true }, options);
-  for (const one of recompiled.transformations) one.testAll();
+  for (const group of recompiled.transformations) group.testAll();
   return retryWithWiderSlots(recompiled, configuration, options, async (search) => {
     await runWithin(options, search, breadthFirst(search), seconds);
     return search.stopped === undefined;

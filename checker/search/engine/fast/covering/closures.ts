@@ -88,7 +88,7 @@ export class Closures {
     this.#memos.set(key, withEntry(this.#memos.get(key), [...dependencies], closure));
     this.#size += dependencies.size + closure.exits.length + inbox.length;
     for (const { sends } of dependencies.keys())
-      for (const one of sends) this.seen.messages.add(one);
+      for (const message of sends) this.seen.messages.add(message);
     if (closure.exits.length > 0) this.seen.active.add(process);
     return closure;
   }

@@ -112,7 +112,8 @@ export class Draft implements CoveringContents {
 
   #addSentByLoops(moves: readonly LocalMove[]): void {
     for (const { from, to, effect } of moves)
-      if (from === to && effect.fault === undefined) for (const one of effect.sends) this.#add(one);
+      if (from === to && effect.fault === undefined)
+        for (const message of effect.sends) this.#add(message);
   }
 
   #representativeOf(message: number): number {

@@ -95,8 +95,8 @@ class Unfolding {
       const after = this.#nodes.with(graph.processOf(to), to);
       const classOf = (message: number) => classes.of(after[graph.receiverOf(message)]!, message);
       const sent = new Set([DEAD, ...[...effect.sends, ...this.#senders.keys()].map(classOf)]);
-      return stored.effect.sends.every((one) =>
-        sent.has(classOf(this.#unpermute(group.messages, one))),
+      return stored.effect.sends.every((message) =>
+        sent.has(classOf(this.#unpermute(group.messages, message))),
       );
     });
     if (move !== undefined) this.#take(move);
@@ -161,7 +161,7 @@ class Unfolding {
         if (effect.sends.includes(message)) return false;
         const next = moves
           .slice(at + 1)
-          .find((one) => one.message === message || one.effect.sends.includes(message));
+          .find((later) => later.message === message || later.effect.sends.includes(message));
         return next === undefined ? message === this.#awaited : next.message === message;
       };
       const isLastCopy =
@@ -187,7 +187,7 @@ class Unfolding {
   #enabledAt(node: number): readonly LocalMove[] {
     const { graph } = this.#reductions;
     const inbox = [...this.#senders.keys()].filter(
-      (one) => graph.receiverOf(one) === graph.processOf(node),
+      (message) => graph.receiverOf(message) === graph.processOf(node),
     );
     return [...graph.own(node), ...inbox.flatMap((message) => graph.deliveries(node, message))];
   }
@@ -211,7 +211,10 @@ class Unfolding {
     for (let size = -1, rounds = 0; size < this.#senders.size && rounds < MAX_ROUNDS; rounds++) {
       size = this.#senders.size;
       for (const move of this.#nodes.flatMap((node) => this.#enabledAt(node)))
-        if (move.from === move.to && move.effect.sends.some((one) => !this.#senders.has(one)))
+        if (
+          move.from === move.to &&
+          move.effect.sends.some((message) => !this.#senders.has(message))
+        )
           this.#note(move);
     }
   }

@@ -40,14 +40,17 @@ export async function exploreDecidable(
   { limits: { depth: _, ...limits }, disk: __, ...options }: SearchOptions,
   explore: (configuration: Configuration, options: SearchOptions) => Promise<Exploration>,
 ): Promise<Exploration> {
-  const properties = configuration.properties.filter((one) => whyUndecidable(one) === undefined);
+  const properties = configuration.properties.filter(
+    (property) => whyUndecidable(property) === undefined,
+  );
   // A message stays in flight anyway, so the engine need not build the steps that ignore one.
   const environment = { ...configuration.environment, ignored: 'kept' } as const;
   // Where a spec has other scopes too, these options are meant for those.
   const own: SearchOptions = { ...options, limits, strategy: 'bfs' };
   const exploration = await explore({ ...configuration, environment, properties }, own);
   const decisions = configuration.properties.map(
-    (one) => exploration.decisions[properties.indexOf(one)] ?? skipped(whyUndecidable(one)!),
+    (property) =>
+      exploration.decisions[properties.indexOf(property)] ?? skipped(whyUndecidable(property)!),
   );
   return { ...exploration, decisions, isCovering: true };
 }

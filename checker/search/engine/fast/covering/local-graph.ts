@@ -134,18 +134,18 @@ export class LocalGraph {
     // A process restarts at most as often as it crashes.
     const countsRestarts = budget.restart < budget.crash;
     if (this.#isDown(node))
-      return (budget.restart === 0 ? NONE : local.restarts(process, state)).map((one) =>
-        this.#move(node, one, -1, countsRestarts ? 'restart' : undefined),
+      return (budget.restart === 0 ? NONE : local.restarts(process, state)).map((restart) =>
+        this.#move(node, restart, -1, countsRestarts ? 'restart' : undefined),
       );
     const { role, roleName } = values.process(process);
     const mayCrash = budget.crash > 0 && isAmong(roleName, crashing);
-    const crashes = (mayCrash ? local.crashes(process, state) : NONE).map((one) =>
-      this.#move(node, one, -1, budget.crash === Infinity ? undefined : 'crash'),
+    const crashes = (mayCrash ? local.crashes(process, state) : NONE).map((crash) =>
+      this.#move(node, crash, -1, budget.crash === Infinity ? undefined : 'crash'),
     );
     // A restart that runs no code and uses no budget only enables more moves, so the state in between is left out.
     const isAtOnce = !countsRestarts && role.recover === undefined;
     return [
-      ...local.actions(process, state).map((one) => this.#move(node, one, -1)),
+      ...local.actions(process, state).map((action) => this.#move(node, action, -1)),
       ...crashes.map((crash) =>
         isAtOnce && crash.prunedBy < 0 ? this.#withRestart(crash) : crash,
       ),

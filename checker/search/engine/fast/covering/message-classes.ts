@@ -52,7 +52,9 @@ export class MessageClasses {
   confirms(earlier: MessageClasses): boolean {
     return earlier.#representatives.every((row = new Int32Array(), node) =>
       row.every(
-        (one, message) => this.of(node, message) === (one === DEAD ? DEAD : this.of(node, one)),
+        (representative, message) =>
+          this.of(node, message) ===
+          (representative === DEAD ? DEAD : this.of(node, representative)),
       ),
     );
   }
@@ -73,12 +75,15 @@ export class MessageClasses {
     // The first pass finds the messages that are equivalent at all nodes. The second no longer distinguishes moves by sending those.
     const everywhere = unmerged.slice();
     const first = partitionsOf(graph, analysed, unmerged);
-    for (const one of analysed) merge(first.get(one.future)!.reduce(refine), one, everywhere);
+    for (const process of analysed)
+      merge(first.get(process.future)!.reduce(refine), process, everywhere);
     yield;
     const second = partitionsOf(graph, analysed, everywhere);
-    for (const one of analysed) {
-      const { future, nodes, toFirst } = one;
-      const rows = second.get(future)!.map((partition) => merge(partition, one, unmerged.slice()));
+    for (const process of analysed) {
+      const { future, nodes, toFirst } = process;
+      const rows = second
+        .get(future)!
+        .map((partition) => merge(partition, process, unmerged.slice()));
       for (const node of nodes) {
         const component = future.componentOf.get(group.nodes.of(node, toFirst))!;
         while (classes.#representatives.length <= node) classes.#representatives.push(undefined);
@@ -109,7 +114,7 @@ function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen,
   const isActive = (process: number) => elements.some(({ to }) => seen.active.has(to[process]!));
   const active = new Set(elements[0]!.to.filter(isActive));
   const allNodes = group.nodes.closureOf(
-    [...seen.nodes].filter((one) => active.has(graph.processOf(one))),
+    [...seen.nodes].filter((node) => active.has(graph.processOf(node))),
   );
   const allMessages = group.messages.closureOf(seen.messages).toSorted((a, b) => a - b);
   const futures = new Map<number, Future>();
@@ -127,7 +132,7 @@ function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen,
     const columnOf = (message: number) => columns.get(group.messages.of(message, toFirst))!;
     analysed.push({
       nodes,
-      messages: messages.map((one) => [one, columnOf(one)]),
+      messages: messages.map((message) => [message, columnOf(message)]),
       future,
       toFirst,
     });
@@ -144,7 +149,7 @@ function partitionsOf(
   const outputs = new Map<MoveEffect, string>();
   const outputOf = (effect: MoveEffect): string => {
     if (!outputs.has(effect)) {
-      const sends = new Set(effect.sends.map((one) => sent[one] ?? one));
+      const sends = new Set(effect.sends.map((message) => sent[message] ?? message));
       sends.delete(DEAD);
       outputs.set(effect, `${[...sends].sort()}${effect.event < 0 ? '' : `!${effect.event}`}`);
     }
@@ -176,18 +181,18 @@ function partitionsOf(
 }
 
 /** The coarsest partition that refines two others. A message is dead in it only if it is dead in both. */
-function refine(one: Partition, other: Partition): Partition {
-  // For each class of `one`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
-  const latest: number[] = Array(one.length + 1).fill(-1);
+function refine(left: Partition, right: Partition): Partition {
+  // For each class of `representative`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
+  const latest: number[] = Array(left.length + 1).fill(-1);
   latest[0] = 0;
   const previous = [-1];
   const inOther = [0];
-  return one.map((first, at) => {
+  return left.map((first, at) => {
     let known = latest[first]!;
-    while (known >= 0 && inOther[known] !== other[at]) known = previous[known]!;
+    while (known >= 0 && inOther[known] !== right[at]) known = previous[known]!;
     if (known >= 0) return known;
     previous.push(latest[first]!);
-    latest[first] = inOther.push(other[at]!) - 1;
+    latest[first] = inOther.push(right[at]!) - 1;
     return latest[first];
   });
 }

@@ -107,7 +107,7 @@ export class ProductProperties {
   }
 
   drop(property: number): void {
-    this.#instances = this.#instances.filter((one) => one.property !== property);
+    this.#instances = this.#instances.filter((instance) => instance.property !== property);
   }
 
   readsConstants(property: number): boolean {
@@ -132,7 +132,7 @@ export class ProductProperties {
   /** Whether a bound on whole states has read a local state. It then needs every combination as a state of its own. */
   get boundsReadLocals(): boolean {
     for (let index = 0; index < this.#bounds.count; index++)
-      if (this.#bounds.componentsRead(index).some((one) => one < this.#graph.processes))
+      if (this.#bounds.componentsRead(index).some((component) => component < this.#graph.processes))
         return true;
     return false;
   }
@@ -220,7 +220,9 @@ export class ProductProperties {
     if (countComponentsReadBy(tree) !== instance.readCount) {
       instance.readCount = countComponentsReadBy(tree);
       // All slots of the history count as one component, the one after the processes.
-      const reads = new Set(componentsReadBy(tree).map((one) => Math.min(one, sets.length)));
+      const reads = new Set(
+        componentsReadBy(tree).map((component) => Math.min(component, sets.length)),
+      );
       instance.reads = [...reads].sort((a, b) => a - b);
       instance.passed = pairTable();
     }
@@ -242,7 +244,7 @@ export class ProductProperties {
         place,
         resultOf: (state) => predicate.ask(state, tuple),
         result: (image, permutation, note) => {
-          const processes = tuple.map((one) => symmetry.images.process(one, permutation));
+          const processes = tuple.map((process) => symmetry.images.process(process, permutation));
           return predicate.askWithReads(image, processes, note) === 1 ? 'decided' : 'not decided';
         },
       });

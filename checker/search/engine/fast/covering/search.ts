@@ -353,7 +353,9 @@ export class CoveringSearch implements Stoppable {
       anchors: processStates.map((states, at) => graph.node(at, states.localOf(state[at]!))),
       history: this.histories.idIn(state),
       messages: processStates.flatMap((states, at) =>
-        values.inboxes.envelopesOf(states.inboxOf(state[at]!)).map((one) => graph.message(at, one)),
+        values.inboxes
+          .envelopesOf(states.inboxOf(state[at]!))
+          .map((envelope) => graph.message(at, envelope)),
       ),
       crashes: 0,
       restarts: 0,

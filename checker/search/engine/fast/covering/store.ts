@@ -70,7 +70,7 @@ export class CoveringStore {
       if (tie !== 0)
         draft.replace(
           anchors,
-          messages.map((one) => this.#group.messages.of(one, tie)),
+          messages.map((message) => this.#group.messages.of(message, tie)),
         );
       if (isCoveredIn(bucket, draft, covered)) return;
     }
@@ -86,7 +86,7 @@ export class CoveringStore {
       isCovered: false,
       sets: undefined,
     };
-    for (const one of covered) one.isCovered = true;
+    for (const weaker of covered) weaker.isCovered = true;
     const remaining = covered.length === 0 ? bucket : bucket.filter(({ isCovered }) => !isCovered);
     this.uncovered += remaining.length + 1 - bucket.length;
     this.#buckets[key] = [state, ...remaining];
@@ -132,5 +132,5 @@ function isCoveredIn(bucket: readonly CoveringState[], draft: Draft, covered: Co
   return false;
 }
 
-const hasNoMoreFaults = (one: CoveringContents, other: CoveringContents): boolean =>
-  one.crashes <= other.crashes && one.restarts <= other.restarts;
+const hasNoMoreFaults = (a: CoveringContents, b: CoveringContents): boolean =>
+  a.crashes <= b.crashes && a.restarts <= b.restarts;

@@ -54,7 +54,8 @@ export class Images {
   /** The union of the orbits of some ids. */
   closureOf(ids: Iterable<number>): readonly number[] {
     const all = new Set(ids);
-    for (const id of all) for (const one of this.#group.generators) all.add(this.#image(id, one));
+    for (const id of all)
+      for (const generator of this.#group.generators) all.add(this.#image(id, generator));
     return [...all];
   }
 
@@ -107,8 +108,8 @@ export class SymmetryGroup {
 
   inverseOf(permutation: number): number {
     const { members } = this.elements[permutation]!;
-    return this.elements.findIndex((other) =>
-      members.every((one, at) => other.members[one] === at),
+    return this.elements.findIndex((element) =>
+      members.every((member, at) => element.members[member] === at),
     );
   }
 

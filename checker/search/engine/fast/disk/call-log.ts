@@ -43,8 +43,8 @@ export class CallLog {
     this.#compiled = compiled;
     const { stateBounds, environment, orbits, propertyChecker, logged } = compiled;
     // The cast is safe because these methods take only numbers, arrays of numbers, state vectors and callbacks.
-    for (const one of [compiled, stateBounds, environment, orbits, propertyChecker, ...logged])
-      for (const name of WATCHED) this.#watch(one as unknown as Record<string, Callable>, name);
+    for (const target of [compiled, stateBounds, environment, orbits, propertyChecker, ...logged])
+      for (const name of WATCHED) this.#watch(target as unknown as Record<string, Callable>, name);
   }
 
   #watch(target: Record<string, Callable> | undefined, name: string): void {
@@ -113,10 +113,13 @@ export class CallLog {
   }
 }
 
-const copyArgument = (one: unknown): unknown => (one instanceof Int32Array ? one.slice() : one);
+const copyArgument = (value: unknown): unknown =>
+  value instanceof Int32Array ? value.slice() : value;
 
 /** In JSON, a state vector appears as an object, any other list as an array, and a callback as null. */
-function restoreArgument(one: unknown): unknown {
-  if (one === null) return () => 0;
-  return typeof one === 'object' && !Array.isArray(one) ? Int32Array.from(Object.values(one)) : one;
+function restoreArgument(value: unknown): unknown {
+  if (value === null) return () => 0;
+  return typeof value === 'object' && !Array.isArray(value)
+    ? Int32Array.from(Object.values(value))
+    : value;
 }

@@ -42,8 +42,8 @@ export class DiskParentPointers {
   }
 
   indexPathTo(state: number): IndexPath {
-    return this.statesTo(state).map((one) => {
-      const pointer = this.#pointerOf(one);
+    return this.statesTo(state).map((ancestor) => {
+      const pointer = this.#pointerOf(ancestor);
       return pointer < 0 ? -1 - pointer : pointer % STEPS;
     });
   }

@@ -63,7 +63,7 @@ export class DiskRows {
       return;
     }
     const { bytes, rowSize } = this.#memory;
-    const level = this.#levels.findLast((one) => one.first <= first)!;
+    const level = this.#levels.findLast((candidate) => candidate.first <= first)!;
     const rows = bytes.subarray(address, address + count * rowSize);
     level.file.read((first - level.first) * rowSize, rows);
   }

@@ -151,12 +151,12 @@ export class Folder {
   /** @throws UsageError if an environment variable or file that the model reads has changed since the checkpoint */
   requireSameReadings(): void {
     const now = inputDigests();
-    const other = Object.entries(this.#readings).find(
+    const changed = Object.entries(this.#readings).find(
       ([name, found]) => (now[name] ?? found) !== found,
     );
-    if (other !== undefined)
+    if (changed !== undefined)
       throw this.#unusable(
-        `the model reads ${other[0]}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
+        `the model reads ${changed[0]}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
       );
   }
 
@@ -195,13 +195,13 @@ export class Folder {
     }
     const { format, manifest } = this.#manifest(readFileSync(path, 'utf8'));
     if (format !== FORMAT || manifest.holds !== this.#holds) this.isOutdated = true;
-    const other = Object.entries(this.#inputs).find(
+    const different = Object.entries(this.#inputs).find(
       // The program's digest covers Holds itself, so it always differs in an outdated folder.
       ([part, text]) => manifest.question[part] !== text && !(this.isOutdated && part === PROGRAM),
     );
-    if (other !== undefined)
+    if (different !== undefined)
       throw this.#unusable(
-        `it holds a search with a different ${other[0]}. Choose another folder, or delete this one`,
+        `it holds a search with a different ${different[0]}. Choose another folder, or delete this one`,
       );
     if (this.isOutdated) {
       this.clear();
@@ -253,11 +253,11 @@ async function lockFolder(path: string, isAlone: boolean): Promise<Lock> {
   let lock: Awaited<ReturnType<typeof Lock.acquire>>;
   try {
     create(path);
-    const other = readdirSync(path).find((name) => !OWN_FILE.test(name));
-    if (other !== undefined)
+    const unrelated = readdirSync(path).find((name) => !OWN_FILE.test(name));
+    if (unrelated !== undefined)
       throw unusable(
         path,
-        `it contains unrelated files, such as ${other}. Choose a new or empty folder`,
+        `it contains unrelated files, such as ${unrelated}. Choose a new or empty folder`,
       );
     lock = await Lock.acquire(path, isAlone);
   } catch (error) {

@@ -110,7 +110,7 @@ const isLock = (name: string): boolean => /^process(-\d+)?$/.test(name);
 const numberIn = (name: string): number => Number(/^process-(\d+)$/.exec(name)?.[1] ?? 0);
 
 function ownerIn(folder: string, names = readdirSync(folder)): Owner | undefined {
-  const [lock] = names.filter(isLock).sort((one, other) => numberIn(other) - numberIn(one));
+  const [lock] = names.filter(isLock).sort((a, b) => numberIn(b) - numberIn(a));
   if (lock === undefined) return undefined;
   try {
     return JSON.parse(readFileSync(join(folder, lock), 'utf8'));

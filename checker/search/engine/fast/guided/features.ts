@@ -27,9 +27,9 @@ const processShapes: Features = (parts, into) => {
 /** Each part is also paired with itself if it is the only one. */
 const pairContents: Features = (parts, into) => {
   let count = 0;
-  for (let one = 1; one < parts.length; one++)
-    for (let other = 0; other < one; other++)
-      into[count++] = parts[one]!.content + parts[other]!.content;
+  for (let first = 1; first < parts.length; first++)
+    for (let second = 0; second < first; second++)
+      into[count++] = parts[first]!.content + parts[second]!.content;
   if (parts.length === 1) into[count++] = parts[0]!.content;
   return count;
 };
@@ -55,6 +55,6 @@ function columnPatterns(): Features {
 }
 
 function patternOf(parts: readonly Abstraction[], column: number): number {
-  const values = parts.flatMap(({ fields }) => fields.filter((one) => one.column === column));
+  const values = parts.flatMap(({ fields }) => fields.filter((field) => field.column === column));
   return mix(orderPatternOf(values.map(({ form }) => form)), column);
 }

@@ -1,8 +1,8 @@
 /** The hash functions with which a guided search identifies the features of states. */
 
 /** A 30-bit hash of two integers, which V8 stores without boxing. */
-export function mix(one: number, other: number): number {
-  const sum = Math.imul(one ^ (one >>> 15), 0x2c1b3c6d) + Math.imul(other + 1, 0x9e3779b1);
+export function mix(a: number, b: number): number {
+  const sum = Math.imul(a ^ (a >>> 15), 0x2c1b3c6d) + Math.imul(b + 1, 0x9e3779b1);
   const hash = Math.imul(sum ^ (sum >>> 13), 0x85ebca6b);
   return (hash ^ (hash >>> 16)) & (2 ** 30 - 1);
 }

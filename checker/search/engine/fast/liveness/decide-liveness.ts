@@ -48,7 +48,7 @@ export function* decideLiveness(
   for (const [property, { name, kind, fairness = [] }] of configuration.properties.entries()) {
     if (!isLiveness(kind) || isDecided(results, property)) continue;
     const fair = fairClasses(compiled, fairness, new FairTerms(configuration.model));
-    const formula = formulas.find((one) => one.property === property);
+    const formula = formulas.find((candidate) => candidate.property === property);
     const ofProperty = obligations.filter((obligation) => obligation.property === property);
     const decision =
       formula === undefined

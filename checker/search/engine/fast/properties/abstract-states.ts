@@ -17,7 +17,7 @@ export class AbstractStates {
   readonly #byKey = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
     next
-      .map((one) => this.textOf(one))
+      .map((id) => this.textOf(id))
       .sort()
       .join(' or ') || 'nothing';
   readonly #initial: ReadonlySet<number>;

@@ -34,8 +34,8 @@ export class BeforeAndAfter implements Components {
     if (component < this.#firstSpan)
       return components.idOf(vectors, at + (component % 2) * this.#width, component >> 1);
     const [first, count] = this.#spans[component - this.#firstSpan]!;
-    for (let one = first; one < first + count; one++)
-      if (components.idOf(vectors, at, one) !== components.idOf(vectors, at + this.#width, one))
+    for (let part = first; part < first + count; part++)
+      if (components.idOf(vectors, at, part) !== components.idOf(vectors, at + this.#width, part))
         return 0;
     return 1;
   }
@@ -58,10 +58,12 @@ export class BeforeAndAfter implements Components {
       if (currentCopier() !== undefined) return make();
       const unchanged = this.#componentOf(span);
       const key = name + unchanged;
-      const other = objects[1 - side]!.get(key);
+      const counterpart = objects[1 - side]!.get(key);
       // The objects of one name and span have the same type.
       const value =
-        other !== undefined && reader.whole(unchanged) === 1 ? (other as Value) : make();
+        counterpart !== undefined && reader.whole(unchanged) === 1
+          ? (counterpart as Value)
+          : make();
       if (typeof value === 'object') objects[side]!.set(key, value);
       return value;
     };

@@ -60,8 +60,8 @@ export const livenessPredicatesOf = (
     ({ kind, name, predicate, trigger }, property): readonly LivenessPredicate[] => {
       if (!isLiveness(kind) || kind === 'formula') return [];
       const place = `${model}: property "${name}"`;
-      const memoise = (one: Predicate) =>
-        memoiseStatePredicate(place, one, view, calls, transformed);
+      const memoise = (condition: Predicate) =>
+        memoiseStatePredicate(place, condition, view, calls, transformed);
       const met = memoise(predicate);
       const raised = trigger === undefined ? () => true : memoise(trigger);
       return subjectsOf(place, predicate, trigger ?? predicate, view).map((tuple) => ({
@@ -82,13 +82,13 @@ function subjectsOf(
   trigger: Predicate,
   view: PredicateView,
 ): readonly (readonly number[])[] {
-  const [one, other] = [goal, trigger].filter(({ over }) => over !== 'state');
-  if (one === undefined) return [[]];
-  if (other !== undefined && (other.over !== one.over || roleOf(one) !== roleOf(other)))
+  const [first, second] = [goal, trigger].filter(({ over }) => over !== 'state');
+  if (first === undefined) return [[]];
+  if (second !== undefined && (second.over !== first.over || roleOf(first) !== roleOf(second)))
     throw new ModelError(
       `${place} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
     );
-  return processTuplesOf(one, view);
+  return processTuplesOf(first, view);
 }
 
 const roleOf = (predicate: Predicate): string | undefined =>

@@ -37,8 +37,8 @@ export function walkToFinding(
   if (step === undefined) return walk;
   const before = endOf(walk);
   const { byStep } = compiled.propertyChecker.testsOf(property);
-  const last = findStep(expander, before, (one) =>
-    compiled.orbits === undefined ? one.number === step : byStep(before, one),
+  const last = findStep(expander, before, (candidate) =>
+    compiled.orbits === undefined ? candidate.number === step : byStep(before, candidate),
   );
   return { ...walk, steps: [...walk.steps, last] };
 }
@@ -76,8 +76,8 @@ export function lassoPathOf(
         ? label === edgeLabel
         : orbits.risenBetween(before, state) === risesIn(graph, edge) &&
           shapeOf(labels.transitionOf(label)) === shape;
-    const isWanted = (one: IndexedStep) =>
-      areEqual(representative(compiled, one.state), target) && isOfEdge(one);
+    const isWanted = (step: IndexedStep) =>
+      areEqual(representative(compiled, step.state), target) && isOfEdge(step);
     all.push(findStep(expander, before, isWanted));
   }
   const path = walkToPath(compiled, { start, steps: all });
@@ -105,7 +105,7 @@ export function walkAlong(
   const steps: VectorSuccessor[] = [];
   let reached = representative(compiled, start);
   for (const number of numbers) {
-    const taken = findStep(expander, reached, (one) => one.number === number);
+    const taken = findStep(expander, reached, (step) => step.number === number);
     reached = representative(compiled, taken.state);
     steps.push(
       orbits === undefined
@@ -143,5 +143,5 @@ export const shapeOf = (transition: Transition | undefined): string =>
         ...('message' in transition ? { message: transition.message.kind } : {}),
       });
 
-export const areEqual = (one: Int32Array, other: Int32Array): boolean =>
-  one.every((id, slot) => id === other[slot]);
+export const areEqual = (a: Int32Array, b: Int32Array): boolean =>
+  a.every((id, slot) => id === b[slot]);

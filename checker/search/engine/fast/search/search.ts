@@ -348,10 +348,10 @@ export class Search implements Stoppable {
 
   #decide(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
     for (const property of properties) {
-      if (this.found.some((one) => one.property === property)) continue;
+      if (this.found.some((finding) => finding.property === property)) continue;
       this.compiled.propertyChecker.drop(property);
       this.found.push({ property, indexPath, step });
-      this.hasEnough ||= this.goal.isEnough(this.found.map((one) => one.property));
+      this.hasEnough ||= this.goal.isEnough(this.found.map((finding) => finding.property));
     }
   }
 

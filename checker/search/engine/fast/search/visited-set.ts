@@ -132,12 +132,12 @@ class Shard {
   split(): Shard {
     const { linesStart, firstRegion, regions, lines } = this.#kernel;
     const half = regions.value / 2;
-    const other = new Shard(firstRegion.value + half, half, lines.value);
+    const shard = new Shard(firstRegion.value + half, half, lines.value);
     regions.value = half;
     const from = (linesStart.value + this.bytes) / 4;
-    other.#ints.set(this.#ints.subarray(from, from + this.bytes / 4), linesStart.value / 4);
+    shard.#ints.set(this.#ints.subarray(from, from + this.bytes / 4), linesStart.value / 4);
     this.size /= 2;
-    other.size = this.size;
-    return other;
+    shard.size = this.size;
+    return shard;
   }
 }

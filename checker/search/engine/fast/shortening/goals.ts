@@ -39,7 +39,9 @@ export const stateGoal = (end: Int32Array): ShorteningGoal => ({
 export function failureGoal(graph: LazyGraph, end: Int32Array): ShorteningGoal {
   const summaryIn = (state: Int32Array) => failureIn(graph, state)?.summary;
   const summary = summaryIn(end);
-  return summary === undefined ? stateGoal(end) : { isState: (one) => summaryIn(one) === summary };
+  return summary === undefined
+    ? stateGoal(end)
+    : { isState: (state) => summaryIn(state) === summary };
 }
 
 /** The first exception that the model or an undecided property throws in a state or in a step from it. */

@@ -62,7 +62,9 @@ export class LazyGraph {
       if (expander.pruned.at(-1) === failures) return { steps, isDeadlock: !expander.isAliveAt(0) };
       // In a protocol, a step that throws is pruned.
       const { labels } = this.compiled;
-      const [failure] = expander.prunedLabelsAt(0).flatMap((one) => labels.failureOf(one) ?? []);
+      const [failure] = expander
+        .prunedLabelsAt(0)
+        .flatMap((label) => labels.failureOf(label) ?? []);
       return { steps: [], isDeadlock: false, failure };
     } catch (error) {
       if (error instanceof FunctionFailed) return { steps: [], isDeadlock: false, failure: error };

@@ -43,12 +43,13 @@ export class MoveMatcher {
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
     const rank = this.#withShapeOf(move, this.#graph.expand(move.before).steps).findIndex(
-      (one) => one.label === move.label && one.state.every((id, slot) => id === move.state[slot]),
+      (step) =>
+        step.label === move.label && step.state.every((id, slot) => id === move.state[slot]),
     );
     const scores = candidates.map(
-      (one, at) => this.#similarity(move, moveOf(state, one)) + (at === rank ? 0.5 : 0),
+      (step, at) => this.#similarity(move, moveOf(state, step)) + (at === rank ? 0.5 : 0),
     );
-    return candidates[scores.indexOf(scores.reduce((one, other) => Math.max(one, other)))];
+    return candidates[scores.indexOf(scores.reduce((a, b) => Math.max(a, b)))];
   }
 
   #withShapeOf(
@@ -56,17 +57,17 @@ export class MoveMatcher {
     steps: readonly VectorSuccessor[],
   ): readonly VectorSuccessor[] {
     const shape = this.#shapeOf(label);
-    return steps.filter((one) => this.#shapeOf(one.label) === shape);
+    return steps.filter((step) => this.#shapeOf(step.label) === shape);
   }
 
   /** Counts the equal fields of two messages and the equal writes to slots, less the slots that only one of the moves changes. */
-  #similarity(one: ReplayableStep, other: ReplayableStep): number {
-    const fields = this.#contentOf(other.label);
-    let score = 4 * this.#contentOf(one.label).filter((field) => fields.includes(field)).length;
-    for (const [slot, id] of one.state.entries()) {
-      const isChanged = id !== one.before[slot];
-      if (isChanged !== (other.state[slot] !== other.before[slot])) score -= 2;
-      else if (isChanged && id === other.state[slot]) score++;
+  #similarity(first: ReplayableStep, second: ReplayableStep): number {
+    const fields = this.#contentOf(second.label);
+    let score = 4 * this.#contentOf(first.label).filter((field) => fields.includes(field)).length;
+    for (const [slot, id] of first.state.entries()) {
+      const isChanged = id !== first.before[slot];
+      if (isChanged !== (second.state[slot] !== second.before[slot])) score -= 2;
+      else if (isChanged && id === second.state[slot]) score++;
     }
     return score;
   }

@@ -68,7 +68,9 @@ class Queue {
   readonly #onWalk: ReadonlySet<string>;
 
   constructor({ graph, start, steps }: BestWalk) {
-    this.#onWalk = new Set([start, ...steps.map(({ state }) => state)].map((one) => one.join()));
+    this.#onWalk = new Set(
+      [start, ...steps.map(({ state }) => state)].map((vector) => vector.join()),
+    );
     for (const state of [start, ...graph.compiled.initial]) this.add(state);
     graph.effort += this.nodes.length;
   }

@@ -68,12 +68,12 @@ function mutatePlan(
   const rest = best.steps.slice(at + 1);
   const own = best.steps[at]!;
   const { steps } = best.graph.expand(own.before);
-  const other = moveOf(own.before, steps[random(steps.length)] ?? own);
+  const alternative = moveOf(own.before, steps[random(steps.length)] ?? own);
   const later = random(rest.length + 1);
   const without = rest.toSpliced(later, 1);
   const plans = [
-    [other, ...rest],
-    [other, own, ...rest],
+    [alternative, ...rest],
+    [alternative, own, ...rest],
     [...rest.slice(later, later + 1), own, ...without],
     rest.toSpliced(later, 0, own),
     without,

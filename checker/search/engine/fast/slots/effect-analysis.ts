@@ -26,7 +26,7 @@ export const allowsSpeculation = (roots: readonly object[], others: readonly unk
     const analysis = new Analysis(scopesOf);
     return (
       roots.every((root) => analysis.isSafeFunction(unwrapFunction(root), true)) &&
-      others.every((one) => analysis.isSafe(one))
+      others.every((value) => analysis.isSafe(value))
     );
   });
 
@@ -86,12 +86,14 @@ class Source {
   ) {
     const references = scopes.scopes.flatMap((scope) => scope.references);
     this.#node = node;
-    this.#references = new Map(references.map((one) => [one.identifier, one]));
+    this.#references = new Map(references.map((reference) => [reference.identifier, reference]));
     this.#closure = closure;
     this.#analysis = analysis;
     // A function with a name could pass itself as a callback.
     const isRecursive = references.some(({ resolved }) =>
-      resolved?.defs.some((one) => one.type === 'FunctionName' && one.node === node),
+      resolved?.defs.some(
+        (definition) => definition.type === 'FunctionName' && definition.node === node,
+      ),
     );
     this.#root = isRoot && !isRecursive ? node : undefined;
   }
@@ -103,7 +105,7 @@ class Source {
   /** @param owner the innermost function that encloses the node */
   #isSafe(node: Node, owner: Node): boolean {
     const areSafe = (nodes: readonly Node[], within = owner) =>
-      nodes.every((one) => this.#isSafe(one, within));
+      nodes.every((child) => this.#isSafe(child, within));
     switch (node.type) {
       case 'ArrowFunctionExpression':
       case 'FunctionDeclaration':
@@ -201,7 +203,7 @@ class Source {
     }
     const variable = this.#references.get(node)?.resolved;
     const [definition] = variable?.defs ?? [];
-    if (!definition || variable?.references.some((one) => one.isWrite() && !one.init)) return false;
+    if (!definition || variable?.references.some((use) => use.isWrite() && !use.init)) return false;
     const { node: declaration, name } = definition;
     if (declaration.type === 'VariableDeclarator')
       return (
@@ -213,7 +215,7 @@ class Source {
   /** The value of a variable of the closure; undefined if the node is not one. */
   #captured(node: Node): { readonly value: unknown } | undefined {
     if (node.type !== 'Identifier' || this.#references.get(node)?.resolved) return undefined;
-    const scope = this.#closure.find((one) => Object.hasOwn(one, node.name));
+    const scope = this.#closure.find((variables) => Object.hasOwn(variables, node.name));
     return scope && { value: Reflect.get(scope, node.name) };
   }
 
@@ -256,4 +258,6 @@ function iterated(node: Node): Node {
 const binds = (pattern: Node | undefined, name: Node): boolean =>
   pattern === name ||
   (pattern?.type === 'ObjectPattern' &&
-    pattern.properties.some((one) => one.type === 'Property' && binds(one.value, name)));
+    pattern.properties.some(
+      (property) => property.type === 'Property' && binds(property.value, name),
+    ));

@@ -87,7 +87,7 @@ export class KeySlots {
     this.#counter.count++;
     const failure = this.orbitOf(stored)
       .map((image) => this.assign(image))
-      .find((one) => one < 0);
+      .find((result) => result < 0);
     return failure ?? index;
   }
 }

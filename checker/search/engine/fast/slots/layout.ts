@@ -68,7 +68,7 @@ const worthSplitting = ({ fields, layout }: Slots, minValues: number) =>
   fields.flatMap(({ name, keys, split, values: { all } }): [string, number][] => {
     if (keys || split || layout.whole.includes(name)) return [];
     if (all.length < minValues || !all.every(kindOf)) return [];
-    const { size } = ImmutableSet(all.flatMap((one) => entriesOf(one).map(([key]) => key)));
+    const { size } = ImmutableSet(all.flatMap((value) => entriesOf(value).map(([key]) => key)));
     if (size > sizeLimits.maxCapacity / 2 || size > all.length / 2) return [];
     return [[name, size <= sizeLimits.minCapacity ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];
   });
@@ -81,7 +81,7 @@ export function layoutAfter(
   const all = Object.entries({ ...split, ...capacities });
   const isSplit = ([, capacity]: readonly [string, number]) => capacity <= sizeLimits.maxCapacity;
   return {
-    whole: [...whole, ...all.filter((one) => !isSplit(one)).map(([name]) => name)],
+    whole: [...whole, ...all.filter((entry) => !isSplit(entry)).map(([name]) => name)],
     split: Object.fromEntries(all.filter(isSplit)),
   };
 }

@@ -142,7 +142,7 @@ export class Slots {
         `${place} changes ${name}, which the initial state does not have. ${unknownName(
           'field',
           name,
-          this.fields.map((one) => one.name),
+          this.fields.map((known) => known.name),
         )} If it is optional, begin with ${name}: undefined.`,
       );
     }

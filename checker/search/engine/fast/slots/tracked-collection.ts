@@ -191,7 +191,7 @@ export class TrackedCollection implements ProxyHandler<object> {
       const found = this.#relevant(callback, IS_RELEVANT[name]!, isOneEnough);
       const results = new globalThis.Map(found);
       const some = collect([...results.keys()]);
-      return Reflect.get(some, name).call(some, (one: unknown) => results.get(one));
+      return Reflect.get(some, name).call(some, (member: unknown) => results.get(member));
     };
   }
 
@@ -275,10 +275,10 @@ export class TrackedCollection implements ProxyHandler<object> {
 
   /** Gives every member of some collections the same item. Immutable.js has special cases for other arguments, such as strings. */
   #withEach(name: string, args: readonly unknown[], item: unknown): unknown {
-    const isList = (one: unknown): one is Iterable<unknown> =>
-      Array.isArray(one) || Set.isSet(one) || List.isList(one);
+    const isList = (value: unknown): value is Iterable<unknown> =>
+      Array.isArray(value) || Set.isSet(value) || List.isList(value);
     if (!args.every(isList)) return this.#callOnWhole(name, ...args);
-    const members = args.flatMap((one) => [...one]);
+    const members = args.flatMap((list) => [...list]);
     return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this).proxy;
   }
 

@@ -62,7 +62,7 @@ export const formatWrites = (slots: Slots, writes: Writes): string =>
   pairsOf(writes)
     .map(([slot, id]) => {
       // Every slot belongs to a field.
-      const field = slots.fields.findLast((one) => one.slot <= slot)!;
+      const field = slots.fields.findLast((candidate) => candidate.slot <= slot)!;
       if (field.split !== undefined) {
         const key = JSON.stringify(canonicalForm(field.split.keys[slot - field.slot]));
         return `${field.name} of ${key} = ${id === 0 ? 'nothing' : JSON.stringify(field.values.formOf(id))}`;
