@@ -6,10 +6,10 @@ import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisibleInLines } from '../../language/values/escape.ts';
-import { pageOf } from '../../output/explorer/html.ts';
-import type { Found } from '../../output/explorer/page-data.ts';
+import { explorerPage } from '../../output/explorer/html.ts';
+import type { FindResponse } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
-import { sourcesOf } from '../../output/explorer/sources.ts';
+import { locateHandlers } from '../../output/explorer/sources.ts';
 import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
@@ -42,8 +42,8 @@ export async function runExplore(
     return { specs: [], bundle: await io.bundle([]), data, error };
   });
   const subject = JSON.stringify(selectionOf(request));
-  const served = { subject, version: hashOf(pageOf(bundle, data)), error };
-  const page = pageOf(bundle, { ...data, served });
+  const served = { subject, version: hashOf(explorerPage(bundle, data)), error };
+  const page = explorerPage(bundle, { ...data, served });
   let searches: Promise<unknown> = Promise.resolve();
   const address = await io.serve(async (path, query) => {
     if (path === '/') return page;
@@ -64,7 +64,7 @@ async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
   const start = await runInMacrotask(() => (isTrace ? traceStart : chosenStart)(request, all, io));
   requireFeature(start.spec, specNamed(all.specs, start.spec).model, 'states', 'The explorer');
   const { specs } = specsFor(all, isTrace ? start.spec : request.spec);
-  const sources = await runInMacrotask(() => sourcesOf(specs, io.files.read));
+  const sources = await runInMacrotask(() => locateHandlers(specs, io.files.read));
   const data = { start, found: [], sources };
   return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
 }
@@ -104,7 +104,7 @@ async function find(
   specs: readonly Spec[],
   request: ExploreRequest,
   tools: Tools,
-): Promise<Found> {
+): Promise<FindResponse> {
   const { shows = '' } = walk;
   const spec = specNamed(specs, walk.spec);
   for (const scope of new Set([walk.scope, ...scopesOf(spec, false)])) {

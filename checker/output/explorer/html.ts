@@ -13,32 +13,32 @@ export interface Bundle {
  * The explorer as one page. Its security policy forbids requests to other machines. Where scripts are blocked, as in some CI artifact
  * viewers, it shows the report as text.
  */
-export const pageOf = ({ script, style }: Bundle, data: PageData): string => `<!doctype html>
+export const explorerPage = ({ script, style }: Bundle, data: PageData): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data:; connect-src 'self'">
-<title>${escaped(data.start.spec)} · Holds</title>
+<title>${escapeHtml(data.start.spec)} · Holds</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>
-<main>${data.report === undefined ? '' : shownText(data.report.text)}</main>
+<main>${data.report === undefined ? '' : reportElement(data.report.text)}</main>
 <script type="application/json">${escapeInvisible(JSON.stringify(data)).replaceAll('<', '\\u003c')}</script>
 <script>${script.replaceAll('<!--', '\\x3c!--')}</script>
 </html>
 `;
 
 /** A page that only shows a report. */
-export const textPage = (title: string, text: string, picture?: string): string => `<!doctype html>
+export const textPage = (title: string, text: string, diagram?: string): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<title>${escaped(title)} · Holds</title>
-${shownText(text)}
-${picture === undefined ? '' : `<img alt="" src="data:image/svg+xml,${encodeURIComponent(picture)}">\n`}</html>
+<title>${escapeHtml(title)} · Holds</title>
+${reportElement(text)}
+${diagram === undefined ? '' : `<img alt="" src="data:image/svg+xml,${encodeURIComponent(diagram)}">\n`}</html>
 `;
 
-const shownText = (text: string): string =>
-  `<pre class="report">${text.split('\n').map(escaped).join('\n')}</pre>`;
+const reportElement = (text: string): string =>
+  `<pre class="report">${text.split('\n').map(escapeHtml).join('\n')}</pre>`;
 
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   escapeInvisible(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;');

@@ -18,38 +18,40 @@ export interface NamedWalk {
 export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undefined {
   const replayed = replayer.replay(walk);
   if (typeof replayed === 'string') return undefined;
-  const steps = replayed.way.map((position) => {
+  const steps = replayed.path.map((position) => {
     const step = position.run.steps.at(-1);
     const name = step === undefined ? 'the initial state' : descriptionOf(step.transition);
     const { previous, form } = position;
-    const all = previous ? outcomes(previous, name).map(([, one]) => one) : replayed.starts;
+    const all = previous
+      ? successorsNamed(previous, name).map(([, next]) => next)
+      : replayed.starts;
     return { name, state: stringifyForm(form), rank: all.indexOf(position), among: all.length };
   });
   return { walk, steps };
 }
 
 /** Replays a walk in a changed model, up to the first step that no longer applies. Returns undefined if the model cannot be built. */
-export function renumbered(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
+export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
   const model = replayer.replay(beginningOf(walk));
   if (typeof model === 'string') return undefined;
-  const numbers: number[] = [];
+  const indices: number[] = [];
   let position: Position | undefined;
   for (const { name, state, rank, among } of steps) {
-    const all = position ? outcomes(position, name) : [...model.starts.entries()];
+    const all = position ? successorsNamed(position, name) : [...model.starts.entries()];
     const same = all.find(([, { form }]) => stringifyForm(form) === state);
     const found = same ?? (all.length === among ? all[rank] : undefined);
     if (found === undefined) break;
-    numbers.push(found[0]);
+    indices.push(found[0]);
     position = found[1];
   }
-  const [[start = 0, ...choices], lost] = [numbers, steps[numbers.length]];
-  const kept = stepTo({ ...(lost ? beginningOf(walk) : walk), start, choices }, walk.taken);
-  const step = `step ${numbers.length} of ${steps.length - 1} (${lost?.name})`;
-  return { walk: kept, problem: lost && `The model has changed, and ${step} no longer applies.` };
+  const [[start = 0, ...choices], lost] = [indices, steps[indices.length]];
+  const prefix = stepTo({ ...(lost ? beginningOf(walk) : walk), start, choices }, walk.taken);
+  const step = `step ${indices.length} of ${steps.length - 1} (${lost?.name})`;
+  return { walk: prefix, problem: lost && `The model has changed, and ${step} no longer applies.` };
 }
 
 /** The positions that the transitions with this name lead to, each with the index of its transition. */
-const outcomes = (from: Position, name: string) =>
-  from.possible
+const successorsNamed = (from: Position, name: string) =>
+  from.enabled
     .filter(({ successor }) => descriptionOf(successor.transition) === name)
     .map(({ number }) => [number, from.after(number)!] as const);

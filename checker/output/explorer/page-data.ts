@@ -11,13 +11,13 @@ export interface PageData {
   readonly found: readonly Walk[];
   /** The report of the check, if the page is one. */
   readonly report?: { readonly headline: string; readonly text: string };
-  readonly sources: Sources;
+  readonly sources: HandlerSources;
   /** Present if a server responds to `status` with a `Status`, and to `find?WALK` with a `FindResponse`. */
   readonly served?: Status;
 }
 
 /** The locations of handlers, by spec and name, and the contents of their files. */
-export interface Sources {
+export interface HandlerSources {
   readonly handlers: Readonly<Record<string, SourceLocation | null>>;
   readonly files: Readonly<Record<string, string | undefined>>;
 }
@@ -30,4 +30,4 @@ export interface Status {
 }
 
 /** The result of a search for the property that a walk `shows`: a walk that decides it, or why there is none. */
-export type Found = { readonly found: Walk } | { readonly none: string };
+export type FindResponse = { readonly found: Walk } | { readonly none: string };

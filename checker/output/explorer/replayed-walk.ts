@@ -15,7 +15,7 @@ export interface ReplayedWalk {
   /** The initial states. */
   readonly starts: readonly Position[];
   /** The positions of the walk, one more than it has steps. */
-  readonly way: readonly Position[];
+  readonly path: readonly Position[];
   /** Why the replay ended before the walk did, if it did. */
   readonly problem: string | undefined;
 }
@@ -48,8 +48,8 @@ export class WalkReplayer {
 
   #startsOf(spec: Spec, walk: Walk): readonly Position[] {
     const key = JSON.stringify(selectionOf(walk));
-    const known = this.#starts.get(key);
-    if (known !== undefined) return known;
+    const cached = this.#starts.get(key);
+    if (cached !== undefined) return cached;
     const configuration = configure(spec, walk);
     const starts = initialExecutions(configuration).map((run) => new Position(configuration, run));
     this.#starts.set(key, starts);
@@ -61,15 +61,15 @@ function follow(
   start: Position,
   choices: readonly number[],
 ): Pick<ReplayedWalk, 'path' | 'problem'> {
-  const way = [start];
+  const path = [start];
   for (const choice of choices) {
-    const next = way.at(-1)?.after(choice);
+    const next = path.at(-1)?.after(choice);
     if (next === undefined)
       return {
-        way,
-        problem: `Step ${way.length} of this link is not possible. The model may have changed since the link was made.`,
+        way: path,
+        problem: `Step ${path.length} of this link is not possible. The model may have changed since the link was made.`,
       };
-    way.push(next);
+    path.push(next);
   }
-  return { way, problem: undefined };
+  return { way: path, problem: undefined };
 }

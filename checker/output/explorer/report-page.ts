@@ -7,15 +7,15 @@ import type { ReadFile } from '../render/formats/source-locator.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
-import { type Bundle, pageOf, textPage } from './html.ts';
-import { sourcesOf } from './sources.ts';
+import { type Bundle, explorerPage, textPage } from './html.ts';
+import { locateHandlers } from './sources.ts';
 import { beginningOf, type Walk } from './walk.ts';
 import { walkOfTrace } from './walk-of-trace.ts';
 
 /** A finished check. */
-interface Checked {
+interface CheckedSpec {
   readonly spec: Spec;
-  readonly answer: CheckReport;
+  readonly report: CheckReport;
 }
 
 /**
@@ -24,31 +24,31 @@ interface Checked {
  * @param text the report, as the terminal shows it
  */
 export async function reportPage(
-  checks: readonly Checked[],
-  faults: readonly CheckError[],
+  checks: readonly CheckedSpec[],
+  errors: readonly CheckError[],
   text: string,
   bundle: (modules: readonly string[]) => Promise<Bundle>,
   read: ReadFile,
 ): Promise<string> {
   const [first] = checks;
-  if (first === undefined) return textPage(faults.map((fault) => fault.spec).join(', '), text);
-  const { spec, answer } = first;
-  const { result } = answer;
+  if (first === undefined) return textPage(errors.map((error) => error.spec).join(', '), text);
+  const { spec, report } = first;
+  const { result } = report;
   const found = await runInMacrotask(() => checks.flatMap(walksOf));
   const walkTo = (property: string | undefined) => found.find(({ shows }) => shows === property);
-  const left = faults.length === 0 ? [] : [`${faults.length} not checked`];
-  const nothing = beginningOf({ ...result, scope: undefined });
-  const specs = checks.map((one) => one.spec);
-  return pageOf(await bundle(modulesOf(specs)), {
-    start: walkTo(failureToShow(answer)?.name) ?? walkTo(spec.normalRun) ?? nothing,
+  const unchecked = errors.length === 0 ? [] : [`${errors.length} not checked`];
+  const emptyWalk = beginningOf({ ...result, scope: undefined });
+  const specs = checks.map((check) => check.spec);
+  return explorerPage(await bundle(modulesOf(specs)), {
+    start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? emptyWalk,
     found,
-    sources: await runInMacrotask(() => sourcesOf(specs, read)),
+    sources: await runInMacrotask(() => locateHandlers(specs, read)),
     report: {
       headline: [
-        VERDICT_LABELS[verdictOf(answer)],
-        ...warningCountText(answer),
-        ...headlineRemarks(answer),
-        ...left,
+        VERDICT_LABELS[verdictOf(report)],
+        ...warningCountText(report),
+        ...headlineRemarks(report),
+        ...unchecked,
       ].join(', '),
       text,
     },
@@ -61,11 +61,11 @@ export const modulesOf = (specs: readonly Spec[]): readonly string[] => [
 ];
 
 /** The walks to all violations and witnesses of a check. */
-const walksOf = ({ spec, answer }: Checked): readonly Walk[] =>
-  answer.result.properties.flatMap((property) => {
-    const trace = answer.traceOf(property);
+const walksOf = ({ spec, report }: CheckedSpec): readonly Walk[] =>
+  report.result.properties.flatMap((property) => {
+    const trace = report.traceOf(property);
     if (trace === undefined) return [];
-    const { result } = answer;
+    const { result } = report;
     const configuration = configure(spec, { ...result, scope: property.scope ?? result.scope });
     return walkOfTrace(configuration, trace) ?? [];
   });

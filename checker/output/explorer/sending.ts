@@ -5,20 +5,20 @@ import type { MessageForm } from '../../search/semantics/transition.ts';
 import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 
 /** A message with all processes to which one step sends it. */
-export interface Sending {
+export interface Multicast {
   readonly message: MessageForm;
   readonly to: readonly string[];
 }
 
-export function gathered(
+export function groupMessages(
   sends: readonly Pick<MessageLifetime, 'message' | 'to'>[],
-): readonly Sending[] {
+): readonly Multicast[] {
   const byText = new Map<string, { readonly message: MessageForm; readonly to: string[] }>();
   for (const { message, to } of sends) {
     const text = stringifyForm(message);
-    const sending = byText.get(text) ?? { message, to: [] };
-    byText.set(text, sending);
-    sending.to.push(to);
+    const multicast = byText.get(text) ?? { message, to: [] };
+    byText.set(text, multicast);
+    multicast.to.push(to);
   }
   return [...byText.values()];
 }

@@ -4,13 +4,13 @@ import { once } from 'node:events';
 import { UsageError } from '../../language/errors.ts';
 
 /** The port that is tried first, so that the address of a page stays the same after a restart. */
-const USUAL_PORT = 8265;
+const DEFAULT_PORT = 8265;
 
 /** Returns the response body for a path and a query string; undefined if there is no such path. */
 export type Respond = (path: string, query: string) => Promise<string | undefined>;
 
 /** The accepted host names. They guard against DNS rebinding: a page of another site sends its own name, and is rejected. */
-const OWN_NAME = /^(127\.0\.0\.1|localhost)(:|$)/;
+const LOCAL_HOST = /^(127\.0\.0\.1|localhost)(:|$)/;
 
 /** Starts the server and returns its URL. @throws UsageError if the requested port cannot be used */
 export async function serve(respond: Respond, port?: number): Promise<string> {
@@ -19,8 +19,8 @@ export async function serve(respond: Respond, port?: number): Promise<string> {
   const server = createServer(async (request, response) => {
     const [path = '/', query = ''] = (request.url ?? '/').split(/\?(.*)/s);
     try {
-      const isOwn = OWN_NAME.test(request.headers.host ?? '');
-      const text = isOwn ? await respond(path, query) : undefined;
+      const isLocal = LOCAL_HOST.test(request.headers.host ?? '');
+      const text = isLocal ? await respond(path, query) : undefined;
       response.writeHead(text === undefined ? 404 : 200, {
         'content-type': `${path === '/' ? 'text/html' : 'application/json'}; charset=utf-8`,
         'cache-control': 'no-store',
@@ -30,9 +30,9 @@ export async function serve(respond: Respond, port?: number): Promise<string> {
       response.writeHead(500).end(String(error));
     }
   });
-  const listening = (on: number) => once(server.listen(on, '127.0.0.1'), 'listening');
-  await listening(port ?? USUAL_PORT).catch(({ code }) => {
-    if (port === undefined) return listening(0);
+  const listen = (candidate: number) => once(server.listen(candidate, '127.0.0.1'), 'listening');
+  await listen(port ?? DEFAULT_PORT).catch(({ code }) => {
+    if (port === undefined) return listen(0);
     const why = code === 'EADDRINUSE' ? 'is already in use' : `cannot be opened (${code})`;
     throw new UsageError(
       `Port ${port} ${why}. Choose another --port, or omit it to get a free one.`,

@@ -7,19 +7,19 @@ import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { functionLocation } from '../../search/diagnostics/function-location.ts';
 import type { ReadFile } from '../render/formats/source-locator.ts';
-import type { Sources } from './page-data.ts';
-import { unlessThrown } from './position.ts';
+import type { HandlerSources } from './page-data.ts';
+import { resultOrMessage } from './position.ts';
 
 /** The user can change settings in the page, so a handler that differs between the values of a setting gets no location. */
-export function sourcesOf(specs: readonly Spec[], read: ReadFile): Sources {
+export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerSources {
   const handlers: Record<string, SourceLocation | null> = {};
   for (const spec of specs) {
-    const menus = Object.entries(spec.model.parameters).flatMap(([name, declared]) =>
-      choicesOf(parameterOf(declared)).map((word) => ({ [name]: word })),
+    const alternatives = Object.entries(spec.model.parameters).flatMap(([name, declared]) =>
+      choicesOf(parameterOf(declared)).map((value) => ({ [name]: value })),
     );
-    for (const [name, run] of [{}, ...menus].flatMap((set) => handlersOf(spec, set))) {
+    for (const [name, handler] of [{}, ...alternatives].flatMap((set) => handlersOf(spec, set))) {
       const key = `${spec.name} ${name}`;
-      const [found = null, known = found] = [run && functionLocation(run), handlers[key]];
+      const [found = null, known = found] = [handler && functionLocation(handler), handlers[key]];
       handlers[key] = known?.file === found?.file && known?.line === found?.line ? found : null;
     }
   }
@@ -30,10 +30,10 @@ export function sourcesOf(specs: readonly Spec[], read: ReadFile): Sources {
 type Handler = readonly [name: string, handler: object | undefined];
 
 function handlersOf(spec: Spec, set: SpecSettings): readonly Handler[] {
-  const model = unlessThrown(() => configure(spec, { set }).model);
+  const model = resultOrMessage(() => configure(spec, { set }).model);
   if (typeof model === 'string') return [];
   const named = (prefix: string, all: Readonly<Record<string, object | undefined>> = {}) =>
-    Object.entries(all).map(([name, run]): Handler => [`${prefix} ${name}`, run]);
+    Object.entries(all).map(([name, handler]): Handler => [`${prefix} ${name}`, handler]);
   return [
     ...model.actions.map(({ name, act, each }): Handler => [name, each?.act ?? act]),
     ...Object.entries(model.roles).flatMap(([role, { actions, on, timers, recover }]) => [

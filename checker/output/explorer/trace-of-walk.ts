@@ -14,22 +14,26 @@ import type { Walk } from './walk.ts';
 /** The trace of the execution that leads to a position. If it violates a property or reaches a witness, the trace names it. */
 export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' | 'loop'>): Trace {
   const { configuration, run } = end;
-  return traceOfExecution(configuration, run, cycleOf(end, shows, loop) ?? findingAt(end, shows));
+  return traceOfExecution(
+    configuration,
+    run,
+    livenessFinding(end, shows, loop) ?? findingAt(end, shows),
+  );
 }
 
 /** The trace of the steps that a walk has taken, for a file. It names a property only if it decides one. */
-export function traceToSave({ spec: { file }, way }: ReplayedWalk, walk: Walk): Trace {
-  const position = way[walk.taken] ?? way.at(-1)!;
-  const shown = traceOfWalk(position, position === way.at(-1) ? walk : {});
+export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk): Trace {
+  const position = path[walk.taken] ?? path.at(-1)!;
+  const trace = traceOfWalk(position, position === path.at(-1) ? walk : {});
   const { configuration, run } = position;
   return {
-    ...(shown.property.reason === '' ? traceOfExecution(configuration, run, NO_PROPERTY) : shown),
+    ...(trace.property.reason === '' ? traceOfExecution(configuration, run, NO_PROPERTY) : trace),
     ...(file !== undefined && !file.startsWith('specs/') && { module: file }),
   };
 }
 
 /** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
-function cycleOf(
+function livenessFinding(
   { configuration, run }: Position,
   shows: string | undefined,
   loop: number | undefined,
@@ -46,18 +50,18 @@ function cycleOf(
  * draws.
  */
 function findingAt(
-  { configuration, judgements }: Position,
+  { configuration, evaluations }: Position,
   shows: string | undefined,
 ): TraceConclusion {
   const decided =
-    judgements.find(
-      ({ answer, name }) => name === shows && (answer === 'violated' || answer === 'reached'),
-    ) ?? judgements.find(({ answer }) => answer === 'violated');
+    evaluations.find(
+      ({ result, name }) => name === shows && (result === 'violated' || result === 'reached'),
+    ) ?? evaluations.find(({ result }) => result === 'violated');
   if (decided !== undefined) return { ...decided, reason: decided.reason ?? '' };
-  const drawn = configuration.properties.find(
+  const illustrated = configuration.properties.find(
     ({ predicate }) =>
       predicate.over === 'refinement' ||
       (predicate.over === 'state' && predicate.calls !== undefined),
   );
-  return { name: drawn?.name ?? '', kind: drawn?.kind ?? 'invariant', reason: '' };
+  return { name: illustrated?.name ?? '', kind: illustrated?.kind ?? 'invariant', reason: '' };
 }

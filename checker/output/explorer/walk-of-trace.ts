@@ -21,17 +21,17 @@ export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | 
   const start = starts.findIndex(({ system, start }) => isSame(system.form(start), trace.initial));
   if (starts[start] === undefined) return undefined;
   const effects = trace.steps.map(effectOf);
-  const runs = followTransitions(
+  const executions = followTransitions(
     configuration,
     [starts[start]],
     trace.steps.map(({ transition }) => transition),
     (run, index) => isSame(effectOf(traceStep(run, index, undefined)), effects[index]),
   );
-  if ('obstacle' in runs || runs[0] === undefined) return undefined;
+  if ('obstacle' in executions || executions[0] === undefined) return undefined;
   return {
     ...selectionOf(configuration),
     start,
-    choices: choicesOf(runs[0]),
+    choices: choicesOf(executions[0]),
     taken: trace.steps.length,
     shows: trace.property.name,
     loop: trace.loop,
@@ -49,9 +49,12 @@ function choicesOf(run: ModelExecution): readonly number[] {
     const [text, key] = [transitionKey(transition), system.key(target)];
     return system
       .successors(states[index]!)
-      .findIndex((one) => transitionKey(one.transition) === text && system.key(one.target) === key);
+      .findIndex(
+        (successor) =>
+          transitionKey(successor.transition) === text && system.key(successor.target) === key,
+      );
   });
 }
 
-const isSame = (one: object | undefined, other: object | undefined): boolean =>
-  stringify(one) === stringify(other);
+const isSame = (a: object | undefined, b: object | undefined): boolean =>
+  stringify(a) === stringify(b);

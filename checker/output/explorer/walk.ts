@@ -63,34 +63,34 @@ export function walkToText(walk: Walk): string {
     ['shows', shows],
     ['loop', loop],
   ];
-  const given = parts.flatMap(([name, value]) =>
+  const present = parts.flatMap(([name, value]) =>
     value === undefined ? [] : [[name, String(value)] satisfies [string, string]],
   );
-  return new URLSearchParams(given).toString();
+  return new URLSearchParams(present).toString();
 }
 
 /** Parses a URL fragment. Missing or malformed parts get the values of an empty walk. */
 export function walkFromText(text: string): Walk {
-  const given = new URLSearchParams(text);
-  const word = (name: string) => given.get(name) ?? undefined;
+  const query = new URLSearchParams(text);
+  const parameter = (name: string) => query.get(name) ?? undefined;
   const number = (name: string) =>
-    /^\d+$/.test(word(name) ?? '') ? Number(word(name)) : undefined;
-  const choices = /^\d+(\.\d+)*$/.test(word('walk') ?? '')
-    ? (word('walk') ?? '').split('.').map(Number)
+    /^\d+$/.test(parameter(name) ?? '') ? Number(parameter(name)) : undefined;
+  const choices = /^\d+(\.\d+)*$/.test(parameter('walk') ?? '')
+    ? (parameter('walk') ?? '').split('.').map(Number)
     : [];
-  const set = given.getAll('set').flatMap((one) => {
-    const [, name, value] = SETTING.exec(one) ?? [];
+  const set = query.getAll('set').flatMap((setting) => {
+    const [, name, value] = SETTING.exec(setting) ?? [];
     return name === undefined || value === undefined ? [] : [[name, value] as const];
   });
   return {
-    spec: word('spec') ?? '',
-    variant: word('variant'),
-    scope: word('scope'),
+    spec: parameter('spec') ?? '',
+    variant: parameter('variant'),
+    scope: parameter('scope'),
     set: Object.fromEntries(set),
     start: number('start') ?? 0,
     choices,
     taken: Math.min(number('taken') ?? choices.length, choices.length),
-    shows: word('shows'),
+    shows: parameter('shows'),
     loop: number('loop'),
   };
 }

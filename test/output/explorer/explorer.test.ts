@@ -161,8 +161,8 @@ function longWalk(steps: number): string {
   const replayed = new WalkReplayer(allSpecs).replay(walk);
   if (typeof replayed === 'string') throw new Error(replayed);
   const choices: number[] = [];
-  for (let at = replayed.way[0]; at !== undefined && choices.length < steps; ) {
-    const choice = at.possible.at(-1)?.number ?? 0;
+  for (let at = replayed.path[0]; at !== undefined && choices.length < steps; ) {
+    const choice = at.enabled.at(-1)?.number ?? 0;
     choices.push(choice);
     at = at.after(choice);
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
-import { renumbered, withNames } from '../../../checker/output/explorer/named-walk.ts';
+import { renumberWalk, withNames } from '../../../checker/output/explorer/named-walk.ts';
 import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
 import { beginningOf } from '../../../checker/output/explorer/walk.ts';
 
@@ -23,18 +23,18 @@ const walk = { ...beginningOf({ spec: 'sum' }), start: 1, choices: [1, 0], taken
 const named = withNames(adding([0, 10], [1, 2]), walk)!;
 
 test('of several outcomes, a changed model takes the one with the same state', () => {
-  expect(renumbered(adding([10, 0, 5], [2, 3, 1]), named)).toEqual({
+  expect(renumberWalk(adding([10, 0, 5], [2, 3, 1]), named)).toEqual({
     walk: { ...walk, start: 0, choices: [0, 2] },
     problem: undefined,
   });
 });
 
 test('if the states differ and the number of outcomes does not, it takes the one in the same place', () => {
-  expect(renumbered(adding([0, 20], [3, 4]), named)).toEqual({ walk, problem: undefined });
+  expect(renumberWalk(adding([0, 20], [3, 4]), named)).toEqual({ walk, problem: undefined });
 });
 
 test('it stops where the outcome is gone, and does not take another', () => {
-  expect(renumbered(adding([0, 10], [2]), named)).toEqual({
+  expect(renumberWalk(adding([0, 10], [2]), named)).toEqual({
     walk: { ...walk, choices: [0], taken: 1, loop: undefined },
     problem: 'The model has changed, and step 2 of 2 (add) no longer applies.',
   });

@@ -53,10 +53,11 @@ function at(choices: readonly number[], walk: Partial<Walk> = {}): Position {
   const replayed = replayer.replay({ ...beginningOf({ spec: 'game' }), ...walk, choices });
   if (typeof replayed === 'string' || replayed.problem !== undefined)
     throw new Error(String(replayed));
-  return replayed.way.at(-1)!;
+  return replayed.path.at(-1)!;
 }
 
-const answers = ({ judgements }: Position) => judgements.map(({ answer }) => answer);
+const answers = ({ evaluations: judgements }: Position) =>
+  judgements.map(({ result: answer }) => answer);
 
 test('a state has its choices, with the bounds that cut them, and with their effects if names are equal', () => {
   const { choices } = at([0]);
@@ -81,7 +82,7 @@ test('a state in which a function throws an exception has no choices', () => {
   // The second player throws to the first, who has caught two.
   const end = at([1, 1, 2]);
   expect(end.choices).toContain('no third hand');
-  expect(end.judgements.at(-1)).toMatchObject({
+  expect(end.evaluations.at(-1)).toMatchObject({
     name: 'no function throws an exception',
     answer: 'violated',
   });

@@ -60,10 +60,10 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
       const walk = walkOfTrace(configuration, trace)!;
       const replayed = replayer.replay(walkFromText(walkToText(walk)));
       if (typeof replayed === 'string') throw new Error(replayed);
-      const end = replayed.way.at(-1)!;
+      const end = replayed.path.at(-1)!;
       const { property, initial, loop } = trace;
       expect(traceOfWalk(end, walk)).toMatchObject({ property, initial, ...(loop && { loop }) });
-      expect(replayed.way).toHaveLength(trace.steps.length + 1);
+      expect(replayed.path).toHaveLength(trace.steps.length + 1);
     }),
 );
 

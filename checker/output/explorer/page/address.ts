@@ -8,11 +8,11 @@ import { type Walk, walkFromText, walkToText } from '../walk.ts';
 export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
   const [address, setAddress] = useState(location.hash);
   useEffect(() => {
-    const heard = () => setAddress(location.hash);
-    addEventListener('hashchange', heard);
-    return () => removeEventListener('hashchange', heard);
+    const onChange = () => setAddress(location.hash);
+    addEventListener('hashchange', onChange);
+    return () => removeEventListener('hashchange', onChange);
   }, []);
-  const walk = walkIn(address, start);
+  const walk = walkFromHash(address, start);
   const go = (next: Walk) => {
     const text = `#${walkToText(next)}`;
     // Steps back and forth on the same walk do not get entries in the browser's history.
@@ -23,10 +23,10 @@ export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
   return [walk, go];
 }
 
-export function walkIn(address: string, start: Walk): Walk {
-  const given = walkFromText(address.slice(1));
-  return given.spec === '' ? start : given;
+export function walkFromHash(address: string, start: Walk): Walk {
+  const parsed = walkFromText(address.slice(1));
+  return parsed.spec === '' ? start : parsed;
 }
 
-export const isSameWalk = (one: Walk, other: Walk): boolean =>
-  walkToText({ ...one, taken: 0 }) === walkToText({ ...other, taken: 0 });
+export const isSameWalk = (a: Walk, b: Walk): boolean =>
+  walkToText({ ...a, taken: 0 }) === walkToText({ ...b, taken: 0 });

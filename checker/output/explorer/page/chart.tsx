@@ -8,7 +8,7 @@ import { drawSequenceDiagram } from '../../render/sequence-diagram.ts';
 import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';
-import type { View } from './view.ts';
+import type { PaneProps } from './view.ts';
 
 /** The chart shares the window with other panes, so its labels are narrower than in a saved diagram. */
 const WIDTHS = { box: 145, arrow: 78 };
@@ -26,14 +26,14 @@ interface Row {
 }
 
 /** Steps that were undone are drawn pale. */
-export function Chart(view: View): JSX.Element {
+export function Chart(view: PaneProps): JSX.Element {
   const { trace, walk, go } = view;
   const { taken } = walk;
   const { drawing, names, rest, rows } = useMemo(() => {
     const drawing = drawSequenceDiagram(trace, 0, WIDTHS);
-    return { drawing, ...apart(drawing), rows: rowsOf(drawing) };
+    return { drawing, ...splitHeaders(drawing), rows: rowsOf(drawing) };
   }, [trace]);
-  const picture = useMemo(() => <Drawn {...rest} />, [rest]);
+  const body = useMemo(() => <SvgGroup {...rest} />, [rest]);
   const current = useRef<SVGRectElement>(null);
   const [zoom, setZoom] = useSession('zoom');
   const isOpen = useRef(false);
@@ -48,11 +48,11 @@ export function Chart(view: View): JSX.Element {
   const from = last?.bottom ?? header;
   const [width, height] = [drawing.right + 2 * MARGIN, drawing.bottom + 16];
   const fitted = `min(100cqw, ${(100 * width) / height}cqh, ${1.25 * width}px)`;
-  const shown = { fit: fitted, legible: `max(${0.8 * width}px, ${fitted})` };
-  const size = typeof zoom === 'number' ? `${zoom * width}px` : shown[zoom];
+  const sizes = { fit: fitted, legible: `max(${0.8 * width}px, ${fitted})` };
+  const size = typeof zoom === 'number' ? `${zoom * width}px` : sizes[zoom];
   const zoomBy = (factor: number) => () =>
     setZoom((factor * document.querySelector('.chart .steps')!.clientWidth) / width);
-  const between = (top: number, bottom: number) => `${-MARGIN} ${top} ${width} ${bottom - top}`;
+  const viewBox = (top: number, bottom: number) => `${-MARGIN} ${top} ${width} ${bottom - top}`;
   const toggleFit = () => setZoom(zoom === 'fit' ? 'legible' : 'fit');
   return (
     <>
@@ -64,12 +64,12 @@ export function Chart(view: View): JSX.Element {
       </nav>
       <div class="chart" tabIndex={-1} style={{ '--width': size }}>
         {header > 0 && (
-          <svg class="names" role="img" aria-label="names" viewBox={between(-2, header + 2)}>
-            <Drawn {...names} />
+          <svg class="names" role="img" aria-label="names" viewBox={viewBox(-2, header + 2)}>
+            <SvgGroup {...names} />
           </svg>
         )}
-        <svg class="steps" role="img" aria-label="steps" viewBox={between(header, height - 8)}>
-          {picture}
+        <svg class="steps" role="img" aria-label="steps" viewBox={viewBox(header, height - 8)}>
+          {body}
           {taken < trace.steps.length && (
             <rect class="later" x={-MARGIN} y={from + 5} width="100%" height={drawing.bottom} />
           )}
@@ -102,12 +102,15 @@ export function Chart(view: View): JSX.Element {
 }
 
 /** Renders part of the diagram. The SVG writer escapes all its text. */
-const Drawn = (picture: Diagram): JSX.Element => (
-  <g dangerouslySetInnerHTML={{ __html: svgElements(picture) }} />
+const SvgGroup = (diagram: Diagram): JSX.Element => (
+  <g dangerouslySetInnerHTML={{ __html: svgElements(diagram) }} />
 );
 
 /** Separates the lane headers, which stay in view while the user scrolls, from the rest. */
-function apart({ boxes, lines }: Diagram): { readonly names: Diagram; readonly rest: Diagram } {
+function splitHeaders({ boxes, lines }: Diagram): {
+  readonly names: Diagram;
+  readonly rest: Diagram;
+} {
   const isName = ({ name }: Box) => /^(lane|calls)_\d+$/.test(name);
   return {
     names: { boxes: boxes.filter(isName), lines: [] },

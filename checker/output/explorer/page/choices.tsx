@@ -6,23 +6,23 @@ import {
   formatMessageFields,
   laneOf,
 } from '../../../search/semantics/transition-text.ts';
-import type { Choice } from '../position.ts';
+import type { NextStep } from '../position.ts';
 import { withChoice } from '../walk.ts';
-import type { View } from './view.ts';
+import type { PaneProps } from './view.ts';
 
 /**
  * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that the trace
  * takes next.
  */
-export function Choices({ position, walk, go }: View): JSX.Element {
-  const { choices, possible } = position;
-  const faults = possible.filter(({ successor }) => isFault(successor.transition));
-  const keyOf = (choice: Choice) => {
-    const key = possible.indexOf(choice) + 1;
+export function Choices({ position, walk, go }: PaneProps): JSX.Element {
+  const { choices, enabled } = position;
+  const faults = enabled.filter(({ successor }) => isFault(successor.transition));
+  const keyOf = (choice: NextStep) => {
+    const key = enabled.indexOf(choice) + 1;
     return key < 10 ? key : undefined;
   };
-  const list = (some: readonly Choice[]) =>
-    [...grouped(some)].map(([process, group]) => (
+  const list = (subset: readonly NextStep[]) =>
+    [...groupByProcess(subset)].map(([process, group]) => (
       <section key={process}>
         {process !== '' && <h3>{process}</h3>}
         {group.map((choice) => (
@@ -41,17 +41,18 @@ export function Choices({ position, walk, go }: View): JSX.Element {
         ))}
       </section>
     ));
-  const cuts = typeof choices === 'string' ? [] : choices.flatMap(({ cut }) => cut ?? []);
+  const bounds =
+    typeof choices === 'string' ? [] : choices.flatMap(({ prunedBy }) => prunedBy ?? []);
   return (
     <nav class="choices" aria-label="Possible next steps">
       {typeof choices === 'string' && <p class="message violated">{choices}</p>}
-      {possible.length === 0 && <p>None.</p>}
-      {list(possible.filter((one) => !faults.includes(one)))}
+      {enabled.length === 0 && <p>None.</p>}
+      {list(enabled.filter((choice) => !faults.includes(choice)))}
       {faults.length > 0 && <h2>Faults</h2>}
       {list(faults)}
-      {cuts.length > 0 && (
+      {bounds.length > 0 && (
         <p class="aside">
-          {cuts.length} more would exceed a bound: {[...new Set(cuts)].join(', ')}
+          {bounds.length} more would exceed a bound: {[...new Set(bounds)].join(', ')}
         </p>
       )}
       <p class="aside">
@@ -72,8 +73,8 @@ function Description({ transition }: { readonly transition: Transition }): JSX.E
   );
 }
 
-function grouped(choices: readonly Choice[]): ReadonlyMap<string, readonly Choice[]> {
-  const groups = new Map<string, readonly Choice[]>();
+function groupByProcess(choices: readonly NextStep[]): ReadonlyMap<string, readonly NextStep[]> {
+  const groups = new Map<string, readonly NextStep[]>();
   for (const choice of choices) {
     const process = laneOf(choice.successor.transition) ?? '';
     groups.set(process, [...(groups.get(process) ?? []), choice]);

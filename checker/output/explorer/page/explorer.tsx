@@ -9,22 +9,22 @@ import { displayStepsOf } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { variantTexts, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
-import type { Found, PageData } from '../page-data.ts';
+import type { FindResponse, PageData } from '../page-data.ts';
 import type { ReplayedWalk, WalkReplayer } from '../replayed-walk.ts';
 import { traceOfWalk } from '../trace-of-walk.ts';
 import { stepTo, type Walk, walkToText } from '../walk.ts';
 import { useAddress } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
-import { useFollowing, WAITING } from './following.ts';
-import { Judgements } from './judgements.tsx';
+import { useLiveReload, WAITING } from './following.ts';
+import { Properties } from './judgements.tsx';
 import { useKeys } from './keyboard.ts';
 import { ModelChoice } from './model-choice.tsx';
 import { SaveTrace } from './save-trace.tsx';
 import { session } from './session.ts';
 import { States } from './states.tsx';
 import { Steps } from './steps.tsx';
-import type { Navigation, View } from './view.ts';
+import type { Navigation, PaneProps } from './view.ts';
 import { Watches } from './watches.tsx';
 
 interface Props {
@@ -36,15 +36,15 @@ interface Props {
 
 export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
   const [walk, setWalk] = useAddress(data.start);
-  const [said, say] = useState(notice);
+  const [message, setMessage] = useState(notice);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [thrown, retry] = useErrorBoundary();
   const go = (next: Walk) => {
-    say(undefined);
+    setMessage(undefined);
     retry();
     setWalk(next);
   };
-  const outdated = useFollowing(data.served);
+  const outdated = useLiveReload(data.served);
   const [isReportOpen, openReport] = useState(false);
   const result = thrown ? thrownMessage(thrown) : replayer.replay(walk);
   const replayed = typeof result === 'string' ? undefined : result;
@@ -63,22 +63,22 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
       {outdated && <p class={outdated === WAITING ? 'message' : 'message violated'}>{outdated}</p>}
-      {said && <p class="message changed">{said}</p>}
+      {message && <p class="message changed">{message}</p>}
       {typeof result === 'string' && !outdated && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
-        <Place {...replayed} walk={walk} go={go} data={data} setMessage={say} />
+        <Panes {...replayed} walk={walk} go={go} data={data} setMessage={setMessage} />
       )}
     </>
   );
 }
 
-type PlaceProps = Navigation & ReplayedWalk & { data: PageData; void => setMessage: (text: string) => void => void };
+type PanesProps = Navigation & ReplayedWalk & { data: PageData; void => setMessage: (text: string) => void => void };
 
 /** The panes for the current step: the enabled transitions, the diagram, the state and the properties. */
-function Place(props: PlaceProps): JSX.Element {
-  const { way, problem, walk, go, data, setMessage: say } = props;
-  const end = way[way.length - 1]!;
-  const position = way[walk.taken] ?? end;
+function Panes(props: PanesProps): JSX.Element {
+  const { path, problem, walk, go, data, setMessage } = props;
+  const end = path[path.length - 1]!;
+  const position = path[walk.taken] ?? end;
   const { shows, loop } = walk;
   const trace = useMemo(() => traceOfWalk(end, { shows, loop }), [end, shows, loop]);
   useKeys(walk, position, go);
@@ -86,22 +86,22 @@ function Place(props: PlaceProps): JSX.Element {
     for (const marked of document.querySelectorAll('[aria-current=true]'))
       if (isScrolling(marked.closest('details')!)) marked.scrollIntoView({ block: 'nearest' });
   }, [position]);
-  const knownWay = (property: string) =>
-    data.found.find((one) => one.shows === property && one.variant === walk.variant);
+  const knownWalk = (property: string) =>
+    data.found.find((found) => found.shows === property && found.variant === walk.variant);
   const find = async (property: string) => {
-    const known = knownWay(property);
+    const known = knownWalk(property);
     if (known !== undefined) return go(known);
-    say(`Searching: ${property} …`);
+    setMessage(`Searching: ${property} …`);
     const from = location.hash;
-    const answer = await ask({ ...walk, shows: property });
+    const response = await requestTrace({ ...walk, shows: property });
     // Ignores the response if the user has moved on in the meantime.
     if (location.hash !== from) return;
-    if ('found' in answer) go(answer.found);
-    else say(answer.none);
+    if ('found' in response) go(response.found);
+    else setMessage(response.none);
   };
   const canFind = (property: string) =>
-    data.served !== undefined || knownWay(property) !== undefined;
-  const view: View = { ...props, position, trace, canFind, find };
+    data.served !== undefined || knownWalk(property) !== undefined;
+  const view: PaneProps = { ...props, position, trace, canFind, find };
   return (
     <div class="panes">
       <div class="run">
@@ -109,7 +109,7 @@ function Place(props: PlaceProps): JSX.Element {
         {position === end && <Verdict {...view} />}
         <Milestones {...view} />
         <Chart {...view} />
-        {way.length === 1 && <Invitation {...view} />}
+        {path.length === 1 && <StartHint {...view} />}
       </div>
       <aside class="left">
         <Pane title="Possible next steps" Content={Choices} view={view} />
@@ -117,7 +117,7 @@ function Place(props: PlaceProps): JSX.Element {
       <aside class="right">
         <Pane title="Watch" Content={Watches} view={view} />
         <Pane title="State" Content={States} view={view} />
-        <Pane title="Properties" Content={Judgements} view={view} />
+        <Pane title="Properties" Content={Properties} view={view} />
       </aside>
     </div>
   );
@@ -132,8 +132,8 @@ function Pane({
   view,
 }: {
   title: string;
-  Content: ComponentType<View>;
-  view: View;
+  Content: ComponentType<PaneProps>;
+  view: PaneProps;
 }) {
   const toggled = ({ newState }: ToggleEvent) => {
     session.folded[title] = newState === 'closed';
@@ -147,7 +147,7 @@ function Pane({
 }
 
 /** The property that the whole trace violates or reaches, if there is one. */
-function Verdict({ trace }: View): JSX.Element | null {
+function Verdict({ trace }: PaneProps): JSX.Element | null {
   const { property } = trace;
   if (property.reason === '') return null;
   const text = [reasonSummary(property.reason), describeEnding(trace) ?? []].flat().join('; ');
@@ -160,7 +160,7 @@ function Verdict({ trace }: View): JSX.Element | null {
 }
 
 /** Buttons that jump to the key steps of a long trace, which the spec's storyboard names. */
-function Milestones({ trace, walk, go }: View): JSX.Element {
+function Milestones({ trace, walk, go }: PaneProps): JSX.Element {
   const story = displayStepsOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
@@ -174,8 +174,8 @@ function Milestones({ trace, walk, go }: View): JSX.Element {
 }
 
 /** The hint in the initial state: choose a step, or jump to a counterexample or a witness. */
-function Invitation({ position, canFind, find }: View): JSX.Element {
-  const properties = position.judgements
+function StartHint({ position, canFind, find }: PaneProps): JSX.Element {
+  const properties = position.evaluations
     .filter(({ kind, name }) => name === position.configuration.violates || isWitness(kind))
     .map(({ name }) => name)
     .filter(canFind);
@@ -195,7 +195,7 @@ function Invitation({ position, canFind, find }: View): JSX.Element {
 }
 
 /** Asks the server to search for the property that a walk shows. */
-async function ask(walk: Walk): Promise<Found> {
+async function requestTrace(walk: Walk): Promise<FindResponse> {
   try {
     const response = await fetch(`find?${walkToText(walk)}`);
     return await response.json();

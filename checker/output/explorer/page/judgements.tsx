@@ -2,10 +2,10 @@ import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { reasonSummary } from '../../../search/trace/phrases.ts';
-import type { Judgement } from '../position.ts';
-import type { View } from './view.ts';
+import type { Evaluation } from '../position.ts';
+import type { PaneProps } from './view.ts';
 
-const SIGNS: Readonly<Record<Judgement['result'], string>> = {
+const SIGNS: Readonly<Record<Evaluation['result'], string>> = {
   holds: '✓',
   violated: '✗',
   reached: '★',
@@ -17,20 +17,20 @@ const SIGNS: Readonly<Record<Judgement['result'], string>> = {
 /**
  * The explorer's pane that shows each property's result in the current state, with a button that jumps to a counterexample or a witness.
  */
-export function Judgements({ position, canFind, find }: View): JSX.Element {
-  const { judgements, configuration } = position;
-  const list = (heading: string, some: readonly Judgement[]) =>
-    some.length > 0 && (
+export function Properties({ position, canFind, find }: PaneProps): JSX.Element {
+  const { evaluations, configuration } = position;
+  const list = (heading: string, group: readonly Evaluation[]) =>
+    group.length > 0 && (
       <>
         <h2>{heading}</h2>
         <ul>
-          {some.map(({ name, answer, reason }) => (
-            <li key={name} class={answer.replaceAll(' ', '-')}>
-              <span title={answer}>{SIGNS[answer]}</span>
+          {group.map(({ name, result, reason }) => (
+            <li key={name} class={result.replaceAll(' ', '-')}>
+              <span title={result}>{SIGNS[result]}</span>
               {canFind(name) ? (
                 <button type="button" onClick={() => find(name)}>
                   {name}
-                  {name === configuration.violates && answer !== 'violated' && (
+                  {name === configuration.violates && result !== 'violated' && (
                     <small>show this variant's counterexample</small>
                   )}
                 </button>
@@ -43,14 +43,16 @@ export function Judgements({ position, canFind, find }: View): JSX.Element {
         </ul>
       </>
     );
-  const ofWitness = judgements.filter(({ kind }) => isWitness(kind));
-  const ofRuns = judgements.filter(({ kind }) => isLiveness(kind));
-  const others = judgements.filter((one) => !ofWitness.includes(one) && !ofRuns.includes(one));
+  const witnesses = evaluations.filter(({ kind }) => isWitness(kind));
+  const liveness = evaluations.filter(({ kind }) => isLiveness(kind));
+  const safety = evaluations.filter(
+    (item) => !witnesses.includes(item) && !liveness.includes(item),
+  );
   return (
     <section class="judgements" aria-label="Properties">
-      {list('Safety properties', others)}
-      {list('Witnesses', ofWitness)}
-      {list('Liveness properties', ofRuns)}
+      {list('Safety properties', safety)}
+      {list('Witnesses', witnesses)}
+      {list('Liveness properties', liveness)}
     </section>
   );
 }

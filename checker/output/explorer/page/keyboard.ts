@@ -19,11 +19,11 @@ const MOVES: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void): void {
   // A layout effect runs before the next key event. With `useEffect`, two quick keys would start from the same position.
   useLayoutEffect(() => {
-    const pressed = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const { key, ctrlKey, metaKey, altKey, target } = event;
       const isField = target instanceof Element && target.matches('select, input:not([type])');
       if (ctrlKey || metaKey || altKey || isField) return;
-      const choice = position.possible[Number(key) - 1];
+      const choice = position.enabled[Number(key) - 1];
       const [taken, by] = [STEPS[key]?.(walk), MOVES[key]];
       if (taken !== undefined) go(stepTo(walk, taken));
       else if (by !== undefined) moveFocus(by);
@@ -31,14 +31,14 @@ export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void
       else return;
       event.preventDefault();
     };
-    addEventListener('keydown', pressed);
-    return () => removeEventListener('keydown', pressed);
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
   });
 }
 
 function moveFocus(by: number): void {
   const buttons: readonly Element[] = [...document.querySelectorAll('.choices button')];
-  const at = document.activeElement === null ? -1 : buttons.indexOf(document.activeElement);
-  const next = buttons[at < 0 ? 0 : Math.max(0, Math.min(at + by, buttons.length - 1))];
+  const index = document.activeElement === null ? -1 : buttons.indexOf(document.activeElement);
+  const next = buttons[index < 0 ? 0 : Math.max(0, Math.min(index + by, buttons.length - 1))];
   if (next instanceof HTMLElement) next.focus();
 }

@@ -6,17 +6,17 @@ import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import type { PageData } from '../page-data.ts';
 import { WalkReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';
-import { resume } from './following.ts';
+import { restoreTrace } from './following.ts';
 
 /** All panes show names and values from the model, so control characters are escaped in one place, where Preact creates elements. */
 options.vnode = ({ props }) => {
   if (typeof props === 'object' && props !== null && 'children' in props)
-    props.children = shown(props.children);
+    props.children = escapeChildren(props.children);
 };
 
-const shown = (children: ComponentChildren): ComponentChildren => {
+const escapeChildren = (children: ComponentChildren): ComponentChildren => {
   if (typeof children === 'string') return escapeInvisibleInLines(children);
-  return Array.isArray(children) ? children.map(shown) : children;
+  return Array.isArray(children) ? children.map(escapeChildren) : children;
 };
 
 /** Shows the explorer for the specs that some modules export. */
@@ -29,6 +29,6 @@ export function open(modules: Readonly<Record<string, object>>): void {
   if (main === null) return;
   main.replaceChildren();
   const replayer = new WalkReplayer(specs);
-  const notice = data.served && resume(replayer, data.start, data.served);
+  const notice = data.served && restoreTrace(replayer, data.start, data.served);
   render(<Explorer replayer={replayer} specs={specs} data={data} notice={notice} />, main);
 }

@@ -25,7 +25,7 @@ export function useSession<Name extends keyof Session>(name: Name) {
 }
 
 /** Restores the session. It is stored only when the page is left, so a watch expression that hangs the page does not come back. */
-export function keepSession(key: string, currentTrace: () => Session['trace']): void {
+export function persistSession(key: string, currentTrace: () => Session['trace']): void {
   Object.assign(session, JSON.parse(sessionStorage.getItem(key) ?? '{}'));
   sessionStorage.removeItem(key);
   const text = () => JSON.stringify({ ...session, trace: currentTrace() });

@@ -2,29 +2,29 @@ import type { JSX } from 'preact';
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Transition } from '../../../search/semantics/transition.ts';
 import { descriptionOf, laneOf } from '../../../search/semantics/transition-text.ts';
-import type { View } from './view.ts';
+import type { PaneProps } from './view.ts';
 
 /** The explorer's caption for the current step, with a link that shows the source code of its handler. */
 export function LastStep({
   position: { configuration, run },
   data: { sources },
-}: View): JSX.Element {
+}: PaneProps): JSX.Element {
   const step = run.steps.at(-1)?.transition;
   if (step === undefined) return <span>The initial state</span>;
   const process = configuration.model.processes.find(({ id }) => String(id) === laneOf(step));
-  const at = sources.handlers[`${configuration.spec} ${handlerOf(step, process?.roleName)}`];
+  const location = sources.handlers[`${configuration.spec} ${handlerOf(step, process?.roleName)}`];
   const title = <span>{`${run.steps.length}. ${descriptionOf(step)}`}</span>;
-  if (!at) return title;
+  if (!location) return title;
   const reveal = () => document.querySelector('#source mark')?.scrollIntoView({ block: 'center' });
   return (
     <>
       {title}
       <button type="button" class="link" popovertarget="source">
-        {formatLocation(at)}
+        {formatLocation(location)}
       </button>
       <ol id="source" popover="auto" onToggle={reveal}>
-        {sources.files[at.file]?.split('\n').map((text, index) => (
-          <li key={index}>{index + 1 === at.line ? <mark>{text}</mark> : text}</li>
+        {sources.files[location.file]?.split('\n').map((text, index) => (
+          <li key={index}>{index + 1 === location.line ? <mark>{text}</mark> : text}</li>
         ))}
       </ol>
     </>

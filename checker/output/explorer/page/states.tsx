@@ -57,14 +57,14 @@ function Table({ columns }: { readonly columns: readonly Column[] }): JSX.Elemen
   const names = [...new Set(columns.flatMap(({ now }) => [...now.keys()]))];
   if (names.length === 0) return null;
   const isNamed = names.some((name) => name !== '');
-  const isAlone = columns.length === 1;
+  const isSingle = columns.length === 1;
   return (
     <table>
       <thead>
         <tr>
-          {isNamed && !isAlone && <th />}
+          {isNamed && !isSingle && <th />}
           {columns.map(({ name }) => (
-            <th key={name} colSpan={isNamed && isAlone ? 2 : 1}>
+            <th key={name} colSpan={isNamed && isSingle ? 2 : 1}>
               {name}
             </th>
           ))}
@@ -103,10 +103,10 @@ function Network({ now, before }: Record<'now' | 'before', StateForm>): JSX.Elem
       </thead>
       <tbody>
         {[...messages].map(([text, count]) => {
-          const [way = '', message = ''] = text.split('\n');
+          const [route = '', message = ''] = text.split('\n');
           return (
             <tr key={text} class={count > (old.get(text) ?? 0) ? 'changed' : undefined}>
-              <th>{way}</th>
+              <th>{route}</th>
               <td>
                 {message}
                 {count > 1 && ` ×${count}`}

@@ -13,7 +13,7 @@ export interface Navigation {
 }
 
 /** `position` is the state after the steps taken, whereas `trace` also has the steps that were undone. */
-export interface View extends Navigation, ReplayedWalk {
+export interface PaneProps extends Navigation, ReplayedWalk {
   readonly data: PageData;
   readonly position: Position;
   readonly trace: Trace;

@@ -13,19 +13,19 @@ import { lastStateOf } from '../../../search/trace/execution.ts';
 import type { Position } from '../position.ts';
 import { stepTo } from '../walk.ts';
 import { useSession } from './session.ts';
-import type { View } from './view.ts';
+import type { PaneProps } from './view.ts';
 
 /** Values that a step changed are highlighted. */
-export function Watches({ way, walk, go }: View): JSX.Element {
+export function Watches({ path, walk, go }: PaneProps): JSX.Element {
   const [watches, setWatches] = useSession('watches');
-  const valuesOf = (expression: string) => way.map((position) => valueAt(position, expression));
-  const columns = useMemo(() => watches.map(valuesOf), [watches, way.at(-1)]);
+  const valuesOf = (expression: string) => path.map((position) => valueAt(position, expression));
+  const columns = useMemo(() => watches.map(valuesOf), [watches, path.at(-1)]);
   const add = (input: HTMLInputElement) => {
     if (input.value.trim() !== '') setWatches([...new Set([...watches, input.value.trim()])]);
     input.value = '';
   };
-  const remove = (text: string) => () => setWatches(watches.filter((one) => one !== text));
-  const names = Object.keys(scopeAt(way[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
+  const remove = (text: string) => () => setWatches(watches.filter((watch) => watch !== text));
+  const names = Object.keys(scopeAt(path[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
   return (
     <section class="watches">
       <input
@@ -43,11 +43,14 @@ export function Watches({ way, walk, go }: View): JSX.Element {
             </td>
           ))}
         </tr>
-        {way.map((_, step) => (
+        {path.map((_, step) => (
           <tr key={step} aria-current={step === walk.taken} onClick={() => go(stepTo(walk, step))}>
             <th>{step}</th>
-            {columns.map((values, at) => (
-              <td key={at} class={step > 0 && values[step] !== values[step - 1] ? 'changed' : ''}>
+            {columns.map((values, index) => (
+              <td
+                key={index}
+                class={step > 0 && values[step] !== values[step - 1] ? 'changed' : ''}
+              >
                 {values[step]}
               </td>
             ))}

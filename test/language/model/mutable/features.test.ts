@@ -176,7 +176,7 @@ test('the explorer walks along a counterexample in a new copy of the program', a
   const walk = walkOfTrace(configure(safety, { variant }), trace)!;
   const replayed = new WalkReplayer([lock().safety]).replay(walk);
   if (typeof replayed === 'string') throw new Error(replayed);
-  expect(traceOfWalk(replayed.way.at(-1)!, walk)).toMatchObject({
+  expect(traceOfWalk(replayed.path.at(-1)!, walk)).toMatchObject({
     property: { name: 'one holder' },
   });
 });
