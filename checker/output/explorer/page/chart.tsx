@@ -6,9 +6,9 @@ import type { Box, Diagram } from '../../render/diagram.ts';
 import { svgElements } from '../../render/diagram-svg.ts';
 import { drawSequenceDiagram } from '../../render/sequence-diagram.ts';
 import { stepTo } from '../walk.ts';
+import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';
-import type { PaneProps } from './view.ts';
 
 /** The chart shares the window with other panes, so its labels are narrower than in a saved diagram. */
 const WIDTHS = { box: 145, arrow: 78 };

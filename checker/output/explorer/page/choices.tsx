@@ -8,7 +8,7 @@ import {
 } from '../../../search/semantics/transition-text.ts';
 import type { NextStep } from '../position.ts';
 import { withChoice } from '../walk.ts';
-import type { PaneProps } from './view.ts';
+import type { PaneProps } from './pane-props.ts';
 
 /**
  * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that the trace

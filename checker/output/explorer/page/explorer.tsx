@@ -16,15 +16,15 @@ import { stepTo, type Walk, walkToText } from '../walk.ts';
 import { useAddress } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
-import { useLiveReload, WAITING } from './following.ts';
-import { Properties } from './judgements.tsx';
 import { useKeys } from './keyboard.ts';
+import { useLiveReload, WAITING } from './live-reload.ts';
 import { ModelChoice } from './model-choice.tsx';
+import type { Navigation, PaneProps } from './pane-props.ts';
+import { Properties } from './properties.tsx';
 import { SaveTrace } from './save-trace.tsx';
 import { session } from './session.ts';
 import { States } from './states.tsx';
 import { Steps } from './steps.tsx';
-import type { Navigation, PaneProps } from './view.ts';
 import { Watches } from './watches.tsx';
 
 interface Props {

@@ -6,7 +6,7 @@ import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import type { PageData } from '../page-data.ts';
 import { WalkReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';
-import { restoreTrace } from './following.ts';
+import { restoreTrace } from './live-reload.ts';
 
 /** All panes show names and values from the model, so control characters are escaped in one place, where Preact creates elements. */
 options.vnode = ({ props }) => {

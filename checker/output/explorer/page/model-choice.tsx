@@ -5,7 +5,7 @@ import { choicesOf, type Parameter } from '../../../language/model/parameters.ts
 import type { Spec } from '../../../language/spec/spec.ts';
 import type { ReplayedWalk } from '../replayed-walk.ts';
 import { beginningOf, type Walk } from '../walk.ts';
-import type { Navigation } from './view.ts';
+import type { Navigation } from './pane-props.ts';
 
 interface Props extends Navigation {
   readonly specs: readonly Spec[];

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Transition } from '../../../search/semantics/transition.ts';
 import { descriptionOf, laneOf } from '../../../search/semantics/transition-text.ts';
-import type { PaneProps } from './view.ts';
+import type { PaneProps } from './pane-props.ts';
 
 /** The explorer's caption for the current step, with a link that shows the source code of its handler. */
 export function LastStep({

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { stepTo } from '../walk.ts';
-import type { Navigation } from './view.ts';
+import type { Navigation } from './pane-props.ts';
 
 /** The explorer's step counter, with buttons that move backward and forward along the current trace. */
 export function Steps({ walk, go }: Navigation): JSX.Element {

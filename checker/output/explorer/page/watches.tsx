@@ -12,8 +12,8 @@ import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { lastStateOf } from '../../../search/trace/execution.ts';
 import type { Position } from '../position.ts';
 import { stepTo } from '../walk.ts';
+import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
-import type { PaneProps } from './view.ts';
 
 /** Values that a step changed are highlighted. */
 export function Watches({ path, walk, go }: PaneProps): JSX.Element {

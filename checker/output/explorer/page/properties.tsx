@@ -3,7 +3,7 @@ import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { reasonSummary } from '../../../search/trace/phrases.ts';
 import type { Evaluation } from '../position.ts';
-import type { PaneProps } from './view.ts';
+import type { PaneProps } from './pane-props.ts';
 
 const SIGNS: Readonly<Record<Evaluation['result'], string>> = {
   holds: '✓',
