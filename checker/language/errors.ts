@@ -44,13 +44,17 @@ export function wrapFailure(functionName: string, error: unknown, input = ''): M
       `${functionName} uses structuredClone, which cannot copy process ids or functions. Use { ...state } instead: states are immutable, so a shallow copy is enough.`,
     );
   // Reports of a TypeError advise running the compiler.
-  const description = error instanceof TypeError ? `TypeError: ${addContextHint(message)}` : message;
+  const description =
+    error instanceof TypeError ? `TypeError: ${addContextHint(message)}` : message;
   const mutationPattern =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
   return mutationPattern.test(description)
-    ? new Mutation(`${functionName} mutates its input (${description}). Return a new value instead.`, {
-        cause: error,
-      })
+    ? new Mutation(
+        `${functionName} mutates its input (${description}). Return a new value instead.`,
+        {
+          cause: error,
+        },
+      )
     : new FunctionFailed(`${functionName} failed: ${description}`, input, { cause: error });
 }
 
@@ -81,7 +85,7 @@ const addContextHint = (message: string): string =>
  * @param getName is called only after an exception
  * @throws ModelError for whatever the function throws
  */
-export function callNamed<Result>string, run => (getName: () => string, run => string, run: () => Result): Result {
+export function callNamed<Result>(getName: () => string, run: () => Result): Result {
   try {
     return run();
   } catch (error) {

@@ -93,15 +93,17 @@ export const listOf =
   (item: Validator): Validator =>
   (value, path) =>
     Array.isArray(value)
-      ? firstProblem(value, item(one, `${path}[${at}]`) => (element, index) => item(element, `${place}[${index}]`) => item(one, `${place}[${at}]`))
-      : a('an array', () => false)(value, place);
+      ? firstProblem(value, (element, index) => item(element, `${path}[${index}]`))
+      : a('an array', () => false)(value, path);
 
 /** Accepts an object with any keys, if `member` accepts all its values. */
 export const recordOf =
   (member: Validator): Validator =>
   (value, path) =>
     aPlainObject(value, path) ??
-    firstProblem(Object.entries(Object(value)), ([name, one]) => member(one, `${path}.${name}`));
+    firstProblem(Object.entries(Object(value)), ([name, field]) =>
+      member(field, `${path}.${name}`),
+    );
 
 /** An object with these fields, and any others. */
 export const havingFields =
@@ -131,10 +133,10 @@ const aPlainObject = a(
 
 function firstProblem<Item>(
   items: readonly Item[],
-  problemIn: (item: Item, at: number) => string | undefined,
+  problemIn: (item: Item, index: number) => string | undefined,
 ): string | undefined {
-  for (const [at, item] of items.entries()) {
-    const problem = problemIn(item, at);
+  for (const [index, item] of items.entries()) {
+    const problem = problemIn(item, index);
     if (problem !== undefined) return problem;
   }
   return undefined;

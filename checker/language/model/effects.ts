@@ -59,7 +59,10 @@ export const createdEffects: {
 } = { count: 0, note: undefined };
 
 /** Registers a new step or message with `createdEffects`, and returns it. */
-export function recordEffect<Effect extends Step<unknown> | Send>(effect: Effect, by: object): Effect {
+export function recordEffect<Effect extends Step<unknown> | Send>(
+  effect: Effect,
+  by: object,
+): Effect {
   createdEffects.count++;
   createdEffects.note?.(effect, by);
   return effect;
@@ -83,5 +86,5 @@ export type Outcome<Local, M extends Message = Message> =
 /** Normalises the result of a model function to an array of alternatives, without `undefined`, `null` and `false`. */
 export const toAlternatives = (returned: unknown): readonly unknown[] => {
   const all: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
-  return one !== undefined && one !== null && one !== false) => all.filter((item) => item !== undefined && item !== null && item !== false) => one !== undefined && one !== null && one !== false);
+  return all.filter((item) => item !== undefined && item !== null && item !== false);
 };

@@ -64,8 +64,9 @@ function makeReplaceable(name: string, original: Rule): Rule {
     const { replaced, note } = context;
     if (note !== undefined) abandonSpeculation();
     const replacement = replaced.get(rule);
-    const result = replacement === undefined ? original(...input) : callUnreplaced(replacement, input);
-    if (replacement !== undefined) compare(name, original, input, result);
+    const result =
+      replacement === undefined ? original(...input) : callUnreplaced(replacement, input);
+    if (replacement !== undefined) recordIfOverridden(name, original, input, result);
     note?.(rule, result, input);
     return result;
   };
@@ -92,7 +93,8 @@ export function runSpeculatively<Result>(run: () => Result): Result {
 }
 
 /** Calls a rule without replacements: a replacement may call the original rules, also the one that it replaces. */
-const callUnreplaced = (rule: Rule, input: never[]): unknown => withContext(undefined, () => rule(...input));
+const callUnreplaced = (rule: Rule, input: never[]): unknown =>
+  withContext(undefined, () => rule(...input));
 
 function withContext<Result>(next: RuleContext | undefined, run: () => Result): Result {
   const before = context;
@@ -105,17 +107,11 @@ function withContext<Result>(next: RuleContext | undefined, run: () => Result): 
 }
 
 /** Binds a function to the replacements that apply now. */
-export function bindCurrentRulesResult,
-): (args: Given) => Result {
-  const present = context;
-  return (args) => withContext(present, () => run(args)); => <Argument, Result>(
+export function bindCurrentRules<Argument, Result>(
   run: (argument: Argument) => Result,
 ): (argument: Argument) => Result {
   const bound = context;
-  return (argument) => withContext(bound, () => run(argument)); => Result,
-): (args: Given) => Result {
-  const present = context;
-  return (args) => withContext(present, () => run(args));
+  return (argument) => withContext(bound, () => run(argument));
 }
 
 /** A call of a replaced rule for which the original has a different result. */
@@ -144,11 +140,17 @@ export function collectOverriddenCalls<Result>(
   }
 }
 
-function recordIfOverridden(rule: string, original: Rule, input: never[], replacement: unknown): void {
+function recordIfOverridden(
+  rule: string,
+  original: Rule,
+  input: never[],
+  replacement: unknown,
+): void {
   if (overriddenCalls === undefined) return;
   try {
     const result = callUnreplaced(original, input);
-    if (!is(result, replacement)) overriddenCalls.push({ rule, input, answer: result, replacement });
+    if (!is(result, replacement))
+      overriddenCalls.push({ rule, input, answer: result, replacement });
   } catch {
     // A variant reaches states for which the original rule was not written.
   }
@@ -203,9 +205,11 @@ export class RuleRecorder {
     const { answers, keys, alike } = callers.get(caller) ?? { answers: [], keys: [], alike: [] };
     const hasRoom = answers.length < MAX_RESULTS;
     const key = hasRoom && typeof result === 'object' ? keyOfAnything(result) : result;
-    const isNew = hasRoom && !keys.some((one) => is(one, key));
+    const isNew = hasRoom && !keys.some((known) => is(known, key));
     const newArguments = input.flatMap((argument, index) =>
-      !alike.includes(index) && typeOf(argument) === typeOf(result) && !is(argument, result) ? [index] : [],
+      !alike.includes(index) && typeOf(argument) === typeOf(result) && !is(argument, result)
+        ? [index]
+        : [],
     );
     if (isNew || newArguments.length > 0)
       callers.set(caller, {
@@ -258,7 +262,10 @@ interface ScopedReplacements {
 }
 
 /** The model with some rules replaced. */
-export const withRules = (instance: ModelInstance, all: readonly ScopedReplacements[]): ModelInstance => ({
+export const withRules = (
+  instance: ModelInstance,
+  all: readonly ScopedReplacements[],
+): ModelInstance => ({
   ...wrapInContexts(instance, (caller) => {
     const here = all.filter(({ within = caller }) => within === caller);
     return { replaced: new Map(here.flatMap(({ rules }) => [...rules])) };

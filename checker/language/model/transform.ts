@@ -51,9 +51,11 @@ export function withoutDurableFields(
         `forgets: ${name}.${notDurable} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
     const lost = [...fields, ...fields.map(formField)];
-    const remaining = allDurableFields(instance, role, name)!lost.includes(one)) => .filter((field) => !lost.includes(field)) => !lost.includes(one));
+    const remaining = allDurableFields(instance, role, name).filter(
+      (field) => !lost.includes(field),
+    );
     // The names are those of fields of the role's local state.
-    return { ...role, durable: kept as never };
+    return { ...role, durable: remaining as never };
   });
 }
 
@@ -92,7 +94,10 @@ function mapRoles(
   return {
     ...instance,
     roles,
-    processes: instance.({ ...one, role: roles[one.roleName] ?? one.role })) => processes.map((process) => ({ ...process, role: roles[process.roleName] ?? process.role })) => ({ ...one, role: roles[one.roleName] ?? one.role })),
+    processes: instance.processes.map((process) => ({
+      ...process,
+      role: roles[process.roleName] ?? process.role,
+    })),
   };
 }
 

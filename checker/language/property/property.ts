@@ -134,7 +134,7 @@ const LIVENESS = [
 ] as const;
 
 export const isLiveness = (kind: SafetyKind | LivenessKind): kind is LivenessKind =>
-  one === kind) => LIVENESS.some((known) => known === kind) => one === kind);
+  LIVENESS.some((known) => known === kind);
 
 /** A property that depends on the parameters of its model. */
 export interface ParameterisedProperty<S extends Subject, Parameters> extends OfSubject<S> {
@@ -378,7 +378,11 @@ export const fairnessOf = (
   name: string,
   assuming: LivenessOptions,
 ): readonly Fairness[] => {
-  validateArguments(describeProperty(kind, name), { options: LIVENESS_OPTIONS }, { options: assuming });
+  validateArguments(
+    describeProperty(kind, name),
+    { options: LIVENESS_OPTIONS },
+    { options: assuming },
+  );
   const { fairness = [] } = assuming;
   return 'strength' in fairness ? [fairness] : fairness;
 };
@@ -420,7 +424,8 @@ function createProperty(
   const expected = { name: aString, predicate: validator, others: noExtraArguments };
   validateArguments(describeProperty(kind, name), expected, { name, predicate, others });
   const declared = (kind === 'reachable' && witnessForms.get(predicate)) || predicate;
-  const checked = typeof declared === 'function' ? { over, holds: withVerdictCheck(declared) } : declared;
+  const checked =
+    typeof declared === 'function' ? { over, holds: withVerdictCheck(declared) } : declared;
   return { kind, name, predicate: erase(checked), declaration: new Declaration() };
 }
 

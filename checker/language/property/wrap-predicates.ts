@@ -10,13 +10,9 @@ type Wrap = <Run extends (...args: never[]) => unknown>(run: Run) => Run;
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
     return predicate;
-  const withHolds = <One extends { readonly holds: (...args: never[]) => unknown }>({
-    ...one,
-    holds: wrap(one.holds), => (original: One) => ({
+  const withHolds = <P extends { readonly holds: (...args: never[]) => unknown }>(original: P) => ({
     ...original,
-    holds: wrap(original.holds), => ({
-    ...one,
-    holds: wrap(one.holds),
+    holds: wrap(original.holds),
   });
   return 'map' in predicate ? { ...predicate, map: wrap(predicate.map) } : withHolds(predicate);
 }

@@ -1,6 +1,7 @@
 /** Combines a spec with a variant, a scope and `--set` values into a configuration, which is the input of one search. */
 
 import { ModelError, thrownMessage, UsageError } from '../errors.ts';
+import { settingName, withCurrentNames, withFormerNames } from '../former-names.ts';
 import { type Capabilities, supports } from '../model/capabilities.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { type ParameterValue, type ParameterValues, parseParameter } from '../model/parameters.ts';
@@ -31,6 +32,8 @@ import {
 /** A bound with its chosen limit. */
 export interface Limit {
   readonly name: string;
+  /** The name for messages. */
+  readonly label: string;
   readonly limit: number;
   readonly measure: Measure;
   /** For a `BuiltInBound`, its description. */
@@ -79,34 +82,41 @@ export interface Configuration extends Selection {
 export function configure(spec: Spec, selection: Partial<Selection> = {}): Configuration {
   const { name: specName, variants, scopes } = spec;
   const { scope, removal } = selection;
+  const overrides = selection.set && withFormerNames(spec, selection.set);
   const variant =
     selection.variant === undefined
       ? undefined
       : chosen(`variant of ${specName}`, selection.variant, variants);
   const change = removal === undefined ? variant : toModelChange(removal);
   const assigned: Record<string, ParameterValue> = {};
-  for (const [name, parameter] of Object.entries(spec.parameters)) assigned[name] = parameter.default;
-  {
-    for (const [name, value] of Object.entries(chosen)) => const set = (settings: SpecSettings = {}) => {
-    for (const [name, value] of Object.entries(settings)) => {
-    for (const [name, value] of Object.entries(lookUp)) {
+  for (const [name, parameter] of Object.entries(spec.parameters))
+    assigned[name] = parameter.default;
+  const set = (settings: SpecSettings = {}) => {
+    for (const [name, value] of Object.entries(settings)) {
       const parameter = ownMember(spec.parameters, name);
-      if (parameter === undefined) throw unknownParameter(spec, name);
-      assigned[name] = parseParameter(name, parameter, value);
+      if (parameter === undefined)
+        throw unknownParameter(
+          { ...spec, parameters: withCurrentNames(spec, spec.parameters) },
+          name,
+        );
+      assigned[name] = parseParameter(settingName(spec, name), parameter, value);
     }
   };
   if (scope !== undefined) set(lookUp(`scope of ${specName}`, scope, scopes));
   set(change?.set);
   const declared = withAnyNetwork(spec, { ...assigned });
-  set(selection.set);
+  set(overrides);
   const values = withAnyNetwork(spec, assigned);
+  // The functions of a spec may read a setting under either name.
+  const all = { ...assigned, ...values, ...withCurrentNames(spec, values) };
   // A variant may break the assumption on purpose.
   const excluded =
-    variant === undefined &&
-    build(`${specName}: assume`, () => checkAssumption(spec, { ...assigned, ...values }));
+    variant === undefined && build(`${specName}: assume`, () => checkAssumption(spec, all));
   if (excluded) throw new ModelError(`${specName}: ${excluded}`);
-  const guarded = rejectMisspeltReads({ ...assigned, ...values });
-  const model = build(`${specName}: the model`, () => modelOf(spec, change, guarded));
+  const guarded = rejectMisspeltReads(all);
+  const model = build(`${specName}: the model`, () =>
+    modelOf(spec, change, rejectMisspeltReads({ ...assigned, ...values })),
+  );
   // The parameters of a state-machine model may be named like faults.
   const environment = environmentOf(spec, model.kind === 'system' ? {} : values);
   if (environment.isAnyNetwork) validateAnyNetwork(spec, model, values);
@@ -119,7 +129,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   if (model.kind === 'system') rejectRolePredicates(specName, properties);
   if (!supports(spec.model, 'atEnd')) rejectAtEnd(spec, properties);
   return {
-    ...selectionOf({ ...selection, spec: specName }),
+    ...selectionOf({ ...selection, spec: specName, set: overrides }),
     violates: variant?.violates,
     search: variant?.search,
     parameters: values,
@@ -230,7 +240,11 @@ function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
   ];
   return measures
     .filter(({ name }) => name in values)
-    ({ ...one, limit: Number(values[one.name]) })) => .map((bound) => ({ ...bound, limit: Number(values[bound.name]) })) => ({ ...one, limit: Number(values[one.name]) }));
+    .map((bound) => ({
+      ...bound,
+      label: settingName(spec, bound.name),
+      limit: Number(values[bound.name]),
+    }));
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Selects and formats the settings that the headings of reports and diagrams list. */
 
+import { currentName } from '../former-names.ts';
 import type { ParameterValue, ParameterValues } from '../model/parameters.ts';
 import { FAULTS } from './faults.ts';
 
@@ -9,15 +10,17 @@ const OFF_AT_ZERO: ReadonlySet<string> = new Set([...FAULTS, 'drift']);
 /** The parameters for a heading: without switches that are off and faults that cannot happen. */
 export const headingSettings = (
   parameters: ParameterValues,
+  isAsync: boolean,
 ): readonly (readonly [string, ParameterValue])[] =>
-  Object.entries(parameters).filter(
-    ([name, value]) =>
-      value !== false &&
-      !(value === 0 && OFF_AT_ZERO.has(name)) &&
-      // Only in async code is this a fault.
-      !(name === 'delay' && value === 0 && 'interruptions' in parameters) &&
-      !(name === 'jumpBy' && parameters['jump'] === 0),
-  );
+  Object.entries(parameters)
+    .filter(
+      ([name, value]) =>
+        value !== false &&
+        !(value === 0 && OFF_AT_ZERO.has(name)) &&
+        !(isAsync && name === 'delay' && value === 0) &&
+        !(name === 'jumpBy' && parameters['jump'] === 0),
+    )
+    .map(([name, value]) => [currentName(name, parameters, isAsync), value]);
 
 /** A parameter in a heading: `crash 1`, or only the name of a switch. */
 export const formatSetting = ([name, value]: readonly [string, ParameterValue]): string =>

@@ -51,7 +51,7 @@ export function mutantsOf(
 
 /** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
 function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[] {
-  const answers = uniqueForms(one.answers) => results.flatMap(({ answers }) => answers) => one.answers));
+  const answers = uniqueForms(results.flatMap((result) => result.answers));
   const constants = answers.some((form) => typeof form === 'boolean')
     ? [true, false]
     : answers.filter(isPrimitive).slice(0, 2);

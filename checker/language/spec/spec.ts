@@ -2,6 +2,7 @@
 
 import { describeValue, ModelError } from '../errors.ts';
 import { Declaration } from '../findings/declaration.ts';
+import { withFormerNames } from '../former-names.ts';
 import { supports } from '../model/capabilities.ts';
 import { aModel, type Model } from '../model/model.ts';
 import {
@@ -228,7 +229,7 @@ export function spec<
   validateVariants(specName, variants, properties, model);
   validateLabels(specName, labels, properties);
   validateAccept(specName, accept);
-  return {
+  return withStoredSettings({
     name: specName,
     about: definition.about,
     section: definition.section,
@@ -250,7 +251,20 @@ export function spec<
     accept,
     variants,
     declaration: new Declaration(),
-  };
+  });
+}
+
+/** Translates the settings of scopes and variants to the names under which they are stored. */
+function withStoredSettings(spec: Spec): Spec {
+  const scopes = Object.entries(spec.scopes).map(([name, set]) => [
+    name,
+    withFormerNames(spec, set),
+  ]);
+  const variants = Object.entries(spec.variants).map(([name, variant]) => [
+    name,
+    { ...variant, set: withFormerNames(spec, variant.set) },
+  ]);
+  return { ...spec, scopes: Object.fromEntries(scopes), variants: Object.fromEntries(variants) };
 }
 
 /** Async code has its faults among its parameters. The spec's budget then becomes their default. */

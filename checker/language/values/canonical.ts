@@ -112,16 +112,10 @@ export function areEqualForms(first: Json | undefined, second: Json | undefined)
 }
 
 /** The exact form of a rising number; that of the family's `none` has no number. */
-({
-  '#rising': Number.isFinite(Rising.numberOf(one))
-    ? [one.family, Rising.numberOf(one)]
-    : [one.family], => const exactFormOf = (rising: Rising): Json => ({
+const exactFormOf = (rising: Rising): Json => ({
   '#rising': Number.isFinite(Rising.numberOf(rising))
     ? [rising.family, Rising.numberOf(rising)]
-    : [rising.family], => ({
-  '#rising': Number.isFinite(Rising.numberOf(one))
-    ? [one.family, Rising.numberOf(one)]
-    : [one.family],
+    : [rising.family],
 });
 
 function formOfObject(value: object, place: Place): Json {
@@ -175,7 +169,10 @@ const formsOf = (items: Iterable<unknown>, position: Position, step?: string): r
   Array.from(items, (item, index) => formOf(item, descend(position, step ?? `[${index}]`)));
 
 /** @param map the map as entries, because comparing the types of OrderedMap and Map takes the compiler 10 s */
-const entriesOf = (map: Iterable<readonly [unknown, unknown]>, position: Position): readonly Json[] =>
+const entriesOf = (
+  map: Iterable<readonly [unknown, unknown]>,
+  position: Position,
+): readonly Json[] =>
   Array.from(map, ([key, item]) => [
     formOf(key, descend(position, ' key')),
     formOf(item, descend(position, `{${String(key)}}`)),

@@ -49,7 +49,7 @@ export class Cloner {
   };
 
   /** The clone of an object. @param create creates a new one */
-  oneOf<Value extends object>(value: Value, copied: () => object): Value {
+  oneOf<Value extends object>(value: Value, create: () => object): Value {
     if (this.allConstants?.size) {
       const equal = this.allConstants.get(canonicalKey(value)) ?? [];
       this.constants = Math.max(this.constants, equal.length);

@@ -23,7 +23,7 @@ export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   rejectTooMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
   const chosen = (number: number) => all.filter((_, index) => (number >> index) & 1);
   return Array.from({ length: 2 ** all.length }, (_, number) => Set(chosen(number))).toSorted(
-    one.size - other.size => (left, right) => left.size - right.size => one.size - other.size,
+    (left, right) => left.size - right.size,
   );
 };
 

@@ -10,7 +10,6 @@ import { canonicalKey, isMarkedFrozen } from './canonical-key.ts';
 import { idsInJson, ProcessId } from './process-id.ts';
 import { toStateValue } from './state-value.ts';
 
-
 /** The running model function, with the error of its first forbidden call, which it may have caught. */
 let running: { readonly functionName: string; rejection: ModelError | undefined } | undefined;
 
@@ -57,7 +56,7 @@ function rejectCall(what: string): void {
   throw running.rejection;
 }
 
-const forbid = (what: string, number => original: () => number => number) => (): number => {
+const forbid = (what: string, original: () => number) => (): number => {
   rejectCall(what);
   return original();
 };
@@ -144,7 +143,9 @@ function replaceBuiltIns(): () => void {
   // Its methods belong to the prototype, unless something has replaced them. Old browsers have none.
   const randomMethods = RANDOM.flatMap((name) => {
     const original: unknown = crypto?.[name];
-    return typeof original === 'function' ? [{ name, original, isOwn: Object.hasOwn(crypto, name) }] : [];
+    return typeof original === 'function'
+      ? [{ name, original, isOwn: Object.hasOwn(crypto, name) }]
+      : [];
   });
   for (const { name, original } of randomMethods)
     Reflect.set(crypto, name, (...args: readonly unknown[]) => {
@@ -194,7 +195,11 @@ function replaceBuiltIns(): () => void {
   };
 }
 
-type Method = (this: Iterable<unknown>, sought: unknoriginal, ...others: readonly unknown[]) => unknown;
+type Method = (
+  this: Iterable<unknown>,
+  sought: unknoriginal,
+  ...others: readonly unknown[]
+) => unknown;
 
 /** The methods that look for an item, by the prototypes that have them. */
 const LOOKUP_METHODS: readonly (readonly [object, readonly string[]])[] = [
@@ -260,7 +265,8 @@ function hasEqual(items: Iterable<unknown>, sought: object): boolean {
   return (
     key !== undefined &&
     Array.from(all).some(
-      (item) => typeof item === 'object' && item !== null && isMarkedFrozen(item) && keyOf(item) === key,
+      (item) =>
+        typeof item === 'object' && item !== null && isMarkedFrozen(item) && keyOf(item) === key,
     )
   );
 }

@@ -9,7 +9,6 @@ import { isObject, lacksReturn } from '../validators.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
 
-
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
 export const MUST_BE_CALLED = /^(isEmpty|first|last|count)$/;
 
@@ -22,7 +21,11 @@ const LOOKS_UP_KEY = /^(get|has|delete|remove)$/;
 const USES_CALLBACK = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
 
 /** Describes what is wrong with a method call, with the remedy; undefined if nothing is. @param first the first argument */
-export function describeMisuse(receiver: object, method: string, first: unknown): string | undefined {
+export function describeMisuse(
+  receiver: object,
+  method: string,
+  first: unknown,
+): string | undefined {
   if (LOOKS_UP.test(method) && isNameOfProcess(receiver, first)) {
     const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
     return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
@@ -38,6 +41,8 @@ export function describeMisuse(receiver: object, method: string, first: unknown)
 function isNameOfProcess(collection: object, name: unknown): boolean {
   if (typeof name !== 'string') return false;
   // Only arrays and collections have methods that look something up.
-  const members = Map.isMap(collection) ? collection.keySeq() : Seq(collection as Iterable<unknown>);
-  return one instanceof ProcessId && String(one) === name) => members.some((member) => member instanceof ProcessId && String(member) === name) => one instanceof ProcessId && String(one) === name);
+  const members = Map.isMap(collection)
+    ? collection.keySeq()
+    : Seq(collection as Iterable<unknown>);
+  return members.some((member) => member instanceof ProcessId && String(member) === name);
 }

@@ -2,7 +2,7 @@ import { mapParts } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising, type Rising } from './rising.ts';
 
-unknown; => type Replacer = (opaque: ProcessId | Rising) => unknown; => unknown;
+type Replacer = (opaque: ProcessId | Rising) => unknown;
 
 /**
  * Replaces every process id and rising number in a value, at any depth and also in map keys. Symmetry reduction uses this to permute ids
