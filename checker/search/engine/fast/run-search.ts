@@ -121,7 +121,7 @@ function collectFindings(
 ): Pick<Exploration, 'decisions' | 'failure'> {
   const { compiled, states } = search;
   const constant = properties.map(
-    (_, at) => states > 1 && compiled.propertyChecker.readsConstants(at),
+    (_, index) => states > 1 && compiled.propertyChecker.readsConstants(index),
   );
   const failing = failure && { error: failure, walk: failingWalk(search, failure) };
   const walks = new Map(
@@ -212,12 +212,12 @@ function samplePaths(search: Search): readonly SearchPath[] {
   const paths: SearchPath[] = [];
   let alternatives = 0;
   for (
-    let left = MAX_SAMPLE_STEPS, at = size - 1;
-    left > 0 && at >= 0 && alternatives < MAX_SAMPLE_ALTERNATIVES;
-    at -= Math.ceil(size / MAX_SAMPLES)
+    let left = MAX_SAMPLE_STEPS, index = size - 1;
+    left > 0 && index >= 0 && alternatives < MAX_SAMPLE_ALTERNATIVES;
+    index -= Math.ceil(size / MAX_SAMPLES)
   ) {
     const indexPath = search
-      .indexPathTo(at)
+      .indexPathTo(index)
       .slice(0, (paths.length === 0 ? MAX_FIRST_PATH : left) + 1);
     left -= indexPath.length;
     alternatives += countAlternativesAlong(search, indexPath);

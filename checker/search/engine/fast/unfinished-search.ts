@@ -50,7 +50,7 @@ function thinSample(compiled: CompiledModel, states: readonly Int32Array[]): rea
   if (last === undefined) return states;
   const size = states.length * JSON.stringify(compiled.formOf(last)).length;
   const stride = Math.ceil(size / MAX_SAMPLE_SIZE);
-  return states.filter((_, at) => at % stride === 0);
+  return states.filter((_, index) => index % stride === 0);
 }
 
 /** Only such a field is interned as a whole. */

@@ -190,12 +190,14 @@ function withEntry(
   path: readonly [MoveEffect, boolean][],
   closure: Closure,
 ) {
-  const nodeAt = (at: number): Memo =>
-    at === path.length ? closure : { effect: path[at]![0], silent: undefined, visible: undefined };
+  const nodeAt = (index: number): Memo =>
+    index === path.length
+      ? closure
+      : { effect: path[index]![0], silent: undefined, visible: undefined };
   const first = root ?? nodeAt(0);
-  for (let memo = first, at = 0; 'effect' in memo; at++) {
-    const branch: 'silent' | 'visible' = path[at]![1] ? 'silent' : 'visible';
-    const next: Memo = memo[branch] ?? nodeAt(at + 1);
+  for (let memo = first, index = 0; 'effect' in memo; index++) {
+    const branch: 'silent' | 'visible' = path[index]![1] ? 'silent' : 'visible';
+    const next: Memo = memo[branch] ?? nodeAt(index + 1);
     memo[branch] = next;
     memo = next;
   }

@@ -18,7 +18,7 @@ export function coverageTest(
     if (product) byHistory.get(history)?.push(product) ?? byHistory.set(history, [product]);
   return ({ processes, history: value }) => {
     const { history, permutations } = group.leastImageOf(histories.idOfValue(value));
-    const nodes = processes.map(({ local }, at) => graph.node(at, values.localId(local, UP)));
+    const nodes = processes.map(({ local }, index) => graph.node(index, values.localId(local, UP)));
     const products = byHistory.get(history) ?? [];
     return permutations.some((permutation) => {
       const wanted = group.elements[permutation]!.from.map((source) =>

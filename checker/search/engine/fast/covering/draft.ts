@@ -85,11 +85,11 @@ export class Draft implements CoveringContents {
     const { anchors, messages } = this;
     for (const anchor of moved < 0 ? anchors : [anchors[moved]!])
       this.#addSentByLoops(graph.own(anchor));
-    for (let at = 0; at < messages.length; at++) {
-      const receiver = graph.receiverOf(messages[at]!);
-      if (at >= known || receiver === moved)
-        this.#addSentByLoops(graph.deliveries(anchors[receiver]!, messages[at]!));
-      if (at > MAX_MESSAGES)
+    for (let index = 0; index < messages.length; index++) {
+      const receiver = graph.receiverOf(messages[index]!);
+      if (index >= known || receiver === moved)
+        this.#addSentByLoops(graph.deliveries(anchors[receiver]!, messages[index]!));
+      if (index > MAX_MESSAGES)
         throw new ModelError(
           `${this.#model}: the processes send endlessly many different messages without changing their local states, so a search with network=any cannot end. Limit the contents of the messages, or use another network with messagesInFlight.`,
         );

@@ -151,16 +151,16 @@ class Unfolding {
   execution(): ConcreteExecution {
     const { parts, graph, initial } = this.#reductions;
     const needed = new Set([this.#senders.get(this.#awaited)]);
-    for (const [at, { from, to, effect, message }] of [...this.#moves.entries()].reverse())
-      if (from !== to || effect.fault || needed.has(at))
-        needed.add(at).add(this.#senders.get(message));
-    const moves = this.#moves.filter((_, at) => needed.has(at));
+    for (const [index, { from, to, effect, message }] of [...this.#moves.entries()].reverse())
+      if (from !== to || effect.fault || needed.has(index))
+        needed.add(index).add(this.#senders.get(message));
+    const moves = this.#moves.filter((_, index) => needed.has(index));
     const inFlight = [...initial[this.#start]!.messages];
-    const labels = moves.flatMap(({ from, message, effect, labels }, at) => {
+    const labels = moves.flatMap(({ from, message, effect, labels }, index) => {
       const isNeededAgain = () => {
         if (effect.sends.includes(message)) return false;
         const next = moves
-          .slice(at + 1)
+          .slice(index + 1)
           .find((later) => later.message === message || later.effect.sends.includes(message));
         return next === undefined ? message === this.#awaited : next.message === message;
       };

@@ -187,12 +187,12 @@ function refine(left: Partition, right: Partition): Partition {
   latest[0] = 0;
   const previous = [-1];
   const inOther = [0];
-  return left.map((first, at) => {
+  return left.map((first, index) => {
     let known = latest[first]!;
-    while (known >= 0 && inOther[known] !== right[at]) known = previous[known]!;
+    while (known >= 0 && inOther[known] !== right[index]) known = previous[known]!;
     if (known >= 0) return known;
     previous.push(latest[first]!);
-    latest[first] = inOther.push(right[at]!) - 1;
+    latest[first] = inOther.push(right[index]!) - 1;
     return latest[first];
   });
 }

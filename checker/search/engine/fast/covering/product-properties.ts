@@ -181,8 +181,8 @@ export class ProductProperties {
     }
     for (const [process, field] of reads) {
       const subsets = this.#sets.split(sets[process]!, field);
-      for (let at = 1; at < subsets.length; at++) {
-        const decided = this.#search(instance, sets.with(process, subsets[at]!), state);
+      for (let index = 1; index < subsets.length; index++) {
+        const decided = this.#search(instance, sets.with(process, subsets[index]!), state);
         if (decided !== undefined) return decided;
       }
       sets[process] = subsets[0]!;

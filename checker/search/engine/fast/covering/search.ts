@@ -350,12 +350,14 @@ export class CoveringSearch implements Stoppable {
     const { processStates, values } = this.#parts;
     const { graph } = this;
     return {
-      anchors: processStates.map((states, at) => graph.node(at, states.localOf(state[at]!))),
+      anchors: processStates.map((states, index) =>
+        graph.node(index, states.localOf(state[index]!)),
+      ),
       history: this.histories.idIn(state),
-      messages: processStates.flatMap((states, at) =>
+      messages: processStates.flatMap((states, index) =>
         values.inboxes
-          .envelopesOf(states.inboxOf(state[at]!))
-          .map((envelope) => graph.message(at, envelope)),
+          .envelopesOf(states.inboxOf(state[index]!))
+          .map((envelope) => graph.message(index, envelope)),
       ),
       crashes: 0,
       restarts: 0,

@@ -46,8 +46,8 @@ export class Images {
   orbitOf(id: number): Int32Array {
     const { elements } = this.#group;
     const orbit = new Int32Array(elements.length).fill(id);
-    for (let at = 1; at < elements.length; at++)
-      orbit[at] = this.#image(orbit[elements[at]!.parent]!, elements[at]!.generator);
+    for (let index = 1; index < elements.length; index++)
+      orbit[index] = this.#image(orbit[elements[index]!.parent]!, elements[index]!.generator);
     return orbit;
   }
 
@@ -109,7 +109,7 @@ export class SymmetryGroup {
   inverseOf(permutation: number): number {
     const { members } = this.elements[permutation]!;
     return this.elements.findIndex((element) =>
-      members.every((member, at) => element.members[member] === at),
+      members.every((member, index) => element.members[member] === index),
     );
   }
 
@@ -121,7 +121,7 @@ export class SymmetryGroup {
       const image = Math.min(...orbit);
       least = {
         history: image,
-        permutations: [...orbit.keys()].filter((at) => orbit[at] === image),
+        permutations: [...orbit.keys()].filter((index) => orbit[index] === image),
       };
       this.#least.set(history, least);
     }
@@ -147,7 +147,7 @@ export class SymmetryGroup {
           generator,
           members,
           to,
-          from: to.map((_, at) => to.indexOf(at)),
+          from: to.map((_, index) => to.indexOf(index)),
         });
       }
   }

@@ -28,9 +28,9 @@ export class AppendOnlyFile {
     const { bytes, sum } = this.extent;
     const chunk = new Uint8Array(Math.min(CHUNK, bytes));
     let found = 0;
-    for (let at = 0; at < bytes; at += CHUNK) {
-      const part = chunk.subarray(0, Math.min(CHUNK, bytes - at));
-      if (!this.read(at, part)) return false;
+    for (let index = 0; index < bytes; index += CHUNK) {
+      const part = chunk.subarray(0, Math.min(CHUNK, bytes - index));
+      if (!this.read(index, part)) return false;
       found = crc32(part, found);
     }
     return found === sum;
@@ -40,18 +40,20 @@ export class AppendOnlyFile {
   add(ints: ArrayBufferView): void {
     const more = bytesOf(ints);
     const { bytes, sum } = this.extent;
-    for (let at = 0; at < more.length; )
-      at += detectingDiskFull(() => writeSync(this.#file, more, at, more.length - at, bytes + at));
+    for (let index = 0; index < more.length; )
+      index += detectingDiskFull(() =>
+        writeSync(this.#file, more, index, more.length - index, bytes + index),
+      );
     if (more.length > 0) this.extent = { bytes: bytes + more.length, sum: crc32(more, sum) };
   }
 
   /** Fills an array from a byte offset. Returns false if the file is too short. */
   read(from: number, into: ArrayBufferView): boolean {
     const bytes = bytesOf(into);
-    for (let at = 0; at < bytes.length; ) {
-      const read = readSync(this.#file, bytes, at, bytes.length - at, from + at);
+    for (let index = 0; index < bytes.length; ) {
+      const read = readSync(this.#file, bytes, index, bytes.length - index, from + index);
       if (read === 0) return false;
-      at += read;
+      index += read;
     }
     return true;
   }

@@ -31,8 +31,8 @@ export class DiskParentPointers {
   }
 
   expanded(state: number, found: number): void {
-    for (let at = this.#new.length - found; at < this.#new.length; at++)
-      this.#new[at]! += state * STEPS;
+    for (let index = this.#new.length - found; index < this.#new.length; index++)
+      this.#new[index]! += state * STEPS;
   }
 
   /** Appends the new pointers that are kept to the file. */

@@ -34,7 +34,7 @@ export class NewFingerprints {
     const ends = new Uint32Array(2 ** bits + 1);
     for (let index = 0; index < count; index++)
       ends[(fingerprintOf(index)[0]! >>> this.#shift) + 1]!++;
-    for (let at = 1; at < ends.length; at++) ends[at]! += ends[at - 1]!;
+    for (let index = 1; index < ends.length; index++) ends[index]! += ends[index - 1]!;
     for (let index = 0; index < count; index++) {
       const ints = fingerprintOf(index);
       const position = ends[ints[0]! >>> this.#shift]!++;
@@ -63,15 +63,15 @@ export class NewFingerprints {
     const ints = this.#ints;
     const ends = this.#ends;
     const shift = this.#shift;
-    for (let at = 0; at < old.length; at += INTS) {
-      const first = old[at]!;
+    for (let index = 0; index < old.length; index += INTS) {
+      const first = old[index]!;
       const bucket = first >>> shift;
       const end = ends[bucket]!;
       for (let position = bucket === 0 ? 0 : ends[bucket - 1]!; position < end; position++)
         if (
           ints[INTS * position] === first &&
-          ints[INTS * position + 1] === old[at + 1] &&
-          ints[INTS * position + 2] === old[at + 2]
+          ints[INTS * position + 1] === old[index + 1] &&
+          ints[INTS * position + 2] === old[index + 2]
         )
           this.#areKnown[position] = 1;
     }

@@ -42,12 +42,12 @@ export class Abstractions {
   }
 
   /** The index in `all` of the abstraction of one part of a state. */
-  indexOf(state: Int32Array, at: number): number {
-    const part = this.#parts[at]!;
+  indexOf(state: Int32Array, index: number): number {
+    const part = this.#parts[index]!;
     const key = part.keyIn(state);
-    const known = this.#indices[at]!.get(key);
+    const known = this.#indices[index]!.get(key);
     if (known !== undefined) return known;
-    this.#indices[at]!.set(key, this.all.length);
+    this.#indices[index]!.set(key, this.all.length);
     return this.all.push(this.#abstractionOf(part, state)) - 1;
   }
 

@@ -20,9 +20,9 @@ export class BucketQueue {
   pop(): number {
     while (this.#buckets[this.#lowest]!.length === 0) this.#lowest++;
     const bucket = this.#buckets[this.#lowest]!;
-    const at = this.#random(bucket.length);
-    const item = bucket[at]!;
-    bucket[at] = bucket[bucket.length - 1]!;
+    const index = this.#random(bucket.length);
+    const item = bucket[index]!;
+    bucket[index] = bucket[bucket.length - 1]!;
     bucket.pop();
     this.rank = this.#lowest;
     return item;

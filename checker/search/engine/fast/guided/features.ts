@@ -20,7 +20,7 @@ export const featureExtractors = (): Extractors => ({
 });
 
 const processShapes: Features = (parts, into) => {
-  for (let at = 0; at < parts.length; at++) into[at] = parts[at]!.shape;
+  for (let index = 0; index < parts.length; index++) into[index] = parts[index]!.shape;
   return parts.length;
 };
 

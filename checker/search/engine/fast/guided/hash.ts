@@ -9,7 +9,7 @@ export function mix(a: number, b: number): number {
 
 export function hashOfString(text: string): number {
   let hash = 4;
-  for (let at = 0; at < text.length; at++) hash = mix(hash, text.charCodeAt(at));
+  for (let index = 0; index < text.length; index++) hash = mix(hash, text.charCodeAt(index));
   return hash;
 }
 

@@ -27,8 +27,8 @@ export class Rarity {
     for (let kind = 0; kind < this.#kinds.length; kind++) {
       const count = this.#kinds[kind]!(parts, this.#ofKind);
       let minCount = MAX_COUNT;
-      for (let at = 0; at < count; at++) {
-        const feature = mix(this.#ofKind[at]!, context + kind) & TABLE_MASK;
+      for (let index = 0; index < count; index++) {
+        const feature = mix(this.#ofKind[index]!, context + kind) & TABLE_MASK;
         this.#features[this.#length++] = feature;
         minCount = Math.min(minCount, this.#counts[feature]!);
       }
@@ -39,8 +39,8 @@ export class Rarity {
 
   /** Counts the features of the state that was measured last. */
   countMeasured(): void {
-    for (let at = 0; at < this.#length; at++) {
-      const feature = this.#features[at]!;
+    for (let index = 0; index < this.#length; index++) {
+      const feature = this.#features[index]!;
       if (this.#counts[feature]! < MAX_COUNT) this.#counts[feature]!++;
     }
   }

@@ -37,8 +37,8 @@ interface Protocol {
 
 export function protocolStateParts({ values, processStates, history }: Protocol): StateParts {
   const first = processStates.length + 1;
-  const processes = values.processes.map(({ roleName: role, id }, at): GuidedPart => {
-    const keyIn = (state: Int32Array) => processStates[at]!.localOf(state[at]!);
+  const processes = values.processes.map(({ roleName: role, id }, index): GuidedPart => {
+    const keyIn = (state: Int32Array) => processStates[index]!.localOf(state[index]!);
     const fieldsIn = (state: Int32Array) => {
       const { is, timers } = values.conditionOf(keyIn(state));
       const local = fieldsOf(canonicalForm(values.local(keyIn(state))));
@@ -48,8 +48,8 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
   });
   const inFlightIn = (state: Int32Array) => {
     let sum = 0;
-    for (let at = 0; at < processStates.length; at++)
-      sum += values.inboxes.envelopesOf(processStates[at]!.inboxOf(state[at]!)).length;
+    for (let index = 0; index < processStates.length; index++)
+      sum += values.inboxes.envelopesOf(processStates[index]!.inboxOf(state[index]!)).length;
     return sum;
   };
   return {

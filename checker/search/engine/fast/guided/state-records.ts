@@ -72,13 +72,13 @@ export class StateRecords {
   /** Records the step by which a state was found. An input that only sends a message is free, because the message has its own cost. */
   link(number: number, parent: number, cause: Cause, heuristic: Heuristic): void {
     const { data } = this.#ints;
-    const at = number * this.#width;
+    const index = number * this.#width;
     const before = parent * this.#width;
-    const onlySends = cause === 'input' && data[at + ABSTRACT] === data[before + ABSTRACT];
-    data[at + PATH_COST] =
+    const onlySends = cause === 'input' && data[index + ABSTRACT] === data[before + ABSTRACT];
+    data[index + PATH_COST] =
       data[before + PATH_COST]! + (onlySends ? 0 : costOfStep(cause, heuristic));
     const isFavoured = cause === 'crash' && heuristic.favoursCrashes;
-    data[at + HAS_CRASHED] = isFavoured ? 1 : data[before + HAS_CRASHED]!;
+    data[index + HAS_CRASHED] = isFavoured ? 1 : data[before + HAS_CRASHED]!;
   }
 
   isOpen(number: number): boolean {
@@ -91,22 +91,22 @@ export class StateRecords {
 
   costOf(number: number, { perMessage }: Heuristic): number {
     const { data } = this.#ints;
-    const at = number * this.#width;
-    return data[at + PATH_COST]! + perMessage * data[at + IN_FLIGHT]!;
+    const index = number * this.#width;
+    return data[index + PATH_COST]! + perMessage * data[index + IN_FLIGHT]!;
   }
 
   /** A table index that is equal for states with the same features in the same context. */
   cellOf(number: number): number {
     const { data } = this.#ints;
-    const at = number * this.#width;
-    return (data[at + ABSTRACT]! + data[at + HAS_CRASHED]!) & TABLE_MASK;
+    const index = number * this.#width;
+    return (data[index + ABSTRACT]! + data[index + HAS_CRASHED]!) & TABLE_MASK;
   }
 
   /** Features are counted separately in each context, so that progress such as a first commit makes everything worth trying again. */
   contextOf(number: number): number {
     const { data } = this.#ints;
-    const at = number * this.#width;
-    return mix(this.#abstractions.all[data[at + HISTORY]!]!.shape, data[at + HAS_CRASHED]!);
+    const index = number * this.#width;
+    return mix(this.#abstractions.all[data[index + HISTORY]!]!.shape, data[index + HAS_CRASHED]!);
   }
 
   /** The next call overwrites the result. */

@@ -155,8 +155,8 @@ export class KernelMemory {
     const end = read.length === 0 ? FINGERPRINT : this.offsetOf(Math.max(...read) + 1);
     const mask = new Uint8Array(FINGERPRINT * Math.ceil((end - from) / FINGERPRINT));
     for (const slot of read) {
-      const at = this.offsetOf(slot) - from;
-      mask.fill(255, at, at + this.slotSize);
+      const index = this.offsetOf(slot) - from;
+      mask.fill(255, index, index + this.slotSize);
     }
     this.ints[(this.kernel.readSets.value >>> 0) / WORD + table] = this.storeInts([
       ...[from, mask.length],

@@ -68,24 +68,25 @@ class Edges {
     const mayPrune = this.#search.isOver || expander.pruned.some((count) => count > 0);
     this.#search.load(block);
     expander.begin(block.length);
-    for (let at = 0; at < block.length; ) {
-      const to = expander.findAgain(at);
+    for (let index = 0; index < block.length; ) {
+      const to = expander.findAgain(index);
       let next = 0;
-      for (; at < to; at++) {
-        next = this.#addSuccessors(block[at]!, at, next);
-        if (mayPrune) for (const label of expander.prunedLabelsAt(at)) this.#push(PRUNED, label, 0);
-        ends[block[at]! + 1] = this.#count;
+      for (; index < to; index++) {
+        next = this.#addSuccessors(block[index]!, index, next);
+        if (mayPrune)
+          for (const label of expander.prunedLabelsAt(index)) this.#push(PRUNED, label, 0);
+        ends[block[index]! + 1] = this.#count;
       }
       yield;
     }
   }
 
   /** Adds the edges to a state's successors, which start at index `next`. Returns the index at which those of the next state start. */
-  #addSuccessors(state: number, at: number, next: number): number {
+  #addSuccessors(state: number, index: number, next: number): number {
     const { expander } = this.#search;
     const { infos, fingerprints } = expander;
     let successor = next;
-    for (; infos[INFO * successor + PARENT] === at; successor++) {
+    for (; infos[INFO * successor + PARENT] === index; successor++) {
       const target = this.#index.numberOf(fingerprints, successor);
       const rises = expander.risesAt(successor);
       // Stuttering does not matter for liveness.
@@ -96,11 +97,11 @@ class Edges {
   }
 
   #push(target: number, label: number, rises: number): void {
-    const at = this.#count++;
-    for (const ints of [this.#targets, this.#labels, this.#rises]) ensureLength(ints, at + 1);
-    this.#targets.data[at] = target;
-    this.#labels.data[at] = label;
-    this.#rises.data[at] = rises;
+    const index = this.#count++;
+    for (const ints of [this.#targets, this.#labels, this.#rises]) ensureLength(ints, index + 1);
+    this.#targets.data[index] = target;
+    this.#labels.data[index] = label;
+    this.#rises.data[index] = rises;
   }
 }
 
@@ -122,19 +123,19 @@ class StateIndex {
     }
   }
 
-  /** The number of the state whose fingerprint is at index `at` of `fingerprints`, or -1 if there is none. */
-  numberOf(fingerprints: Int32Array, at: number): number {
-    return this.#buckets[this.#bucketOf(fingerprints, at)]! - 1;
+  /** The number of the state whose fingerprint is at index `index` of `fingerprints`, or -1 if there is none. */
+  numberOf(fingerprints: Int32Array, index: number): number {
+    return this.#buckets[this.#bucketOf(fingerprints, index)]! - 1;
   }
 
   /** The bucket that holds a fingerprint, or the empty one where it belongs. */
-  #bucketOf(fingerprints: Int32Array, at: number): number {
+  #bucketOf(fingerprints: Int32Array, index: number): number {
     const own = this.#fingerprints;
-    for (let bucket = fingerprints[4 * at]! & this.#mask; ; bucket = (bucket + 1) & this.#mask) {
+    for (let bucket = fingerprints[4 * index]! & this.#mask; ; bucket = (bucket + 1) & this.#mask) {
       const number = this.#buckets[bucket]! - 1;
       if (number < 0) return bucket;
       let lane = 0;
-      while (lane < 4 && own[4 * number + lane] === fingerprints[4 * at + lane]) lane++;
+      while (lane < 4 && own[4 * number + lane] === fingerprints[4 * index + lane]) lane++;
       if (lane === 4) return bucket;
     }
   }

@@ -11,7 +11,7 @@ export interface Components {
   /** Undefined if no collection can be split. */
   readonly keyCounter?: KeyCounter | undefined;
   /** The id of a component in the state vector at offset `at`, which is nonzero for the second state of a step. */
-  idOf(vectors: Int32Array, at: number, component: number): number;
+  idOf(vectors: Int32Array, index: number, component: number): number;
   /** The id of a field's value in the component value `id`, or -1 until `storeField` has been called. */
   fieldOf(id: number, field: number): number;
   /** Interns the value of a field, so that `fieldOf` finds it. */

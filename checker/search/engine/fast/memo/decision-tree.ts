@@ -116,7 +116,7 @@ export function idOfRead(components: Components, state: Int32Array, read: number
 export function hasSingleEntry(tree: DecisionTree): boolean {
   if (tree.mayVary) return false;
   const nodes = nodesIn(tree);
-  const leaves = nodes.filter((read, at) => at % 2 === 0 && read < 0).length;
+  const leaves = nodes.filter((read, index) => index % 2 === 0 && read < 0).length;
   return leaves === 1 && (tree.dropped === undefined || tree.dropped === nodes.join());
 }
 
@@ -129,7 +129,7 @@ export const componentsReadBy = ({ reads: { data } }: DecisionTree): readonly nu
 
 /** Whether a tree reads no other components than these. */
 export function readsOnly({ reads: { data } }: DecisionTree, components: ReadonlySet<number>) {
-  for (let at = 1; at <= data[0]!; at++) if (!components.has(data[at]!)) return false;
+  for (let index = 1; index <= data[0]!; index++) if (!components.has(data[index]!)) return false;
   return true;
 }
 
@@ -158,7 +158,7 @@ export function addEntry(
     knownReads.push(read);
   }
   // The purity checks wrap `includes` during a search, which makes it slow. A pure function repeats the known reads in their order.
-  const others = knownReads.every((read, at) => reads[at] === read)
+  const others = knownReads.every((read, index) => reads[index] === read)
     ? reads.slice(knownReads.length)
     : reads.filter((read) => !knownReads.includes(read));
   noteReads(tree, others);
@@ -176,7 +176,7 @@ export function noteReads(tree: DecisionTree, reads: readonly number[]): void {
 
 function addRead(reads: GrowingInts, component: number): void {
   const count = reads.data[0]!;
-  for (let at = 1; at <= count; at++) if (reads.data[at] === component) return;
+  for (let index = 1; index <= count; index++) if (reads.data[index] === component) return;
   ensureLength(reads, count + 2);
   reads.data[1 + count] = component;
   reads.data[0] = count + 1;

@@ -27,7 +27,8 @@ export class FieldIds {
   /** Returns undefined if there are too many fields. */
   numberOf(name: string): number | undefined {
     // The purity checks wrap `indexOf` during a search, which makes it slow.
-    for (let at = 0; at < this.#names.length; at++) if (this.#names[at] === name) return at + 1;
+    for (let index = 0; index < this.#names.length; index++)
+      if (this.#names[index] === name) return index + 1;
     if (this.#names.length === MAX_FIELDS) return undefined;
     this.#values.push(new Interner());
     this.#tables.push(growingInts(1 << 5));

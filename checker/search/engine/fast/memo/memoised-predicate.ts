@@ -25,12 +25,12 @@ export class RelativeComponents implements Components {
     this.#processes = tuple.length;
   }
 
-  idOf(vectors: Int32Array, at: number, component: number): number {
+  idOf(vectors: Int32Array, index: number, component: number): number {
     const processes = this.#processes;
     if (component >= 2 * processes)
-      return this.#components.idOf(vectors, at, component - 2 * processes);
+      return this.#components.idOf(vectors, index, component - 2 * processes);
     if (component >= processes) return this.tuple[component - processes]!;
-    return this.#components.idOf(vectors, at, this.tuple[component]!);
+    return this.#components.idOf(vectors, index, this.tuple[component]!);
   }
 
   /** Translates a relative component to a component of the state. Returns undefined for the index of a process. */

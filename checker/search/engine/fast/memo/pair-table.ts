@@ -25,9 +25,9 @@ export function findPair(
 ): number {
   const mask = (rows.length >> 2) - 1;
   for (let slot = mix(first, second) & mask; ; slot = (slot + 1) & mask) {
-    const at = slot << 2;
-    const found = rows[at]!;
-    if (found === first && rows[at + 1] === second) return rows[at + 2]!;
+    const index = slot << 2;
+    const found = rows[index]!;
+    if (found === first && rows[index + 1] === second) return rows[index + 2]!;
     if (found < 0) return -1;
   }
 }
@@ -45,17 +45,17 @@ function put(rows: Int32Array, first: number, second: number, result: number): v
   const mask = (rows.length >> 2) - 1;
   let slot = mix(first, second) & mask;
   while (rows[slot << 2]! >= 0) slot = (slot + 1) & mask;
-  const at = slot << 2;
-  rows[at] = first;
-  rows[at + 1] = second;
-  rows[at + 2] = result;
+  const index = slot << 2;
+  rows[index] = first;
+  rows[index + 1] = second;
+  rows[index + 2] = result;
 }
 
 function grow(rows: GrowingInts): void {
   const old = rows.data;
   rows.data = emptyRows(old.length / 2);
-  for (let at = 0; at < old.length; at += 4)
-    if (old[at]! >= 0) put(rows.data, old[at]!, old[at + 1]!, old[at + 2]!);
+  for (let index = 0; index < old.length; index += 4)
+    if (old[index]! >= 0) put(rows.data, old[index]!, old[index + 1]!, old[index + 2]!);
 }
 
 const emptyRows = (capacity: number): Int32Array => new Int32Array(4 * capacity).fill(-1);

@@ -29,13 +29,16 @@ export class BeforeAndAfter implements Components {
     this.#firstSpan = 4 * width;
   }
 
-  idOf(vectors: Int32Array, at: number, component: number): number {
+  idOf(vectors: Int32Array, index: number, component: number): number {
     const components = this.#components;
     if (component < this.#firstSpan)
-      return components.idOf(vectors, at + (component % 2) * this.#width, component >> 1);
+      return components.idOf(vectors, index + (component % 2) * this.#width, component >> 1);
     const [first, count] = this.#spans[component - this.#firstSpan]!;
     for (let part = first; part < first + count; part++)
-      if (components.idOf(vectors, at, part) !== components.idOf(vectors, at + this.#width, part))
+      if (
+        components.idOf(vectors, index, part) !==
+        components.idOf(vectors, index + this.#width, part)
+      )
         return 0;
     return 1;
   }

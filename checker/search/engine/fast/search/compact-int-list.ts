@@ -17,10 +17,10 @@ export class CompactIntList {
   #max = 0;
 
   push(number: number): void {
-    const at = this.length++ % CHUNK;
-    if (at === 0) this.#setLast(this.#chunks.length, new Uint8Array(CHUNK));
+    const index = this.length++ % CHUNK;
+    if (index === 0) this.#setLast(this.#chunks.length, new Uint8Array(CHUNK));
     while (number > this.#max) this.#setLast(this.#chunks.length - 1, widen(this.#last));
-    this.#last[at] = number;
+    this.#last[index] = number;
   }
 
   #setLast(index: number, chunk: Chunk): void {

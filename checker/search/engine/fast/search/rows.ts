@@ -23,12 +23,12 @@ export class Rows {
   add(address: number, count: number): void {
     const { bytes, rowSize } = this.#memory;
     for (let from = 0; from < count; ) {
-      const at = this.count % CHUNK;
-      if (at === 0) this.#chunks.push(this.#spare ?? new Uint8Array(CHUNK * rowSize));
-      if (at === 0) this.#spare = undefined;
-      const to = Math.min(count, from + CHUNK - at);
+      const index = this.count % CHUNK;
+      if (index === 0) this.#chunks.push(this.#spare ?? new Uint8Array(CHUNK * rowSize));
+      if (index === 0) this.#spare = undefined;
+      const to = Math.min(count, from + CHUNK - index);
       const batch = bytes.subarray(address + from * rowSize, address + to * rowSize);
-      this.#chunks.at(-1)!.set(batch, at * rowSize);
+      this.#chunks.at(-1)!.set(batch, index * rowSize);
       this.count += to - from;
       from = to;
     }
@@ -38,10 +38,10 @@ export class Rows {
   copy(first: number, count: number, address: number): void {
     const { bytes, rowSize } = this.#memory;
     for (let number = first; number < first + count; ) {
-      const at = number % CHUNK;
-      const size = Math.min(first + count - number, CHUNK - at);
+      const index = number % CHUNK;
+      const size = Math.min(first + count - number, CHUNK - index);
       const chunk = this.#chunks[Math.floor(number / CHUNK)]!;
-      const rows = chunk.subarray(at * rowSize, (at + size) * rowSize);
+      const rows = chunk.subarray(index * rowSize, (index + size) * rowSize);
       bytes.set(rows, address + (number - first) * rowSize);
       number += size;
     }

@@ -12,7 +12,7 @@ export class Samples {
     if (number % this.stride > 0) return;
     this.states.push(state.slice());
     if (this.states.length < 2 * MIN_SAMPLES) return;
-    this.states = this.states.filter((_, at) => at % 2 === 0);
+    this.states = this.states.filter((_, index) => index % 2 === 0);
     this.stride *= 2;
   }
 }

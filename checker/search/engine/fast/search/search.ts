@@ -225,17 +225,17 @@ export class Search implements Stoppable {
     rows.copy(from, count, expander.block);
     this.#current = { first: from, count, address: expander.block };
     expander.begin(count);
-    for (let at = 0; at < count; ) {
+    for (let index = 0; index < count; ) {
       const visit = compiled.propertyChecker.checksTransitions ? this.#checkSteps(from) : undefined;
-      const end = expander.find(at, visit);
+      const end = expander.find(index, visit);
       this.#throwIfFailed();
-      if (compiled.propertyChecker.checksDeadlocks) this.#checkDeadlocks(from, at, end);
+      if (compiled.propertyChecker.checksDeadlocks) this.#checkDeadlocks(from, index, end);
       if (compiled.propertyChecker.checksLabels) {
-        if (visit === undefined) expander.findAll(at, end);
+        if (visit === undefined) expander.findAll(index, end);
         this.#checkLabels(from);
       }
-      this.#addFound(from, at, end);
-      at = end;
+      this.#addFound(from, index, end);
+      index = end;
     }
     if (!this.#storage.keepsRows) rows.release(from);
     if (this.size > this.goal.maxStates) this.stop('states');
@@ -265,8 +265,8 @@ export class Search implements Stoppable {
   /** Copies the rows of some states into the expander's block. The search must have kept them. */
   load(numbers: readonly number[]): void {
     const { block } = this.expander;
-    for (const [at, number] of numbers.entries())
-      this.rows.copy(number, 1, block + at * this.#memory.rowSize);
+    for (const [index, number] of numbers.entries())
+      this.rows.copy(number, 1, block + index * this.#memory.rowSize);
   }
 
   #addFound(from: number, at: number, end: number): void {
@@ -306,11 +306,11 @@ export class Search implements Stoppable {
   #checkLabels(from: number): void {
     const { expander } = this;
     const { infos } = expander;
-    for (let at = 0; at < infos.length; at += INFO) {
-      const decided = this.compiled.propertyChecker.decidedByLabel(expander.labelOf(at / INFO));
-      const number = from + infos[at + PARENT]!;
+    for (let index = 0; index < infos.length; index += INFO) {
+      const decided = this.compiled.propertyChecker.decidedByLabel(expander.labelOf(index / INFO));
+      const number = from + infos[index + PARENT]!;
       if (decided.length > 0)
-        this.#decide(decided, () => this.indexPathTo(number), infos[at + STEP_INDEX]!);
+        this.#decide(decided, () => this.indexPathTo(number), infos[index + STEP_INDEX]!);
     }
   }
 
@@ -331,8 +331,8 @@ export class Search implements Stoppable {
     const { undecided } = this;
     this.undecided = [];
     const { rows } = this.expander;
-    for (const [at, number] of undecided.entries()) {
-      if (at % PREDICATE_SLICE === 0) yield;
+    for (const [index, number] of undecided.entries()) {
+      if (index % PREDICATE_SLICE === 0) yield;
       if (this.isAborted || number >= this.goal.maxStates) break;
       this.rows.copy(number, 1, rows);
       this.#current = { first: number, count: 1, address: rows };
@@ -420,8 +420,8 @@ export class Search implements Stoppable {
     if (this.#walk !== undefined) return this.#walk;
     const { first, count, address } = this.#current;
     const { rowSize } = this.#memory;
-    const states = Array.from({ length: count }, (_, at) =>
-      this.steps.read(address + at * rowSize),
+    const states = Array.from({ length: count }, (_, index) =>
+      this.steps.read(address + index * rowSize),
     );
     const failing = states.findIndex((state) => this.#isFailing(state));
     return failing < 0 ? undefined : this.indexPathTo(first + failing);

@@ -24,7 +24,7 @@ export function startAfterPrefix(
       return areEqualForms(compiled.formOf(state), form);
     });
   let ends = withForm(initial, compiled.initial);
-  for (const [at, { transition, state: form }] of steps.entries()) {
+  for (const [index, { transition, state: form }] of steps.entries()) {
     const text = transitionKey(transition);
     const successors = ends.flatMap((state) => expander.stepsFrom(state));
     const named = successors.filter(({ label }) => {
@@ -42,7 +42,7 @@ export function startAfterPrefix(
         : withForm(form, [...ends, ...successors.map(({ state }) => state)]);
     if (ends.length === 0)
       throw new ModelError(
-        `step ${at + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,
+        `step ${index + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,
       );
   }
   compiled.propertyChecker.startMidway();

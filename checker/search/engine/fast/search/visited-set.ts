@@ -48,14 +48,14 @@ export class VisitedSet {
     for (let first = 0; 4 * first < fingerprints.length; first += MAX_BATCH) {
       const batch = fingerprints.subarray(4 * first, 4 * (first + MAX_BATCH));
       const before = found;
-      for (let at = 0; at < shards.length; at++) {
-        while (!shards[at]!.fits(batch.length / 4)) {
-          const { regions, bytes } = shards[at]!;
+      for (let index = 0; index < shards.length; index++) {
+        while (!shards[index]!.fits(batch.length / 4)) {
+          const { regions, bytes } = shards[index]!;
           const isTooLarge = regions > MIN_REGIONS && bytes >= this.#splitBytes;
-          if (isTooLarge) shards.push(shards[at]!.split());
-          else shards[at]!.grow();
+          if (isTooLarge) shards.push(shards[index]!.split());
+          else shards[index]!.grow();
         }
-        found += shards[at]!.add(batch, first, fresh, found);
+        found += shards[index]!.add(batch, first, fresh, found);
       }
       if (shards.length > 1) fresh.subarray(before, found).sort();
     }

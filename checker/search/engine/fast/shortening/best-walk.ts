@@ -22,7 +22,7 @@ export class BestWalk implements StateWalk {
     this.graph = graph;
     this.goal = goal;
     this.start = start;
-    this.steps = steps.map((step, at) => moveOf(steps[at - 1]?.state ?? start, step));
+    this.steps = steps.map((step, index) => moveOf(steps[index - 1]?.state ?? start, step));
     this.#matcher = new MoveMatcher(graph);
   }
 
@@ -74,15 +74,15 @@ export class BestWalk implements StateWalk {
       this.graph.effort++;
       waiting.push(planned);
       // The earlier moves are known to be disabled until a step has been taken.
-      for (let at = waiting.length - 1; at < waiting.length; at++) {
+      for (let index = waiting.length - 1; index < waiting.length; index++) {
         if (this.effortLeft === 0) return;
-        const step = this.#matcher.match(waiting[at]!, state, steps);
+        const step = this.#matcher.match(waiting[index]!, state, steps);
         if (step === undefined) continue;
         yield moveOf(state, step);
         state = step.state;
         steps = this.graph.expand(state).steps;
-        waiting.splice(at, 1);
-        at = -1;
+        waiting.splice(index, 1);
+        index = -1;
       }
       if (waiting.length > postponed) waiting.shift();
     }

@@ -47,7 +47,7 @@ export class MoveMatcher {
         step.label === move.label && step.state.every((id, slot) => id === move.state[slot]),
     );
     const scores = candidates.map(
-      (step, at) => this.#similarity(move, moveOf(state, step)) + (at === rank ? 0.5 : 0),
+      (step, index) => this.#similarity(move, moveOf(state, step)) + (index === rank ? 0.5 : 0),
     );
     return candidates[scores.indexOf(scores.reduce((a, b) => Math.max(a, b)))];
   }

@@ -42,7 +42,8 @@ function removeChunks(best: BestWalk): void {
 function removeSteps(best: BestWalk): void {
   for (let length = Infinity; best.steps.length < length; ) {
     length = best.steps.length;
-    for (let at = length - 2; at >= 0 && best.effortLeft > 0; at--) best.tryWithout(at, 1);
+    for (let index = length - 2; index >= 0 && best.effortLeft > 0; index--)
+      best.tryWithout(index, 1);
   }
 }
 
@@ -52,9 +53,9 @@ function perturb(best: BestWalk): void {
   removeSteps(best);
   while (best.effortLeft > 0 && best.steps.length > 1) {
     const { length } = best.steps;
-    const at = random(length);
-    if (!best.tryPlan(at, mutatePlan(best, at, random))) continue;
-    for (const removed of [at + 1, at, random(length)]) best.tryWithout(removed, 1);
+    const index = random(length);
+    if (!best.tryPlan(index, mutatePlan(best, index, random))) continue;
+    for (const removed of [index + 1, index, random(length)]) best.tryWithout(removed, 1);
     if (best.steps.length < length) removeSteps(best);
   }
 }
@@ -62,11 +63,11 @@ function perturb(best: BestWalk): void {
 /** The steps from a position on, with a random change there: a step is replaced, inserted, advanced, delayed, or removed with another. */
 function mutatePlan(
   best: BestWalk,
-  at: number,
+  index: number,
   random: (limit: number) => number,
 ): readonly ReplayableStep[] {
-  const rest = best.steps.slice(at + 1);
-  const own = best.steps[at]!;
+  const rest = best.steps.slice(index + 1);
+  const own = best.steps[index]!;
   const { steps } = best.graph.expand(own.before);
   const alternative = moveOf(own.before, steps[random(steps.length)] ?? own);
   const later = random(rest.length + 1);

@@ -151,7 +151,8 @@ export class Slots {
       if (kindOf(value) !== split.kind) throw toSingleSlot(place, name);
       const ids = new Map(entriesOf(value).map((entry) => writeOf(place, field, entry)));
       const writes: number[] = [];
-      for (let at = slot; at < slot + split.capacity; at++) writes.push(at, ids.get(at) ?? 0);
+      for (let index = slot; index < slot + split.capacity; index++)
+        writes.push(index, ids.get(index) ?? 0);
       return writes;
     }
     if (keys === undefined) return [slot, values.idOf(value)];

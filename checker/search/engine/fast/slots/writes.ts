@@ -53,7 +53,8 @@ function writesOfSplit(slots: Slots, place: string, field: Field, value: unknown
 
 export function pairsOf(writes: Writes): readonly (readonly [number, number])[] {
   const pairs: [number, number][] = [];
-  for (let at = 0; at < writes.length; at += 2) pairs.push([writes[at]!, writes[at + 1]!]);
+  for (let index = 0; index < writes.length; index += 2)
+    pairs.push([writes[index]!, writes[index + 1]!]);
   return pairs;
 }
 

@@ -35,12 +35,12 @@ export class StepResults {
   payload(label: number, writes: readonly SlotWrite[], tables: readonly number[] = []): number {
     const { ints } = this.#memory;
     const address = this.#memory.allocateResult(3 + 2 * writes.length + tables.length);
-    let at = address / WORD;
-    ints[at++] = label;
-    ints[at++] = writes.length;
-    ints[at++] = tables.length;
-    at = this.#encodeWrites(writes, at);
-    for (const table of tables) ints[at++] = table;
+    let index = address / WORD;
+    ints[index++] = label;
+    ints[index++] = writes.length;
+    ints[index++] = tables.length;
+    index = this.#encodeWrites(writes, index);
+    for (const table of tables) ints[index++] = table;
     return address + (tables.length > 0 ? 1 : 0);
   }
 
@@ -140,10 +140,10 @@ export class StepResults {
   #visitSteps(result: number, visit: (label: number, condition: number, times: number) => void) {
     const { ints } = this.#memory;
     const start = result / WORD;
-    for (let at = start + HEADER, left = ints[start + 1]!; left > 0; left--, at += RUN) {
-      const first = start + (ints[at + 3]! + FINGERPRINT) / WORD;
-      for (let step = 0; step < ints[at + 1]!; step++)
-        visit(this.labelOf(ints[first + STEP * step]!), ints[at]!, ints[at + 2]!);
+    for (let index = start + HEADER, left = ints[start + 1]!; left > 0; left--, index += RUN) {
+      const first = start + (ints[index + 3]! + FINGERPRINT) / WORD;
+      for (let step = 0; step < ints[index + 1]!; step++)
+        visit(this.labelOf(ints[first + STEP * step]!), ints[index]!, ints[index + 2]!);
     }
   }
 }
