@@ -11,10 +11,7 @@ import { escapeDot } from './diagram-dot.ts';
 /** The maximum length of a line in a node. The tooltip has the whole state. */
 const MAX_LINE_LENGTH = 48;
 
-/**
- * Formats a small model's whole state graph for Graphviz, as the `graph` command draws it. Nodes show only the fields that vary between
- * states.
- */
+/** Formats a small model's whole state graph for Graphviz, for `--format graph`. Nodes show only the fields that vary between states. */
 export function stateGraphToDot({ states, initial, steps }: StateGraph): string {
   const varying = varyingFields(states);
   const nodes = states.map((state, number) => {

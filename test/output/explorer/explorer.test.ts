@@ -19,7 +19,7 @@ import {
 } from './browser.ts';
 
 const goTo = (page: Page, property: string) =>
-  page.locator('.judgements').getByText(property).first().click();
+  page.locator('.properties').getByText(property).first().click();
 
 /** Uses a page with a counterexample of Raft like a user. */
 async function walkThrough(page: Page): Promise<void> {

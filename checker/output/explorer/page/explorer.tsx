@@ -180,7 +180,7 @@ function StartHint({ position, canFind, find }: PaneProps): JSX.Element {
     .map(({ name }) => name)
     .filter(canFind);
   return (
-    <section class="invitation" aria-label="Invitation">
+    <section class="start-hint" aria-label="Getting started">
       <p>
         This is the initial state. Choose the next step
         {properties.length > 0 && ', or jump to a trace for one of these'}:

@@ -49,7 +49,7 @@ export function Properties({ position, canFind, find }: PaneProps): JSX.Element 
     (item) => !witnesses.includes(item) && !liveness.includes(item),
   );
   return (
-    <section class="judgements" aria-label="Properties">
+    <section class="properties" aria-label="Properties">
       {list('Safety properties', safety)}
       {list('Witnesses', witnesses)}
       {list('Liveness properties', liveness)}
