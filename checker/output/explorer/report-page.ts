@@ -37,10 +37,10 @@ export async function reportPage(
   const found = await runInMacrotask(() => checks.flatMap(walksOf));
   const walkTo = (property: string | undefined) => found.find(({ shows }) => shows === property);
   const unchecked = errors.length === 0 ? [] : [`${errors.length} not checked`];
-  const emptyWalk = beginningOf({ ...result, scope: undefined });
+  const initial = beginningOf({ ...result, scope: undefined });
   const specs = checks.map((check) => check.spec);
   return explorerPage(await bundle(modulesOf(specs)), {
-    start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? emptyWalk,
+    start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? initial,
     found,
     sources: await runInMacrotask(() => locateHandlers(specs, read)),
     report: {

@@ -158,6 +158,6 @@ function drawMark(arrow: Arrow, rows: readonly ChartRow[], layout: ChartLayout):
     height: 2 * HALF_MARK,
     align: 'centre',
     text: [paragraph(isLoss ? '×' : '×2', isLoss ? CROSS : TITLE, 40)],
-    look: isLoss ? undefined : { fill: '#FFFFFF', border: CROSS.colour },
+    style: isLoss ? undefined : { fill: '#FFFFFF', border: CROSS.colour },
   };
 }

@@ -26,7 +26,7 @@ export interface Cell {
   readonly name: 'step' | 'shared' | 'abstract';
   readonly lane: number;
   readonly text: readonly Paragraph[];
-  readonly look: BoxStyle;
+  readonly style: BoxStyle;
 }
 
 /** The arrow of the message that a step receives, with its label and side. */
@@ -93,14 +93,14 @@ function buildCells(
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
   const cells: Cell[] = [];
   if (!isMark && !isIdle)
-    cells.push({ name: 'step', lane, text: stepText(scene, width), look: stepStyle(transition) });
+    cells.push({ name: 'step', lane, text: stepText(scene, width), style: stepStyle(transition) });
   if (shared.length > 0)
-    cells.push({ name: 'shared', lane: 0, text: changes(shared), look: SHARED });
+    cells.push({ name: 'shared', lane: 0, text: changes(shared), style: SHARED });
   else if (reads !== undefined)
-    cells.push({ name: 'shared', lane: 0, text: changes([`read ${reads}`]), look: READ });
+    cells.push({ name: 'shared', lane: 0, text: changes([`read ${reads}`]), style: READ });
   if (abstract !== undefined && abstract.kind !== 'stutters') {
     const text = [paragraph(abstract.title, TITLE, width), ...changes(abstract.changes)];
-    cells.push({ name: 'abstract', lane: last, text, look: abstractStyle(abstract.kind) });
+    cells.push({ name: 'abstract', lane: last, text, style: abstractStyle(abstract.kind) });
   }
   return cells;
 }

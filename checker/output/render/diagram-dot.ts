@@ -31,15 +31,7 @@ function lineText({ name, points, colour, style, thickness, arrow }: Polyline): 
   return [...ends, ...segments];
 }
 
-function boxText({
-  name,
-  centre,
-  width,
-  height,
-  text,
-  align,
-  look: style,
-}: Box): readonly string[] {
+function boxText({ name, centre, width, height, text, align, style }: Box): readonly string[] {
   const shape =
     style === undefined
       ? []

@@ -55,7 +55,7 @@ function arrowHead(points: readonly Point[], colour: string): string {
 }
 
 function boxToSvg(box: Box): readonly string[] {
-  const { centre, width, height, text, align, look: boxStyle } = box;
+  const { centre, width, height, text, align, style: boxStyle } = box;
   const [left, upper] = [centre.x - width / 2, centre.y - height / 2];
   const slack = height - heightOf(text);
   const x = align === 'left' ? left + PADDING : centre.x;

@@ -29,7 +29,7 @@ export interface Box {
   readonly height: number;
   readonly text: readonly Paragraph[];
   readonly align: 'left' | 'centre';
-  readonly look?: BoxStyle | undefined;
+  readonly style?: BoxStyle | undefined;
 }
 
 /** The height of a box around a text; 0 without text. */
@@ -50,7 +50,7 @@ export const boxAt = (
   height,
   align,
   text,
-  look: style,
+  style,
 });
 
 /** A polyline, optionally with an arrowhead at its end. */

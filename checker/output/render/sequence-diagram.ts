@@ -149,7 +149,7 @@ const drawStep = (
   index: number,
   layout: ChartLayout,
 ): readonly Box[] =>
-  row.cells.map(({ name, lane, text, look: style }) => {
+  row.cells.map(({ name, lane, text, style }) => {
     const { left, right } = layout.lanes[lane]!;
     const height = name === 'step' ? row.height : outerHeight(text);
     const rect = { left, top: layout.tops[index]!, width: right - left, height };
@@ -170,7 +170,7 @@ const drawAccesses = (
 ): readonly Polyline[] =>
   cells
     .filter(({ name }) => name === 'shared')
-    .map(({ text, look: style }) => {
+    .map(({ text, style }) => {
       const y = layout.tops[index]! + outerHeight(text) / 2;
       const ends = [layout.lanes[lane]!.left, layout.lanes[0]!.right];
       return {

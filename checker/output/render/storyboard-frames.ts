@@ -158,28 +158,28 @@ const partsWidth = (parts: readonly StoryboardPart[]): number =>
 
 /** How a part is drawn: a label, followed by a row of cells. */
 interface PartView {
-  readonly words: string;
-  readonly cells: readonly { readonly text: string; readonly look: BoxStyle }[];
+  readonly label: string;
+  readonly cells: readonly { readonly text: string; readonly style: BoxStyle }[];
 }
 
 function viewOf(part: StoryboardPart): PartView {
   if ('badge' in part) {
     const isDown = part.badge === 'down' || part.badge === 'paused';
-    return { words: '', cells: [{ text: part.badge, look: isDown ? DOWN_BADGE : BADGE }] };
+    return { label: '', cells: [{ text: part.badge, style: isDown ? DOWN_BADGE : BADGE }] };
   }
-  if ('value' in part) return { words: `${part.name} ${part.value}`, cells: [] };
+  if ('value' in part) return { label: `${part.name} ${part.value}`, cells: [] };
   if ('cells' in part)
     return {
-      words: part.cells.length === 0 ? `${part.name} is empty` : part.name,
+      label: part.cells.length === 0 ? `${part.name} is empty` : part.name,
       cells: part.cells.map((text, index) => ({
         text,
         look: index < part.framed ? FRAMED_CELL : CELL,
       })),
     };
   return part.left === 0
-    ? { words: `${part.name} has expired`, cells: [] }
+    ? { label: `${part.name} has expired`, cells: [] }
     : {
-        words: part.name,
+        label: part.name,
         cells: Array.from({ length: part.left }, () => ({ text: '', look: TICK })),
       };
 }
@@ -189,7 +189,7 @@ const labelWidth = (label: string): number => (label === '' ? 0 : widthOf(label,
 const cellWidth = (text: string): number => Math.max(6, widthOf(text, BADGE_NAME)) + 8;
 
 const partWidth = (part: StoryboardPart): number => {
-  const { words: label, cells } = viewOf(part);
+  const { label, cells } = viewOf(part);
   return cells.reduce((sum, { text }) => sum + cellWidth(text), labelWidth(label));
 };
 
@@ -198,14 +198,14 @@ function drawPart(
   name: string,
   { left, top, scale }: Pick<FrameLayout, 'left' | 'top' | 'scale'>,
 ): readonly Box[] {
-  const { words: label, cells } = viewOf(part);
+  const { label, cells } = viewOf(part);
   const height = scale * ROW_HEIGHT;
   const width = scale * labelWidth(label) + 2 * PADDING;
   const text = [paragraph(label, scaleFont(PART, scale), Infinity)];
   let x = left + scale * labelWidth(label);
   return [
     ...(label === '' ? [] : [boxAt(name, { left: left - PADDING, top, width, height }, text)]),
-    ...cells.map(({ text, look: boxStyle }, index) => {
+    ...cells.map(({ text, style: boxStyle }, index) => {
       const outerWidth = scale * cellWidth(text);
       const rect = { left: x, top: top + 3, width: outerWidth - 3, height: height - 6 };
       x += outerWidth;

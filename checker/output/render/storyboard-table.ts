@@ -53,7 +53,7 @@ const MIN_STEPS = 4;
 interface Row {
   readonly name: string;
   readonly cells: readonly (readonly Paragraph[])[];
-  readonly look?: BoxStyle;
+  readonly style?: BoxStyle;
   readonly step?: number;
 }
 
@@ -207,7 +207,7 @@ function drawRows(
 ): Drawing {
   const right = sum(widths) + 3;
   let bottom = top;
-  const boxes = rows.flatMap(({ name, cells, look: style, step = 0 }) => {
+  const boxes = rows.flatMap(({ name, cells, style, step = 0 }) => {
     const row = { top: bottom, height: rowHeight(cells) };
     bottom += row.height;
     const texts = cells.flatMap((text, index) => {

@@ -56,8 +56,7 @@ function at(choices: readonly number[], walk: Partial<Walk> = {}): Position {
   return replayed.path.at(-1)!;
 }
 
-const answers = ({ evaluations: judgements }: Position) =>
-  judgements.map(({ result: answer }) => answer);
+const results = ({ evaluations }: Position) => evaluations.map(({ result }) => result);
 
 test('a state has its choices, with the bounds that cut them, and with their effects if names are equal', () => {
   const { choices } = at([0]);
@@ -73,9 +72,9 @@ test('a state has its choices, with the bounds that cut them, and with their eff
 });
 
 test('a state has the results of all properties', () => {
-  expect(answers(at([]))).toEqual(['holds', 'not reached']);
-  expect(answers(at([1]))).toEqual(['violated', 'not reached']);
-  expect(answers(at([1, 1]))).toEqual(['violated', 'reached']);
+  expect(results(at([]))).toEqual(['holds', 'not reached']);
+  expect(results(at([1]))).toEqual(['violated', 'not reached']);
+  expect(results(at([1, 1]))).toEqual(['violated', 'reached']);
 });
 
 test('a state in which a function throws an exception has no choices', () => {

@@ -69,7 +69,8 @@ const overlap = (a: Box, b: Box): boolean =>
   Math.abs(a.centre.y - b.centre.y) * 2 < a.height + b.height - 1;
 
 /** A box of text without its margins, which may overlap those of its neighbours. */
-const tight = (box: Box): Box => (box.look === undefined ? { ...box, width: box.width - 14 } : box);
+const tight = (box: Box): Box =>
+  box.style === undefined ? { ...box, width: box.width - 14 } : box;
 
 /** Whether a straight line goes through the inside of a box. Tests many points of the line. */
 function crosses([from, to]: readonly [Point, Point], { centre, width, height }: Box): boolean {

@@ -30,7 +30,7 @@ export const toAnnotations = (suites: readonly Suite[]): string => {
           annotation(level, name, {
             name: warning.code,
             message: warning.message,
-            place: warningLocation(warning),
+            location: warningLocation(warning),
           }),
         ),
       );
@@ -58,7 +58,7 @@ function annotation(
   check: string,
   testCase: Pick<TestCase, 'name' | 'message' | 'place'>,
 ): string {
-  const settings = Object.entries({ ...testCase.place, title: `${check}: ${testCase.name}` })
+  const settings = Object.entries({ ...testCase.location, title: `${check}: ${testCase.name}` })
     .map(([key, value]) => `${key}=${percentEncode(String(value), /[%\r\n:,]/g)}`)
     .join(',');
   return `::${level} ${settings}::${percentEncode(testCase.message, /[%\r\n]/g)}\n`;

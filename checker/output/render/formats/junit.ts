@@ -32,7 +32,7 @@ const withStrictCases = ({ warnings = [], ...suite }: Suite): Suite => ({
           name: acceptKey(warning),
           state: 'failed',
           message: diagnosticText(warning),
-          place: undefined,
+          location: undefined,
         }),
       ),
   ],

@@ -69,7 +69,7 @@ const resultOf = (suite: Suite, one: TestCase): object => ({
   ruleId: idOf(suite, one),
   level: 'error',
   message: { text: one.message },
-  locations: one.place === undefined ? [] : [locationOf(one.place)],
+  locations: one.location === undefined ? [] : [locationOf(one.location)],
   ...(suite.locator !== undefined &&
     one.trace !== undefined &&
     one.trace.steps.length > 0 && { codeFlows: [codeFlowOf(one.trace, suite.locator)] }),

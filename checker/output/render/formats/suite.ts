@@ -60,7 +60,7 @@ export const mapPaths = (
       ofProperty: (name) => relocate(locator.ofProperty(name)),
       ofStep: (transition) => relocate(locator.ofStep(transition)),
     },
-    cases: cases.map(({ place: location, ...testCase }) => ({
+    cases: cases.map(({ location, ...testCase }) => ({
       ...testCase,
       place: location && relocate(location),
     })),
@@ -76,7 +76,7 @@ export interface TestCase {
   readonly message: string;
   readonly trace?: Trace | undefined;
   /** The line of the property. */
-  readonly place: FileLocation | undefined;
+  readonly location: FileLocation | undefined;
 }
 
 export const hasFailed = ({ state }: TestCase): boolean => state === 'failed' || state === 'error';
@@ -115,7 +115,7 @@ export function suiteOfRegression(
         name: 'is as declared',
         state: rowStatus(regression),
         message: escapeInvisibleInLines(problemsOf(regression).join('\n')),
-        place: locator?.ofProperty(property),
+        location: locator?.ofProperty(property),
       },
     ],
   };
@@ -133,7 +133,7 @@ export const suiteOfError = ({ file, message, ...subject }: CheckError): Suite =
       name: 'can be checked',
       state: 'error',
       message: escapeInvisibleInLines(message),
-      place: file === undefined ? undefined : { file },
+      location: file === undefined ? undefined : { file },
     },
   ],
 });

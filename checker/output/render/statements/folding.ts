@@ -58,7 +58,7 @@ export function foldStatements(trace: Trace, isWhole = false): readonly Statemen
     const changes = group.flatMap(({ number, changes }) =>
       changes
         .filter((change) => focus.includes(tableOf(change)))
-        .map((one) => `${one} (step ${number})`),
+        .map((line) => `${line} (step ${number})`),
     );
     return { ...first, number: undefined, text: `… ${text}`, changes: limitChanges(3, changes) };
   });

@@ -16,10 +16,10 @@ const suite: Suite = {
       state: 'failed',
       message: 'both are inside\nat once, 100 %',
       trace: exclusion,
-      place: { file: 'specs/lock.ts', line: 7 },
+      location: { file: 'specs/lock.ts', line: 7 },
     },
-    { name: 'in the end', state: 'undecided', message: 'a limit came first', place: undefined },
-    { name: 'holds', state: 'passed', message: '', place: undefined },
+    { name: 'in the end', state: 'undecided', message: 'a limit came first', location: undefined },
+    { name: 'holds', state: 'passed', message: '', location: undefined },
   ],
 };
 

@@ -49,9 +49,14 @@ test('every state of a case, and text that XML cannot contain', async () => {
     name: 'room "a" & <b>',
     ...{ verdict: 'VIOLATED', seconds: 0.1234, states: 5, locator: undefined },
     cases: [
-      { name: 'holds', state: 'passed', message: '', place: undefined },
-      { name: 'is open', state: 'undecided', message: 'too large,\nby far', place: undefined },
-      { name: 'fails', state: 'failed', message: 'a\u0000b\ud800 ]]> \u{1f600}', place: undefined },
+      { name: 'holds', state: 'passed', message: '', location: undefined },
+      { name: 'is open', state: 'undecided', message: 'too large,\nby far', location: undefined },
+      {
+        name: 'fails',
+        state: 'failed',
+        message: 'a\u0000b\ud800 ]]> \u{1f600}',
+        location: undefined,
+      },
     ],
   };
   const text = toJUnit([suite]);
