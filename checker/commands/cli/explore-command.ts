@@ -10,7 +10,7 @@ import { explorerPage } from '../../output/explorer/html.ts';
 import type { FindResponse } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
-import { beginningOf, type Walk, walkFromText } from '../../output/explorer/walk.ts';
+import { emptyWalk, type Walk, walkFromText } from '../../output/explorer/walk.ts';
 import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
@@ -38,7 +38,7 @@ export async function runExplore(
     const faults = thrown instanceof UsageError ? all.faults : [];
     const error = faults.map(({ message }) => message).join('\n') || faultOf(thrown).message;
     if (faults.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
-    const data = { start: beginningOf(request), found: [], sources: { handlers: {}, files: {} } };
+    const data = { start: emptyWalk(request), found: [], sources: { handlers: {}, files: {} } };
     return { specs: [], bundle: await io.bundle([]), data, error };
   });
   const subject = JSON.stringify(selectionOf(request));
@@ -74,7 +74,7 @@ function chosenStart(request: ExploreRequest, all: Loaded): Walk {
   const [spec] = specsFor(all, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
   const { scope = scopesOf(spec, false)[0] } = request;
-  return beginningOf(configure(spec, { ...request, scope }));
+  return emptyWalk(configure(spec, { ...request, scope }));
 }
 
 /** The walk of a counterexample file. @throws UsageError if the model does not allow this run any more */
@@ -92,7 +92,7 @@ function traceStart({ spec: file, restarted }: ExploreRequest, { specs }: Loaded
   const walk = walkOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
   if (walk !== undefined) return walk;
   // The open page replays what is left of the trace.
-  if (restarted) return beginningOf(configuration);
+  if (restarted) return emptyWalk(configuration);
   throw new UsageError(
     `The trace in ${file} no longer matches the model. To see the differences, run npm run replay ${file}`,
   );

@@ -7,7 +7,7 @@ import { stringifyForm } from '../../language/values/canonical.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import type { Position } from './position.ts';
 import type { WalkReplayer } from './replayed-walk.ts';
-import { beginningOf, stepTo, type Walk } from './walk.ts';
+import { emptyWalk, stepTo, type Walk } from './walk.ts';
 
 export interface NamedWalk {
   readonly walk: Walk;
@@ -32,7 +32,7 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
 
 /** Replays a walk in a changed model, up to the first step that no longer applies. Returns undefined if the model cannot be built. */
 export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
-  const model = replayer.replay(beginningOf(walk));
+  const model = replayer.replay(emptyWalk(walk));
   if (typeof model === 'string') return undefined;
   const indices: number[] = [];
   let position: Position | undefined;
@@ -45,7 +45,7 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
     position = found[1];
   }
   const [[start = 0, ...choices], lost] = [indices, steps[indices.length]];
-  const prefix = stepTo({ ...(lost ? beginningOf(walk) : walk), start, choices }, walk.taken);
+  const prefix = stepTo({ ...(lost ? emptyWalk(walk) : walk), start, choices }, walk.taken);
   const step = `step ${indices.length} of ${steps.length - 1} (${lost?.name})`;
   return { walk: prefix, problem: lost && `The model has changed, and ${step} no longer applies.` };
 }

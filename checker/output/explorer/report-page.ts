@@ -9,7 +9,7 @@ import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
 import { type Bundle, explorerPage, textPage } from './html.ts';
 import { locateHandlers } from './sources.ts';
-import { beginningOf, type Walk } from './walk.ts';
+import { emptyWalk, type Walk } from './walk.ts';
 import { walkOfTrace } from './walk-of-trace.ts';
 
 /** A finished check. */
@@ -37,7 +37,7 @@ export async function reportPage(
   const found = await runInMacrotask(() => checks.flatMap(walksOf));
   const walkTo = (property: string | undefined) => found.find(({ shows }) => shows === property);
   const unchecked = errors.length === 0 ? [] : [`${errors.length} not checked`];
-  const initial = beginningOf({ ...result, scope: undefined });
+  const initial = emptyWalk({ ...result, scope: undefined });
   const specs = checks.map((check) => check.spec);
   return explorerPage(await bundle(modulesOf(specs)), {
     start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? initial,

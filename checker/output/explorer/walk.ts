@@ -20,7 +20,7 @@ export interface Walk extends Selection {
 }
 
 /** A walk without steps. */
-export const beginningOf = (selection: Selection): Walk => ({
+export const emptyWalk = (selection: Selection): Walk => ({
   ...selectionOf(selection),
   start: 0,
   choices: [],

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { beginningOf, walkToText } from '../../../checker/output/explorer/walk.ts';
+import { emptyWalk, walkToText } from '../../../checker/output/explorer/walk.ts';
 import { allSpecs } from '../../all-specs.ts';
 import { folder, folderWithSpecs, started } from '../../commands/cli/started.ts';
 import {
@@ -157,7 +157,7 @@ async function readOnPhone(browser: Browser, address: string): Promise<void> {
 
 /** The address of a walk of Raft that takes the last possible transition in each step. */
 function longWalk(steps: number): string {
-  const walk = { ...beginningOf({ spec: 'raft' }), set: { maxTerm: '900', maxLog: '900' } };
+  const walk = { ...emptyWalk({ spec: 'raft' }), set: { maxTerm: '900', maxLog: '900' } };
   const replayed = new WalkReplayer(allSpecs).replay(walk);
   if (typeof replayed === 'string') throw new Error(replayed);
   const choices: number[] = [];

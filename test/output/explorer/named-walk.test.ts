@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
 import { renumberWalk, withNames } from '../../../checker/output/explorer/named-walk.ts';
 import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { beginningOf } from '../../../checker/output/explorer/walk.ts';
+import { emptyWalk } from '../../../checker/output/explorer/walk.ts';
 
 /** A model that starts with one of some sums, and whose only action adds one of some numbers. */
 function adding(starts: readonly number[], numbers: readonly number[]): WalkReplayer {
@@ -19,7 +19,7 @@ function adding(starts: readonly number[], numbers: readonly number[]): WalkRepl
   ]);
 }
 
-const walk = { ...beginningOf({ spec: 'sum' }), start: 1, choices: [1, 0], taken: 2, loop: 1 };
+const walk = { ...emptyWalk({ spec: 'sum' }), start: 1, choices: [1, 0], taken: 2, loop: 1 };
 const named = withNames(adding([0, 10], [1, 2]), walk)!;
 
 test('of several outcomes, a changed model takes the one with the same state', () => {

@@ -9,7 +9,7 @@ import {
 } from '../../../checker/index.ts';
 import type { Position } from '../../../checker/output/explorer/position.ts';
 import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { beginningOf, type Walk } from '../../../checker/output/explorer/walk.ts';
+import { emptyWalk, type Walk } from '../../../checker/output/explorer/walk.ts';
 
 const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'ball' }, 'player'>();
 
@@ -50,7 +50,7 @@ const gameSpec: Spec = spec(game, {
 const replayer = new WalkReplayer([gameSpec]);
 
 function at(choices: readonly number[], walk: Partial<Walk> = {}): Position {
-  const replayed = replayer.replay({ ...beginningOf({ spec: 'game' }), ...walk, choices });
+  const replayed = replayer.replay({ ...emptyWalk({ spec: 'game' }), ...walk, choices });
   if (typeof replayed === 'string' || replayed.problem !== undefined)
     throw new Error(String(replayed));
   return replayed.path.at(-1)!;

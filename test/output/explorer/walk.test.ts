@@ -4,7 +4,7 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
 import { traceOfWalk } from '../../../checker/output/explorer/trace-of-walk.ts';
 import {
-  beginningOf,
+  emptyWalk,
   stepTo,
   walkFromText,
   walkToText,
@@ -17,23 +17,23 @@ import { allSpecs } from '../../all-specs.ts';
 
 test('an address keeps the whole walk', () => {
   const walk = {
-    ...beginningOf({ spec: 'raft' }),
+    ...emptyWalk({ spec: 'raft' }),
     ...{ variant: 'vote-not-durable', scope: 'each fault once', set: { maxTerm: '3' } },
     ...{ start: 2, choices: [0, 12, 3], taken: 1, shows: 'a & b = c', loop: 1 },
   };
   expect(walkFromText(walkToText(walk))).toEqual(walk);
-  expect(walkToText(withChoice(withChoice(beginningOf({ spec: 'raft' }), 0), 11))).toBe(
+  expect(walkToText(withChoice(withChoice(emptyWalk({ spec: 'raft' }), 0), 11))).toBe(
     'spec=raft&walk=0.11',
   );
 });
 
 test.each(['', 'walk=1.x', 'taken=-1', 'taken=9&walk=', 'loop=one&set=nothing'])(
   'an address with %j is one of a walk that has not begun',
-  (text) => expect(walkFromText(text)).toEqual(beginningOf({ spec: '', set: {} })),
+  (text) => expect(walkFromText(text)).toEqual(emptyWalk({ spec: '', set: {} })),
 );
 
 test('steps can be taken back and taken again; another choice replaces the later steps', () => {
-  const walk = { ...beginningOf({ spec: 'raft' }), choices: [4, 5, 6], taken: 3, shows: 'this' };
+  const walk = { ...emptyWalk({ spec: 'raft' }), choices: [4, 5, 6], taken: 3, shows: 'this' };
   const back = stepTo(walk, 1);
   expect(withChoice(back, 5)).toEqual({ ...walk, taken: 2 });
   expect(withChoice(back, 7)).toEqual({ ...walk, choices: [4, 7], taken: 2, shows: undefined });
@@ -68,10 +68,10 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
 );
 
 test('a walk that the model does not allow ends before the first impossible step', () => {
-  const replayed = replayer.replay({ ...beginningOf({ spec: 'raft' }), choices: [0, 99, 0] });
+  const replayed = replayer.replay({ ...emptyWalk({ spec: 'raft' }), choices: [0, 99, 0] });
   expect(replayed).toMatchObject({ problem: expect.stringContaining('Step 2') });
-  expect(replayer.replay(beginningOf({ spec: 'rft' }))).toContain('Did you mean raft?');
-  expect(replayer.replay({ ...beginningOf({ spec: 'raft' }), scope: 'nosuch' })).toContain(
+  expect(replayer.replay(emptyWalk({ spec: 'rft' }))).toContain('Did you mean raft?');
+  expect(replayer.replay({ ...emptyWalk({ spec: 'raft' }), scope: 'nosuch' })).toContain(
     'no scope',
   );
 });
