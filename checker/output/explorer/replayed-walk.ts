@@ -66,10 +66,10 @@ function follow(
     const next = path.at(-1)?.after(choice);
     if (next === undefined)
       return {
-        way: path,
+        path,
         problem: `Step ${path.length} of this link is not possible. The model may have changed since the link was made.`,
       };
     path.push(next);
   }
-  return { way: path, problem: undefined };
+  return { path, problem: undefined };
 }

@@ -131,6 +131,6 @@ function placeDepartures(
     return arrows
       .filter((arrow) => sideOut(arrow) === side)
       .toSorted((a, b) => distance(b) - distance(a) || b.toStep - a.toStep)
-      .map((arrow, index) => ({ flight: arrow, offset: first + index * ARROW_SPACING }));
+      .map((arrow, index) => ({ arrow, offset: first + index * ARROW_SPACING }));
   });
 }

@@ -33,16 +33,16 @@ export const collectArrows = (
   processes: readonly string[],
 ): readonly Arrow[] => {
   const arrowTo = (toStep: number, journey: MessageLifetime, into: Arrow['into']): Arrow => {
-    const { from, to, start, duplicatedAt: doubledAt, isCopy } = journey;
-    const duplicatedAt = doubledAt.findLast((step) => step < toStep);
+    const { from, to, start, duplicatedAt, isCopy } = journey;
+    const lastDuplication = duplicatedAt.findLast((step) => step < toStep);
     return {
       journey,
       toStep,
       into,
-      fromStep: duplicatedAt ?? start,
+      fromStep: lastDuplication ?? start,
       fromLane: processes.indexOf(from),
       toLane: processes.indexOf(to),
-      fromMark: isCopy || duplicatedAt !== undefined,
+      fromMark: isCopy || lastDuplication !== undefined,
     };
   };
   return story.flatMap(({ number, transition: { kind }, received, sends }) => [

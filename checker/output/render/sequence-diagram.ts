@@ -45,7 +45,7 @@ export function drawSequenceDiagram(trace: Trace, top: number, live?: LabelWidth
   const messages = collectArrows(story, lanes).filter(isDrawn);
   const widths = lanesOf(trace).length === 0 ? SINGLE_LANE : (live ?? widthsFor(lanes.length));
   const colourOf = messageColours(trace);
-  const common = { lanes: lanes.length, flights: messages, widths, colourOf };
+  const common = { lanes: lanes.length, arrows: messages, widths, colourOf };
   const rows = story.map((scene) => buildRow(scene, laneIndex(lanes, scene), common));
   const cells = rows.flatMap((row) => row.cells);
   const used = lanes.map((_, index) =>
@@ -193,10 +193,10 @@ function drawLifelines(
     const changes = rows.flatMap((row, index) => {
       const style = lifelineAfter(row.scene.transition);
       if (row.lane !== lane || style === undefined) return [];
-      return [{ y: layout.tops[index]! + row.height / 2, look: style }];
+      return [{ y: layout.tops[index]! + row.height / 2, style }];
     });
-    const starts = [{ y: top, look: LIFELINE }, ...changes];
-    return starts.map(({ y, look: style }, index) => ({
+    const starts = [{ y: top, style: LIFELINE }, ...changes];
+    return starts.map(({ y, style }, index) => ({
       name: `life_${lane + 1}_${index + 1}`,
       points: [y, starts[index + 1]?.y ?? layout.bottom].map((end) => ({
         x: (left + right) / 2,

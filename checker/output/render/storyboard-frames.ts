@@ -173,14 +173,14 @@ function viewOf(part: StoryboardPart): PartView {
       label: part.cells.length === 0 ? `${part.name} is empty` : part.name,
       cells: part.cells.map((text, index) => ({
         text,
-        look: index < part.framed ? FRAMED_CELL : CELL,
+        style: index < part.framed ? FRAMED_CELL : CELL,
       })),
     };
   return part.left === 0
     ? { label: `${part.name} has expired`, cells: [] }
     : {
         label: part.name,
-        cells: Array.from({ length: part.left }, () => ({ text: '', look: TICK })),
+        cells: Array.from({ length: part.left }, () => ({ text: '', style: TICK })),
       };
 }
 

@@ -56,7 +56,7 @@ const noteOverflow = (level: 'error' | 'warning', all: readonly string[]): reado
 function annotation(
   level: 'error' | 'warning',
   check: string,
-  testCase: Pick<TestCase, 'name' | 'message' | 'place'>,
+  testCase: Pick<TestCase, 'name' | 'message' | 'location'>,
 ): string {
   const settings = Object.entries({ ...testCase.location, title: `${check}: ${testCase.name}` })
     .map(([key, value]) => `${key}=${percentEncode(String(value), /[%\r\n:,]/g)}`)

@@ -56,13 +56,13 @@ export const mapPaths = (
     warnings: warnings.map((warning) =>
       warning.file === undefined ? warning : { ...warning, file: pathOf(warning.file) },
     ),
-    places: locator && {
+    locator: locator && {
       ofProperty: (name) => relocate(locator.ofProperty(name)),
       ofStep: (transition) => relocate(locator.ofStep(transition)),
     },
     cases: cases.map(({ location, ...testCase }) => ({
       ...testCase,
-      place: location && relocate(location),
+      location: location && relocate(location),
     })),
   }));
 };
@@ -96,7 +96,7 @@ export const suiteOfCheck = (report: CheckReport, locator: SourceLocator | undef
       state,
       message: escapeInvisibleInLines(message),
       trace: state === 'failed' ? report.traceOf(property) : undefined,
-      place: locator?.ofProperty(name),
+      location: locator?.ofProperty(name),
     };
   }),
 });
@@ -149,7 +149,7 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
     name: file.path,
     state: isCurrent(file) ? 'passed' : 'failed',
     message: fileProblems([file]).join(),
-    place: { file: file.path },
+    location: { file: file.path },
   })),
 });
 
