@@ -19,7 +19,7 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
   const replayed = replayer.replay(walk);
   if (typeof replayed === 'string') return undefined;
   const steps = replayed.path.map((position) => {
-    const step = position.run.steps.at(-1);
+    const step = position.execution.steps.at(-1);
     const name = step === undefined ? 'the initial state' : descriptionOf(step.transition);
     const { previous, form } = position;
     const all = previous

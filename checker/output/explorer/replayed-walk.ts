@@ -51,7 +51,9 @@ export class WalkReplayer {
     const cached = this.#starts.get(key);
     if (cached !== undefined) return cached;
     const configuration = configure(spec, walk);
-    const starts = initialExecutions(configuration).map((run) => new Position(configuration, run));
+    const starts = initialExecutions(configuration).map(
+      (execution) => new Position(configuration, execution),
+    );
     this.#starts.set(key, starts);
     return starts;
   }

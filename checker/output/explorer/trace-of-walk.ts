@@ -13,10 +13,10 @@ import type { Walk } from './walk.ts';
 
 /** The trace of the execution that leads to a position. If it violates a property or reaches a witness, the trace names it. */
 export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' | 'loop'>): Trace {
-  const { configuration, run } = end;
+  const { configuration, execution } = end;
   return traceOfExecution(
     configuration,
-    run,
+    execution,
     livenessFinding(end, shows, loop) ?? findingAt(end, shows),
   );
 }
@@ -25,22 +25,24 @@ export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' |
 export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk): Trace {
   const position = path[walk.taken] ?? path.at(-1)!;
   const trace = traceOfWalk(position, position === path.at(-1) ? walk : {});
-  const { configuration, run } = position;
+  const { configuration, execution } = position;
   return {
-    ...(trace.property.reason === '' ? traceOfExecution(configuration, run, NO_PROPERTY) : trace),
+    ...(trace.property.reason === ''
+      ? traceOfExecution(configuration, execution, NO_PROPERTY)
+      : trace),
     ...(file !== undefined && !file.startsWith('specs/') && { module: file }),
   };
 }
 
 /** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
 function livenessFinding(
-  { configuration, run }: Position,
+  { configuration, execution }: Position,
   shows: string | undefined,
   loop: number | undefined,
 ): TraceConclusion | undefined {
   const property = configuration.properties.find(({ name }) => name === shows);
   if (property === undefined || loop === undefined) return undefined;
-  const examined = confirmLasso(configuration, property, run, loop);
+  const examined = confirmLasso(configuration, property, execution, loop);
   if (typeof examined === 'string') return undefined;
   return { name: property.name, kind: property.kind, loop, ...examined };
 }

@@ -25,7 +25,7 @@ export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | 
     configuration,
     [starts[start]],
     trace.steps.map(({ transition }) => transition),
-    (run, index) => isSame(effectOf(traceStep(run, index, undefined)), effects[index]),
+    (execution, index) => isSame(effectOf(traceStep(execution, index, undefined)), effects[index]),
   );
   if ('obstacle' in executions || executions[0] === undefined) return undefined;
   return {
@@ -42,9 +42,9 @@ export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | 
 const effectOf = ({ changed, sent }: TraceStep) => ({ changed, sent });
 
 /** The index of each step's transition among the enabled ones. */
-function choicesOf(run: ModelExecution): readonly number[] {
-  const { system, steps } = run;
-  const states = statesOf(run);
+function choicesOf(execution: ModelExecution): readonly number[] {
+  const { system, steps } = execution;
+  const states = statesOf(execution);
   return steps.map(({ transition, target }, index) => {
     const [text, key] = [transitionKey(transition), system.key(target)];
     return system

@@ -31,8 +31,8 @@ export function drawArrows(
   const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
     name: `message_${arrow.fromStep}_${to}`,
     points,
-    colour: colourOf(arrow.journey.message.kind),
-    style: arrow.journey.isCopy ? 'dashed' : 'solid',
+    colour: colourOf(arrow.lifetime.message.kind),
+    style: arrow.lifetime.isCopy ? 'dashed' : 'solid',
     thickness: 1.3,
     arrow: arrow.into === 'box' || arrow.into === 'next round',
   });

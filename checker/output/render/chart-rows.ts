@@ -9,7 +9,7 @@ import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 
 /** One step: its boxes, its arrows and its height. */
 export interface ChartRow {
-  readonly scene: DisplayStep;
+  readonly step: DisplayStep;
   readonly lane: number;
   /** None for a loss, a duplication or an idle step. */
   readonly cells: readonly Cell[];
@@ -59,41 +59,36 @@ interface Chart {
 }
 
 export function buildRow(
-  scene: DisplayStep,
+  step: DisplayStep,
   lane: number,
   { lanes, arrows, widths, colourOf }: Chart,
 ): ChartRow {
-  const { number } = scene;
+  const { number } = step;
   const incoming = arrows.find(({ toStep }) => toStep === number);
-  const arrival = incoming && buildArrival(incoming, scene, widths.arrow, colourOf);
+  const arrival = incoming && buildArrival(incoming, step, widths.arrow, colourOf);
   const port = Math.max(MIN_PORT, 4 + heightOf(arrival?.text.above ?? []));
   const departures = placeDepartures(
     arrows.filter(({ fromStep, fromMark }) => fromStep === number && !fromMark),
     port,
     arrival,
   );
-  const cells = buildCells(scene, lane, lanes, widths.box);
+  const cells = buildCells(step, lane, lanes, widths.box);
   const height = Math.max(
     0,
     ...cells.map(({ text }) => outerHeight(text)),
     arrival === undefined ? 0 : belowArrival(port, arrival),
     ...departures.map(({ offset }) => offset + ARROW_SPACING),
   );
-  return { scene, lane, cells, arrival, port, departures, height };
+  return { step, lane, cells, arrival, port, departures, height };
 }
 
-function buildCells(
-  scene: DisplayStep,
-  lane: number,
-  last: number,
-  width: number,
-): readonly Cell[] {
-  const { transition, isIdle, shared, reads, abstract } = scene;
+function buildCells(step: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
+  const { transition, isIdle, shared, reads, abstract } = step;
   const isMark = transition.kind === 'loss' || transition.kind === 'duplication';
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
   const cells: Cell[] = [];
   if (!isMark && !isIdle)
-    cells.push({ name: 'step', lane, text: stepText(scene, width), style: stepStyle(transition) });
+    cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(transition) });
   if (shared.length > 0)
     cells.push({ name: 'shared', lane: 0, text: changes(shared), style: SHARED });
   else if (reads !== undefined)
@@ -107,11 +102,11 @@ function buildCells(
 
 function buildArrival(
   arrow: Arrow,
-  scene: DisplayStep,
+  step: DisplayStep,
   width: number,
   colourOf: (kind: string) => string,
 ): IncomingArrow {
-  const text = arrowText(arrow, scene, colourOf(arrow.journey.message.kind), width);
+  const text = arrowText(arrow, step, colourOf(arrow.lifetime.message.kind), width);
   return { arrow, text, width: widthOfAll([...text.above, ...text.below]), side: sideIn(arrow) };
 }
 

@@ -7,7 +7,7 @@ import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
  * A message, from the step that sent it to the step that consumed it. Where the network duplicates it, one arrow ends and another starts.
  */
 export interface Arrow {
-  readonly journey: MessageLifetime;
+  readonly lifetime: MessageLifetime;
   readonly fromLane: number;
   readonly toLane: number;
   readonly fromStep: number;
@@ -29,14 +29,14 @@ export type Side = 'left' | 'right';
  * none.
  */
 export const collectArrows = (
-  story: readonly DisplayStep[],
+  steps: readonly DisplayStep[],
   processes: readonly string[],
 ): readonly Arrow[] => {
-  const arrowTo = (toStep: number, journey: MessageLifetime, into: Arrow['into']): Arrow => {
-    const { from, to, start, duplicatedAt, isCopy } = journey;
+  const arrowTo = (toStep: number, lifetime: MessageLifetime, into: Arrow['into']): Arrow => {
+    const { from, to, start, duplicatedAt, isCopy } = lifetime;
     const lastDuplication = duplicatedAt.findLast((step) => step < toStep);
     return {
-      journey,
+      lifetime,
       toStep,
       into,
       fromStep: lastDuplication ?? start,
@@ -45,13 +45,13 @@ export const collectArrows = (
       fromMark: isCopy || lastDuplication !== undefined,
     };
   };
-  return story.flatMap(({ number, transition: { kind }, received, sends }) => [
+  return steps.flatMap(({ number, transition: { kind }, received, sends }) => [
     ...(received === undefined
       ? []
       : [arrowTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
     ...sends
       .filter(({ arrivesNextIteration: isForNextRound }) => isForNextRound)
-      .map((send) => arrowTo(story.length + 1, send, 'next round')),
+      .map((send) => arrowTo(steps.length + 1, send, 'next round')),
   ]);
 };
 

@@ -37,16 +37,14 @@ const MIN_STEPS_FOR_FOOTER = 12;
  */
 export function drawSequenceDiagram(trace: Trace, top: number, live?: LabelWidths): Drawing {
   const isLive = live !== undefined;
-  const story = displayStepsOf(trace).map((scene) =>
-    isLive ? { ...scene, isIdle: false } : scene,
-  );
-  const lanes = lanesToDraw(trace, story, isLive);
-  const isDrawn = ({ toStep }: Arrow) => !story[toStep - 1]?.isIdle;
-  const messages = collectArrows(story, lanes).filter(isDrawn);
+  const steps = displayStepsOf(trace).map((step) => (isLive ? { ...step, isIdle: false } : step));
+  const lanes = lanesToDraw(trace, steps, isLive);
+  const isDrawn = ({ toStep }: Arrow) => !steps[toStep - 1]?.isIdle;
+  const messages = collectArrows(steps, lanes).filter(isDrawn);
   const widths = lanesOf(trace).length === 0 ? SINGLE_LANE : (live ?? widthsFor(lanes.length));
   const colourOf = messageColours(trace);
   const common = { lanes: lanes.length, arrows: messages, widths, colourOf };
-  const rows = story.map((scene) => buildRow(scene, laneIndex(lanes, scene), common));
+  const rows = steps.map((step) => buildRow(step, laneIndex(lanes, step), common));
   const cells = rows.flatMap((row) => row.cells);
   const used = lanes.map((_, index) =>
     widthOfAll(cells.flatMap(({ lane, text }) => (lane === index ? text : []))),
@@ -101,18 +99,18 @@ const laneIndex = (lanes: readonly string[], { lane }: DisplayStep): number =>
 
 /** A line across all lanes, for an environment transition that affects every process. */
 function drawGlobalLine(
-  { scene, height }: ChartRow,
+  { step, height }: ChartRow,
   index: number,
   { lanes, tops }: ChartLayout,
 ): readonly Polyline[] {
-  if (scene.lane !== undefined || scene.transition.kind === 'action') return [];
+  if (step.lane !== undefined || step.transition.kind === 'action') return [];
   const y = tops[index]! + height / 2;
   const ends = [lanes[0]!.right, lanes.at(-1)!.right];
   return [
     {
-      name: `all_${scene.number}`,
+      name: `all_${step.number}`,
       points: ends.map((x) => ({ x, y })),
-      colour: stepStyle(scene.transition).border,
+      colour: stepStyle(step.transition).border,
       style: 'dashed',
       thickness: 1,
       arrow: false,
@@ -155,7 +153,7 @@ const drawStep = (
     const rect = { left, top: layout.tops[index]!, width: right - left, height };
     const isLast = name === 'step' && index === trace.steps.length - 1;
     return boxAt(
-      `${name}_${row.scene.number}`,
+      `${name}_${row.step.number}`,
       rect,
       text,
       isLast ? lastStepStyle(trace, style) : style,
@@ -164,7 +162,7 @@ const drawStep = (
 
 /** The arrow from a step to the shared fields that it writes; dashed if it only reads them. */
 const drawAccesses = (
-  { scene, lane, cells }: ChartRow,
+  { step, lane, cells }: ChartRow,
   index: number,
   layout: ChartLayout,
 ): readonly Polyline[] =>
@@ -174,7 +172,7 @@ const drawAccesses = (
       const y = layout.tops[index]! + outerHeight(text) / 2;
       const ends = [layout.lanes[lane]!.left, layout.lanes[0]!.right];
       return {
-        name: `access_${scene.number}`,
+        name: `access_${step.number}`,
         points: ends.map((x) => ({ x, y })),
         colour: style.border,
         style: style.dashed ? 'dashed' : 'solid',
@@ -191,7 +189,7 @@ function drawLifelines(
 ): readonly Polyline[] {
   return layout.lanes.flatMap(({ left, right }, lane) => {
     const changes = rows.flatMap((row, index) => {
-      const style = lifelineAfter(row.scene.transition);
+      const style = lifelineAfter(row.step.transition);
       if (row.lane !== lane || style === undefined) return [];
       return [{ y: layout.tops[index]! + row.height / 2, style }];
     });

@@ -41,7 +41,7 @@ export interface ArrowText {
 }
 
 export function arrowText(
-  { journey, into, toStep }: Arrow,
+  { lifetime: journey, into, toStep }: Arrow,
   { sends }: DisplayStep,
   colour: string,
   width: number,

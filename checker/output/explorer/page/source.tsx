@@ -6,14 +6,14 @@ import type { PaneProps } from './pane-props.ts';
 
 /** The explorer's caption for the current step, with a link that shows the source code of its handler. */
 export function LastStep({
-  position: { configuration, run },
+  position: { configuration, execution },
   data: { sources },
 }: PaneProps): JSX.Element {
-  const step = run.steps.at(-1)?.transition;
+  const step = execution.steps.at(-1)?.transition;
   if (step === undefined) return <span>The initial state</span>;
   const process = configuration.model.processes.find(({ id }) => String(id) === laneOf(step));
   const location = sources.handlers[`${configuration.spec} ${handlerOf(step, process?.roleName)}`];
-  const title = <span>{`${run.steps.length}. ${descriptionOf(step)}`}</span>;
+  const title = <span>{`${execution.steps.length}. ${descriptionOf(step)}`}</span>;
   if (!location) return title;
   const reveal = () => document.querySelector('#source mark')?.scrollIntoView({ block: 'center' });
   return (

@@ -62,8 +62,10 @@ export function Watches({ path, walk, go }: PaneProps): JSX.Element {
 }
 
 /** The variables in scope: the state as a property sees it, but copied, so that the expression cannot change the trace. */
-function scopeAt({ run }: Position): object {
-  const { view, world } = run.system.view(run.system.copy(lastStateOf(run), new Cloner()));
+function scopeAt({ execution }: Position): object {
+  const { view, world } = execution.system.view(
+    execution.system.copy(lastStateOf(execution), new Cloner()),
+  );
   return { ...Object(view), state: view, ...(world ? { world, id: ProcessId.known } : {}) };
 }
 
