@@ -1,4 +1,7 @@
-/** Converts whole states to JSON and back, so that a trace can be sent to another process or stored in a file. */
+/**
+ * Converts whole states to JSON and back, so that a freshly loaded copy of a model can be run on them in another process. Comparing its
+ * results with the original's reveals hidden mutable state.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import { exactForm, type Json } from '../../language/values/canonical.ts';

@@ -10,7 +10,7 @@ import {
 import { transitionSystemOf } from '../../../checker/search/semantics/configured-system.ts';
 import { raftSpec } from '../../../specs/raft.ts';
 
-test('a state that was read from data has the same successors', () => {
+test('a state that was deserialised has the same successors', () => {
   const [configuration] = configureScopes(raftSpec, {});
   const system = transitionSystemOf(configuration!);
   const random = randomNumbers(1);
@@ -30,6 +30,6 @@ test('a state that was read from data has the same successors', () => {
   }
 });
 
-test('a state is no data if its Records could not be made without their type', () => {
+test('a state is not serialised if its Records could not be built without their type', () => {
   expect(serialiseState({ one: Record({ _id: 1 })() })).toEqual([]);
 });

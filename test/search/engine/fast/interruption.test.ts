@@ -95,7 +95,7 @@ function slow(many: number, where: 'a step' | 'a predicate' | 'a demand') {
   return { configuration, seen };
 }
 
-test('whoever interrupts a search does not wait until a long round is over', LONG, async () => {
+test('an interrupted search does not continue until a long round is over', LONG, async () => {
   const { configuration, seen } = slow(600, 'a step');
   const result = await checkConfiguration(configuration, searching({ signal: seen.signal }));
   expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted' });

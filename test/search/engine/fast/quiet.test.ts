@@ -84,7 +84,7 @@ test('states in which only the condition of a process has changed are checked', 
   expect(properties).toMatchObject([{ status: 'violated', path: { steps: { length: 1 } } }]);
 });
 
-test('a property that asks whether messages are under way is not run anew for each set of messages', async () => {
+test('a property that asks whether messages are in flight is not evaluated again for each set of messages', async () => {
   let runs = 0;
   const peaceful: Spec = spec(tellers, {
     about: 'an invariant of quiet states',

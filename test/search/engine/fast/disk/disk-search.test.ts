@@ -13,7 +13,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 // `test/long/disk-search.test.ts` has random models, larger ones and searches that are killed.
 test.each([twoPhaseCommitSpec, leasesSpec])(
-  'a search on disk that forgets keys finds the same, also when it is read from its folder: $name',
+  'a search on disk that evicts fingerprints gives the same result, even when it is read from its folder: $name',
   async (spec) => {
     const found = async (more: Partial<SearchOptions>) => {
       const options = {

@@ -79,7 +79,7 @@ function damage(path: string): void {
 }
 
 test.each(['keys', 'origins', 'calls', 'checkpoint'])(
-  'a damaged file of %s is refused',
+  'a damaged file of %s is rejected',
   async (name) => {
     await searched();
     damage(fileOf(name));
@@ -87,13 +87,13 @@ test.each(['keys', 'origins', 'calls', 'checkpoint'])(
   },
 );
 
-test('a file that was cut off is refused', async () => {
+test('a file that was cut off is rejected', async () => {
   await searched();
   truncateSync(fileOf('keys'), 1000);
   await expect(searched()).rejects.toThrow('its file keys is damaged');
 });
 
-test('a search with different settings, options or programs is refused', async () => {
+test('a search with different settings, options or programs is rejected', async () => {
   await searched();
   await expect(searched(4)).rejects.toThrow(
     'it holds a search with a different choice of settings',
@@ -104,7 +104,7 @@ test('a search with different settings, options or programs is refused', async (
   );
 });
 
-test('a search that another version of Holds has begun is refused', async () => {
+test('a search that another version of Holds has started is rejected', async () => {
   await searched();
   const path = fileOf('checkpoint');
   writeFileSync(path, readFileSync(path, 'utf8').replace(/^\d+/, '0'));
@@ -112,7 +112,7 @@ test('a search that another version of Holds has begun is refused', async () => 
 });
 
 test.each(['finished', 'unfinished'])(
-  'a search of format 3 begins anew by itself, says so, and gives the same result: %s',
+  'a search of format 3 restarts automatically, reports it, and gives the same result: %s',
   async (name) => {
     cpSync(join(import.meta.dirname, 'format-3', name), folder, { recursive: true });
     const found = (spec: Spec) => {
@@ -137,7 +137,7 @@ test.each(['finished', 'unfinished'])(
   },
 );
 
-test('a search that is stopped while it is restored loses nothing, and says how far it was', async () => {
+test('a search that is stopped while it is restored loses nothing, and reports its progress', async () => {
   const limits = { depth: 12 };
   const { states } = await searched(5, { limits });
   // The signal is looked at whenever the search can be stopped, so first of all before the model has run.
@@ -155,12 +155,12 @@ function isSearching(pid: number): void {
   writeFileSync(join(folder, 'process-5'), JSON.stringify({ host: 'elsewhere', pid }));
 }
 
-test('a folder with other files is refused', async () => {
+test('a folder with other files is rejected', async () => {
   writeFileSync(join(folder, 'letter.txt'), 'Dear reader');
   await expect(searched()).rejects.toThrow('it contains unrelated files, such as letter.txt');
 });
 
-test('a folder that a living process uses is refused; one whose process has ended is not', async () => {
+test('a folder that a running process uses is rejected; one whose process has ended is not', async () => {
   isSearching(1);
   const beats = setInterval(() => isSearching(1), 20);
   await expect(searched()).rejects.toThrow('process 1 on elsewhere is using it');
@@ -215,7 +215,7 @@ test('after another process has taken over, the first one cannot write', async (
   last.close();
 });
 
-test('a search whose folder another process has taken over gives no answer', async () => {
+test('a search whose folder another process has taken over gives no result', async () => {
   const onProgress = () => isSearching(1);
   // It ends without another checkpoint.
   const options = { disk: { folder, interval: 1000 }, limits: { depth: 15 } };
@@ -224,7 +224,7 @@ test('a search whose folder another process has taken over gives no answer', asy
   );
 });
 
-test('searches that cannot be on disk are refused in one line', async () => {
+test('searches that cannot be on disk are rejected in one line', async () => {
   await expect(searched(5, { strategy: 'dfs' })).rejects.toThrow(
     '--disk cannot be combined with --strategy dfs.',
   );
@@ -235,7 +235,7 @@ test('searches that cannot be on disk are refused in one line', async () => {
 });
 
 test.each([{ room: 40_000 }, { syncs: 20 }])(
-  'a full disk ends the search with a report, and the search can be continued once there is room',
+  'a full disk ends the search with a report, and the search can be continued once there is space',
   async (limit) => {
     const whole = mkdtempSync(join(home, 'whole-'));
     const { states, transitions } = await searched(5, { disk: { folder: whole } });
@@ -248,7 +248,7 @@ test.each([{ room: 40_000 }, { syncs: 20 }])(
   },
 );
 
-test('a path that cannot be a folder is refused', async () => {
+test('a path that cannot be a folder is rejected', async () => {
   const file = join(folder, 'file');
   writeFileSync(file, '');
   await expect(searched(2, { disk: { folder: file } })).rejects.toThrow(

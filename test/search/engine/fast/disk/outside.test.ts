@@ -57,7 +57,7 @@ test.each([
   ['a message', { sent: 2 }],
   ['a bound', { bound: 5 }],
   ['a property', { allowed: 6 }],
-])('a folder gives no answer for a model in which %s has changed: %o', async (_, change) => {
+])('a folder gives no result for a model in which %s has changed: %o', async (_, change) => {
   const disk = { folder: mkdtempSync(join(home, 'search-')), interval: 0 };
   const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk } as const;
   const searched = (outside: typeof FIRST) =>

@@ -36,7 +36,7 @@ test('a process id counts only as the own one or another', () => {
   expect(abstractionsOf(ids)).toEqual({ contents: [0, 1, 1], shapes: [0, 1, 1] });
 });
 
-test('an order pattern tells diverged logs from replicated ones, whatever their terms', () => {
+test('an order pattern distinguishes diverged logs from replicated ones, whatever their terms', () => {
   const columns = [
     [[1], [1], []],
     [[], [4], [4]],

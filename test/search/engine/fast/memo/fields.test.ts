@@ -13,25 +13,25 @@ function noted(value: unknown, look: (value: never) => unknown): readonly (strin
 
 const WHOLE = undefined;
 
-test('reading fields of a record notes those fields', () => {
+test('reading fields of a record tracks those fields', () => {
   expect(noted(State(), ({ log }: { log: List<number> }) => log.size)).toEqual(['#shape', 'log']);
 });
 
-test('asking a record by a method notes the whole', () => {
+test('calling a method of a record reads the whole record', () => {
   expect(noted(State(), (state: ReturnType<typeof State>) => state.equals(State()))).toContain(
     WHOLE,
   );
   expect(noted(State(), (state: ReturnType<typeof State>) => state.toObject())).toContain(WHOLE);
 });
 
-test('plain objects are noted by field, and as a whole when they are listed or spread', () => {
+test('plain objects are tracked by field, and as a whole when they are listed or spread', () => {
   expect(noted({ a: 1, b: 2 }, ({ a }: { a: number }) => a)).toEqual(['#shape', 'a']);
   expect(noted({ a: 1, b: 2 }, (value: object) => ({ ...value }))).toContain(WHOLE);
   expect(noted({ a: 1, b: 2 }, (value: object) => 'c' in value)).toContain(WHOLE);
   expect(noted({ a: 1, b: 2 }, (value: object) => value instanceof List)).toContain(WHOLE);
 });
 
-test('that a value has fields is noted even if nothing is read, for it may be compared with null', () => {
+test('the shape of a value is tracked even if no field is read, because it may be compared with null', () => {
   expect(noted({ a: 1 }, (value: unknown) => value === null)).toEqual(['#shape']);
   expect(noted(null, (value: unknown) => value === null)).toEqual(['#shape', WHOLE]);
   expect(noted('idle', (value: unknown) => value === 'idle')).toEqual(['#shape', WHOLE]);

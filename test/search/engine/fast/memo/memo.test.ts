@@ -33,7 +33,7 @@ function run(step: Program, idOf: (fact: number, bit: boolean) => number): numbe
   return next === undefined ? 0 : run(next, idOf);
 }
 
-test('a remembered function answers as the function itself, and runs once for what it reads', () => {
+test('a memoised function returns the same results as the original, and runs once for each combination of values read', () => {
   fc.assert(
     fc.property(
       program,

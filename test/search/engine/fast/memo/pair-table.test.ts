@@ -14,7 +14,7 @@ import {
 
 const pairs = fc.array(fc.tuple(fc.nat(40), fc.nat(2 ** 31 - 1)), { maxLength: 400 });
 
-test('a pair table gives back what was set, and -1 for the rest', () => {
+test('a pair table returns the stored values, and -1 for other pairs', () => {
   fc.assert(
     fc.property(pairs, (all) => {
       const table = pairTable();
@@ -33,7 +33,7 @@ test('a pair table gives back what was set, and -1 for the rest', () => {
   );
 });
 
-test('a pair interner numbers pairs in the order they come', () => {
+test('a pair interner numbers pairs in order of insertion', () => {
   fc.assert(
     fc.property(pairs, (all) => {
       const interner = pairInterner();
@@ -46,7 +46,7 @@ test('a pair interner numbers pairs in the order they come', () => {
   );
 });
 
-test('many pairs with one first id do not make the look-up of others long', () => {
+test('many pairs with one first id do not slow down the look-up of others', () => {
   const table = pairTable();
   for (let second = 0; second < 20_000; second++) setPair(table, 0, second, second);
   for (let first = 1; first < 20_000; first++) setPair(table, first, first, first);

@@ -7,7 +7,7 @@ const senderOf = (envelope: number) => envelope % 10;
 const network = { equalMessages: 'kept', capacity: Infinity } as const;
 const envelopes = fc.array(fc.nat(39), { maxLength: 6 });
 
-test('an unordered inbox is the multiset of what was sent', () => {
+test('an unordered inbox is the multiset of the messages sent', () => {
   fc.assert(
     fc.property(envelopes, (sent) => {
       const inboxes = new Inboxes({ ...network, network: 'unordered' }, senderOf);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ShiftedValues } from '../../../../../checker/search/engine/fast/reduction/rising/shifted-values.ts';
 
-test('the least counter is also correct for the value at which the table grows', () => {
+test('the minimum counter is also correct for the value at which the table grows', () => {
   const numbers = new ShiftedValues(1, {
     spanOf: (id) => ({ least: id, greatest: id }),
     shifted: (id, _, by) => id + by,

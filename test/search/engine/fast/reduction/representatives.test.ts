@@ -24,7 +24,7 @@ test('a search visits nothing but representatives', () =>
     numRuns: runs(20),
   }));
 
-test('also where no signature tells processes apart, and their order matters', () => {
+test('even if no signature distinguishes the processes, and their order matters', () => {
   const { role, protocol, step } = vocabulary<never, 'node'>();
   // The nodes form every graph in which each follows at most one other. In rings all have the same signature.
   const node = role<ProcessId | null>({

@@ -87,7 +87,7 @@ describe('a model that only compares numbers', () => {
   });
 });
 
-describe('a protocol is refused', () => {
+describe('a protocol is rejected', () => {
   test('if a handler compares with a constant', async () => {
     const odd = specOf({
       on: { lend: (local, { token }) => step(local.set('odd', token === Token.at(2))) },
@@ -126,7 +126,7 @@ describe('a protocol is refused', () => {
   });
 });
 
-describe('a spec is refused', () => {
+describe('a spec is rejected', () => {
   test('if a bound on a process counts from the first number', async () => {
     const bounds = {
       most: atMost<never, never>(3, 'holder' as never, ({ token }: Local) => token),
@@ -185,7 +185,7 @@ describe('a spec is refused', () => {
   });
 });
 
-describe('a history is refused', () => {
+describe('a history is rejected', () => {
   test('if it compares with a constant', async () => {
     const model = observe(holders({}), {
       initial: false,
@@ -211,7 +211,7 @@ describe('a history is refused', () => {
   });
 });
 
-describe('a plain system', () => {
+describe('a state-machine model', () => {
   const ids = processes('node', 2);
   const counters = (change: (token: Token, all: Map<unknown, Token>) => Token | false) =>
     spec(
@@ -249,7 +249,7 @@ describe('a plain system', () => {
     expect(result.limits).toEqual([{ name: 'loanSpread', limit: 2, cut: 2 }]);
   });
 
-  test('is refused if an action compares with a constant', async () => {
+  test('is rejected if an action compares with a constant', async () => {
     const stops = counters((token) => token < Token.at(3) && token.next);
     expect(await firstLine(stops)).toMatchInlineSnapshot(
       `"counters: action "rise" depends on the absolute values of the rising numbers of loan, but may use only their differences."`,

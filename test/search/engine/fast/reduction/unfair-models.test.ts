@@ -63,7 +63,7 @@ const specOf = (changes: Partial<typeof FAIR>, more: object = {}): Spec =>
   spec(greeters(changes), { about: 'servers greet each other', properties: [], ...more });
 
 describe('a protocol that treats symmetric processes differently is reported by name', () => {
-  test('but not one that treats them alike', async () => {
+  test('but not one that treats them equally', async () => {
     expect(await complaint(specOf({}))).toBe('nothing');
   });
 
@@ -139,7 +139,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
       { about: 'servers have alarms', properties: [], faults: { byzantine: 1, partition: 1 } },
     );
 
-  test('but not one whose processes behave alike', async () => {
+  test('but not one whose processes behave identically', async () => {
     expect(await complaint(servers({}))).toBe('nothing');
   });
 
@@ -353,7 +353,7 @@ describe('a history that names a process is reported', () => {
   });
 });
 
-describe('a plain system that treats symmetric ids differently is reported by name', () => {
+describe('a state-machine model that treats symmetric ids differently is reported by name', () => {
   interface Votes {
     readonly of: Map<ProcessId, number>;
     readonly winner: ProcessId | null;
@@ -376,7 +376,7 @@ describe('a plain system that treats symmetric ids differently is reported by na
   const fair = (state: Votes, id: ProcessId) =>
     state.of.get(id) === 0 && { of: state.of.set(id, 1) };
 
-  test('but not one that treats them alike', async () => {
+  test('but not one that treats them equally', async () => {
     expect(await complaint(votes(start, ids, fair))).toBe('nothing');
   });
 

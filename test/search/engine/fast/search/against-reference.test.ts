@@ -87,7 +87,7 @@ describe('a complete search agrees with the reference engine', () => {
     (feature) => expectAgreementOn(ofProcesses(featureTables(feature)), 60, FEW_STATES),
   );
 
-  test('on random plain systems', LONGEST, () =>
+  test('on random state-machine models', LONGEST, () =>
     expectAgreementOn(systemTables.map(systemSpecOf), 150),
   );
 
@@ -149,7 +149,7 @@ test('a search that ends at the first violation finds a shortest path', LONGEST,
   );
 });
 
-test('two runs give the same result, path by path', LONGEST, async () => {
+test('two searches give the same result, path by path', LONGEST, async () => {
   await fc.assert(
     fc.asyncProperty(specs, fc.constantFrom('bfs', 'dfs'), async (spec, strategy) => {
       const run = () =>

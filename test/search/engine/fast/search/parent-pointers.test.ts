@@ -8,7 +8,7 @@ const founds = fc.array(fc.oneof(fc.constant(0), fc.nat(3), fc.nat(1)), {
   maxLength: 3000,
 });
 
-test.each([true, false])('the way to each state is found, in order %s', (isOrdered) => {
+test.each([true, false])('the path to each state is found, in order %s', (isOrdered) => {
   fc.assert(
     fc.property(founds, (all) => {
       const parents = new ParentPointers(isOrdered);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { KernelMemory } from '../../../../../checker/search/engine/fast/kernel/kernel-memory.ts';
 import { Rows } from '../../../../../checker/search/engine/fast/search/rows.ts';
 
-test('rows keep their content, however they are added and copied, until they are forgotten', () => {
+test('rows keep their content, however they are added and copied, until they are released', () => {
   const memory = new KernelMemory(5, 4);
   const { ints, rowSize } = memory;
   const size = rowSize / 4;

@@ -20,7 +20,7 @@ function addedTo(set: VisitedSet, numbers: readonly number[]): readonly number[]
 
 const from = (first: number, count: number) => Array.from({ length: count }, (_, at) => first + at);
 
-test('each key is new once, also in one call, and while the set grows and is divided', () => {
+test('each fingerprint is new once, even within one call and while the set grows and is split', () => {
   const set = new VisitedSet(2 ** 22);
   const known = new Set<number>();
   for (let first = 0; first < 1_500_000; first += 20_000) {
@@ -32,7 +32,7 @@ test('each key is new once, also in one call, and while the set grows and is div
   expect(set.bytes / known.size).toBeLessThan(25);
 });
 
-test('keys that differ in one of 91 bits are different', () => {
+test('fingerprints that differ in one of 91 bits are different', () => {
   const set = new VisitedSet();
   const key = (low: bigint, high: bigint) => new Int32Array(BigUint64Array.of(low, high).buffer);
   const [low, high] = [0x0123456789abcdefn, 0xfedcba9876543210n];

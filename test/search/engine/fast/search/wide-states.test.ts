@@ -29,7 +29,7 @@ const walker = role<number>({
   },
 });
 
-test('a block whose successors have no room is found in parts, also if a step decides a property', async () => {
+test('a block whose successors do not fit into the buffer is expanded in parts, even if a step decides a property', async () => {
   const wide = protocol({
     name: 'wide states',
     roles: () => ({ walker: { count: 1, role: walker } }),

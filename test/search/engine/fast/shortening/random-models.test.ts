@@ -26,7 +26,7 @@ test.each<[string, fc.Arbitrary<Spec>, number]>([
   ['symmetric protocols', symmetricTables.map(symmetricSpecOf), runs(6)],
   ['symmetric state-machine models', symmetricSystemTables.map(symmetricSystemOf), runs(12)],
 ])(
-  'counterexamples of small random %s are shortened to the least length',
+  'counterexamples of small random %s are shortened to the minimum length',
   async (_, specs, numRuns) => {
     let compared = 0;
     await fc.assert(

@@ -49,7 +49,7 @@ test('split collections give the results of the reference engine', LONG, () =>
   ),
 );
 
-test('splitting changes neither liveness nor what rules are seen to return', LONG, () =>
+test('splitting changes neither liveness nor the recorded results of rules', LONG, () =>
   fc.assert(
     fc.asyncProperty(collectionTables, async (table) => {
       const spec = collectionSpecOf(table, true);

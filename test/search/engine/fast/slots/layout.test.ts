@@ -90,7 +90,7 @@ test('a Map keyed by processes keeps its order, on which a model may rely', asyn
   });
 });
 
-test('a rule records only what it returns for real members', async () => {
+test('a rule records only its results for real members', async () => {
   const rules = rulebook({ isLarge: (n: number) => n > 5 });
   const model = system({
     name: 'late',

@@ -208,7 +208,7 @@ function told(answer: () => unknown): string {
   }
 }
 
-test.each(Object.keys(CHANGES))('%s: a tracked Map answers like a real one', (change) => {
+test.each(Object.keys(CHANGES))('%s: a tracked Map behaves like a real one', (change) => {
   const changed = CHANGES[change] ?? ((votes: Votes) => votes);
   for (const [method, calls] of Object.entries(CALLS))
     for (const call of calls)

@@ -35,7 +35,7 @@ function told(entry: number) {
   return entry < 0 ? { cutBy: bits >> 1, isFault } : { faults: bits >> 1, isFault };
 }
 
-test('entries agree with the faults so far, room in the network and bounds', () => {
+test('entries agree with the faults so far, the capacity of the network and bounds', () => {
   fc.assert(
     fc.property(
       fc.array(kind, { minLength: 1, maxLength: 12 }),

@@ -1,3 +1,8 @@
+/**
+ * The reduction by rising numbers (monotonic counters such as terms): states that differ only by adding a constant to all numbers of one
+ * family are merged. That is sound only if the model uses just their differences, so this file also chooses the shifts that test it.
+ */
+
 import { ModelError } from '../../../../../language/errors.ts';
 import { literalRisingNumbers } from '../../../../../language/values/rising.ts';
 import { risingSpans, shiftRising } from '../../../../../language/values/rising-spans.ts';
@@ -18,7 +23,6 @@ const offsetsToConstants = (): readonly number[] =>
 /** The offsets of a thorough test. */
 const ALL_OFFSETS = [...Array.from({ length: 128 }, (_, at) => at + 1), 1000];
 
-/** Normalises rising numbers, and supplies the shifts that test whether only their differences matter. */
 export class Normalisation implements Transformations {
   readonly families: readonly string[];
   readonly states: Normaliser;

@@ -1,6 +1,9 @@
 import { ABSENT, type ShiftedValues, shiftOf } from './shifted-values.ts';
 
-/** Shifts the rising numbers of a state so that each family's minimum is 0. States that differ only by shifts share a representative. */
+/**
+ * Shifts the rising numbers (monotonic counters) of a state so that each family's minimum is 0. States that differ only by such shifts then
+ * share a representative, which can make an infinite state space finite. A state is a vector of value ids, one for each slot.
+ */
 export class Normaliser {
   readonly #families: number;
   /** The image table of each slot. */

@@ -1,3 +1,8 @@
+/**
+ * Applies the reduction by rising numbers (monotonic counters) to a protocol, so that states that differ only by a constant offset of those
+ * numbers are merged. An image is a value after such a shift, and a span is the minimum and maximum of one family in a value.
+ */
+
 import type { NetworkOrder } from '../../../../../language/spec/faults.ts';
 import { Rising } from '../../../../../language/values/rising.ts';
 import { secondOf } from '../../memo/pair-interner.ts';

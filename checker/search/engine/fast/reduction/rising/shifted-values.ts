@@ -1,3 +1,9 @@
+/**
+ * Supports the reduction by rising numbers (monotonic counters), which merges states that differ only by a constant offset. For each
+ * interned value, it caches the minimum and maximum of each family of numbers (its span), and the id of the value after a shift (its
+ * image).
+ */
+
 import { enlarged } from '../../memo/growing-ints.ts';
 import { findPair, pairTable, setPair } from '../../memo/pair-table.ts';
 
@@ -27,7 +33,7 @@ interface Shiftable {
 /** The minimum of a family that does not occur. It exceeds every real number. */
 export const ABSENT = 2 ** 30;
 
-/** Memoises the spans and the shifted images of interned values. This is hot: unless a value is new, every method is a table lookup. */
+/** The tables for one kind of value. This is hot: unless a value is new, every method is a table lookup. */
 export class ShiftedValues {
   readonly #families: number;
   readonly #values: Shiftable;

@@ -1,3 +1,8 @@
+/**
+ * Applies the reduction by rising numbers (monotonic counters) to a state-machine model, and builds the run-time checks that its actions
+ * depend only on the differences between those numbers.
+ */
+
 import type { SystemInstance } from '../../../../../language/model/instance.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';

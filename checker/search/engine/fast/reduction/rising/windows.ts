@@ -1,3 +1,8 @@
+/**
+ * Extracts the bounds on rising numbers (monotonic counters, such as terms) from a configuration. Each bound limits the spread of one
+ * family of numbers, and selects that family for normalisation.
+ */
+
 import type { Configuration } from '../../../../../language/spec/configuration.ts';
 
 /** A bound on the spread of a family: how far apart the rising numbers in one state may be. */
