@@ -4,14 +4,14 @@ import { randomNumbers } from '../../checker/language/values/random-numbers.ts';
 export type Condition<First, Second = unknown> = (first: First, second: Second) => boolean;
 
 /** Random choices, the same for the same seed. A model draws all of its choices before it runs, so that it is pure. */
-export interface Dice {
+export interface RandomSource {
   /** An integer from 0 to `limit - 1`. */
   below(limit: number): number;
   oneIn(count: number): boolean;
   pick<const Choice>(...choices: readonly Choice[]): Choice;
 }
 
-export function diceFrom(seed: number): Dice {
+export function createRandomSource(seed: number): RandomSource {
   const below = randomNumbers(Math.imul(seed + 1, 0x9e3779b1));
   return {
     below,

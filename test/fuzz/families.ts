@@ -1,6 +1,6 @@
 import type { Spec } from '../../checker/index.ts';
 import { anyNetworkSpec } from './any-network/protocols.ts';
-import type { Dice } from './dice.ts';
+import type { RandomSource } from './dice.ts';
 import { collections } from './families/collections.ts';
 import { liveness } from './families/liveness.ts';
 import { networks } from './families/networks.ts';
@@ -16,7 +16,7 @@ import { symmetric } from './families/symmetric.ts';
 /** A kind of random model. */
 export interface Family {
   readonly name: string;
-  readonly draw: (dice: Dice) => Spec;
+  readonly draw: (dice: RandomSource) => Spec;
   /** The number of its models in each round of the fuzzer. Cheap families come more often. */
   readonly weight: number;
   /** The number of searches of each model, each with its own properties, options and size limits. They share one oracle. */

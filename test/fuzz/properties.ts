@@ -16,7 +16,7 @@ import {
 import type { Subject } from '../../checker/language/model/subject.ts';
 import type { FairTerm } from '../../checker/language/property/fairness.ts';
 import type { Declared, OverState } from '../../checker/language/property/property.ts';
-import { allOf, type Condition, type Dice, not, times } from './dice.ts';
+import { allOf, type Condition, not, type RandomSource, times } from './dice.ts';
 
 export type Properties<S extends Subject> = readonly Declared<S, unknown>[];
 
@@ -31,7 +31,7 @@ export interface TinyModel<S extends Subject> {
 
 /** Invariants, witnesses, step properties and deadlock freedom. */
 export const safetyProperties = <S extends Subject>(
-  { below, pick }: Dice,
+  { below, pick }: RandomSource,
   { atom, stateAtom }: TinyModel<S>,
   count = 12,
 ): Properties<S> =>
@@ -58,7 +58,7 @@ export const formulaName = (name: string): string => `${name} as a formula`;
  * @param overProcesses draws a predicate over each process or pair
  */
 export const livenessProperties = <S extends Subject>(
-  dice: Dice,
+  dice: RandomSource,
   { atom }: TinyModel<S>,
   terms: readonly FairTerm[],
   overProcesses?: () => OverState<S>,

@@ -2,7 +2,7 @@
 import { Record } from 'immutable';
 import { type Context, type Outcome, type ProcessId, vocabulary } from '../../checker/index.ts';
 import type { Send, TimerChange } from '../../checker/language/model/effects.ts';
-import { allOf, asActions, type Dice, times } from './dice.ts';
+import { allOf, asActions, type RandomSource, times } from './dice.ts';
 
 export type RoleName = 'a' | 'b';
 type Timer = 't' | 'u';
@@ -36,14 +36,17 @@ export interface Features {
 type Effect = (context: Known, message?: Received) => readonly (Send<Message> | TimerChange)[];
 type Reaction = (local: Local, context: Known, message?: Received) => Outcome<Local, Message>;
 
-export function localAtom({ pick }: Dice): (local: Local) => boolean {
+export function localAtom({ pick }: RandomSource): (local: Local) => boolean {
   const [field, value] = [pick('x', 'y'), pick(0, 1, 1, 2)];
   return (local) => local[field] === value;
 }
 
-const messageOf = ({ pick }: Dice): Message => ({ kind: pick('m', 'n'), value: pick(1, 2) });
+const messageOf = ({ pick }: RandomSource): Message => ({
+  kind: pick('m', 'n'),
+  value: pick(1, 2),
+});
 
-function effectOf(dice: Dice, { hasTimers }: Features): Effect {
+function effectOf(dice: RandomSource, { hasTimers }: Features): Effect {
   const { below, oneIn, pick } = dice;
   const [to, message, next] = [pick('a', 'b'), messageOf(dice), messageOf(dice)];
   const [timer, ticks] = [pick('t', 't', 'u'), below(3)];
@@ -64,7 +67,11 @@ function effectOf(dice: Dice, { hasTimers }: Features): Effect {
   );
 }
 
-function reactionOf(dice: Dice, features: Features, made: (local: Local) => Local): Reaction {
+function reactionOf(
+  dice: RandomSource,
+  features: Features,
+  made: (local: Local) => Local,
+): Reaction {
   const { below, oneIn, pick } = dice;
   const guard = allOf(pick(0, 0, 1), () => localAtom(dice));
   const [field, value, effect] = [pick('x', 'y'), 1 + below(2), effectOf(dice, features)];
@@ -83,7 +90,7 @@ function reactionOf(dice: Dice, features: Features, made: (local: Local) => Loca
 
 /** Draws the two roles of a protocol. Role `a` has `count` processes, and role `b` has one. */
 export type DrawRoles = (
-  dice: Dice,
+  dice: RandomSource,
   features: Features,
 ) => { readonly a: TinyRole; readonly b: TinyRole; readonly count: number };
 
@@ -99,7 +106,7 @@ export const reactingRoles: DrawRoles = (dice, features) => {
   };
 };
 
-function reactingRole(dice: Dice, features: Features, actions: number) {
+function reactingRole(dice: RandomSource, features: Features, actions: number) {
   const { below, oneIn, pick } = dice;
   const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
   const spontaneous = () => {

@@ -10,7 +10,7 @@ import { fastEngine } from '../../checker/search/engine/fast/index.ts';
 import type { SizeLimits } from '../../checker/search/engine/fast/size-limits.ts';
 import type { SearchLimits, SearchOptions } from '../../checker/search/engine/result.ts';
 import { withSizeLimits } from '../reference/size-limits.ts';
-import type { Dice } from './dice.ts';
+import type { RandomSource } from './dice.ts';
 import type { Oracle } from './oracle.ts';
 
 // The engine inspects closures to decide whether it may call them speculatively.
@@ -28,7 +28,7 @@ export interface Trial {
   readonly disk?: { readonly mostKeys: number; readonly crashAt?: number };
 }
 
-export function drawTrial(dice: Dice, whole: Configuration, oracle: Oracle): Trial {
+export function drawTrial(dice: RandomSource, whole: Configuration, oracle: Oracle): Trial {
   const { below, oneIn, pick } = dice;
   const configuration = { ...whole, properties: drawProperties(dice, whole, oracle) };
   const hasLiveness = configuration.properties.some(({ kind }) => isLiveness(kind));
@@ -50,7 +50,7 @@ export function drawTrial(dice: Dice, whole: Configuration, oracle: Oracle): Tri
  * Random walks, which check only safety here. In a partial search, the limit on states also limits the steps. Walks of one step are so many
  * that they take every first step.
  */
-export function drawWalks(dice: Dice, whole: Configuration, oracle: Oracle): Trial {
+export function drawWalks(dice: RandomSource, whole: Configuration, oracle: Oracle): Trial {
   const { below, oneIn } = dice;
   const { options, sizeLimits } = drawTrial(dice, whole, oracle);
   const properties = whole.properties.filter(
@@ -65,12 +65,15 @@ export function drawWalks(dice: Dice, whole: Configuration, oracle: Oracle): Tri
 }
 
 /** A limit that cuts the search short, or one that just suffices. */
-const drawLimit = ({ below, pick }: Dice, { unreduced: { states, depth } }: Oracle): SearchLimits =>
+const drawLimit = (
+  { below, pick }: RandomSource,
+  { unreduced: { states, depth } }: Oracle,
+): SearchLimits =>
   pick({ states }, { states }, { states: 1 + below(states) }, { depth: 1 + below(depth + 1) });
 
 /** Most random properties are decided at once or never, so this prefers the others. It keeps few, so that they read little. */
 function drawProperties(
-  { below, oneIn }: Dice,
+  { below, oneIn }: RandomSource,
   { properties }: Configuration,
   { verdicts }: Oracle,
 ) {
@@ -83,7 +86,7 @@ function drawProperties(
 }
 
 /** Each limit is drawn on its own, because a tiny value of one can hide the effect of another. */
-function drawSizeLimits({ below, oneIn, pick }: Dice, states: number): Partial<SizeLimits> {
+function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): Partial<SizeLimits> {
   const review = 1 + below(states);
   return {
     ...(oneIn(3) && { treeNodes: pick(2, 6, 16) }),

@@ -22,7 +22,7 @@ import {
 } from '../../../checker/index.ts';
 import type { Protocol } from '../../../checker/language/model/protocol.ts';
 import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
-import { type Dice, times } from '../dice.ts';
+import { type RandomSource, times } from '../dice.ts';
 
 type RoleName = 'node' | 'hub';
 type Message = { readonly kind: 'a' | 'b'; readonly term: number };
@@ -43,7 +43,7 @@ const FIRST: Local = { term: 0, x: 0, who: null };
 const LocalRecord = Record(FIRST, 'Local');
 
 /** One entry of a role's table of steps. */
-const ruleOf = ({ below, oneIn, pick }: Dice) => ({
+const ruleOf = ({ below, oneIn, pick }: RandomSource) => ({
   stays: oneIn(4),
   raises: oneIn(3),
   x: below(3),
@@ -63,7 +63,7 @@ function stepBy(
   return step(next, sendAll(receivers, { kind: rule.kind, term: next.term }));
 }
 
-function roleOf(dice: Dice, name: RoleName) {
+function roleOf(dice: RandomSource, name: RoleName) {
   const { below, oneIn, pick } = dice;
   const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
   const [idle, isMonotonic] = [35 + below(45), !oneIn(3)];
@@ -118,7 +118,7 @@ function roleOf(dice: Dice, name: RoleName) {
 
 /** No history, facts that accumulate, or one that keeps only the latest fact. */
 function withHistory(
-  dice: Dice,
+  dice: RandomSource,
   model: Protocol<Locals, unknown>,
 ): Protocol<Locals, unknown, History> {
   const noted = times(9, () => dice.oneIn(4));
@@ -137,7 +137,7 @@ function withHistory(
   )();
 }
 
-function propertyOf({ below, pick }: Dice, name: string): Property<Subject> {
+function propertyOf({ below, pick }: RandomSource, name: string): Property<Subject> {
   const condition = () => {
     const [term, x] = [below(3), below(3)];
     return (local: Local) => local.term === term && local.x === x;
@@ -170,7 +170,7 @@ function propertyOf({ below, pick }: Dice, name: string): Property<Subject> {
   )();
 }
 
-export function anyNetworkSpec(dice: Dice): Spec {
+export function anyNetworkSpec(dice: RandomSource): Spec {
   const { below, oneIn, pick } = dice;
   const [nodes, hubs] = pick([2, 0], [2, 0], [2, 0], [1, 1], [2, 1], [3, 0]);
   const roles = {

@@ -10,7 +10,7 @@ import {
 } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
 import type { Action } from '../../../checker/language/model/system.ts';
-import { allOf, asActions, type Dice, times } from '../dice.ts';
+import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
 
 interface State {
@@ -24,7 +24,7 @@ interface State {
 type Subject = SystemSubject<State>;
 type Change = (state: State) => Partial<State>;
 
-function atomOf({ below, pick }: Dice, keys: number): (state: State) => boolean {
+function atomOf({ below, pick }: RandomSource, keys: number): (state: State) => boolean {
   const [set, key, n] = [pick('s', 't'), below(keys), below(3)];
   return pick<(state: State) => boolean>(
     (state) => state[set].has(key),
@@ -53,7 +53,7 @@ function atomOf({ below, pick }: Dice, keys: number): (state: State) => boolean 
   );
 }
 
-function changeOf({ below, pick }: Dice, keys: number): Change {
+function changeOf({ below, pick }: RandomSource, keys: number): Change {
   const [set, key, n] = [pick('s', 's', 't'), below(keys), below(3)];
   const add: Change = (state) => ({ [set]: state[set].add(key) });
   return pick<Change>(
@@ -81,7 +81,7 @@ function changeOf({ below, pick }: Dice, keys: number): Change {
 }
 
 /** @param waits whether the action waits for `n`, so that its keys appear only after the memo tables have entries */
-function actionOf(dice: Dice, keys: number, waits: boolean): Action<State> {
+function actionOf(dice: RandomSource, keys: number, waits: boolean): Action<State> {
   const guard = allOf(dice.pick(0, 0, 0, 1, 1, 2), () => atomOf(dice, keys));
   const isEnabled = (state: State) => (!waits || state.n > 0) && guard(state, undefined);
   const first = changeOf(dice, keys);
@@ -93,7 +93,7 @@ function actionOf(dice: Dice, keys: number, waits: boolean): Action<State> {
   );
 }
 
-export function collections(dice: Dice): Spec {
+export function collections(dice: RandomSource): Spec {
   const { below, oneIn, pick } = dice;
   const [keys, waits] = [3 + below(3), oneIn(2)];
   const actions = times(4 + below(4), () => actionOf(dice, keys, waits));

@@ -1,10 +1,10 @@
 // State machines with cycles, and liveness properties under weak and strong fairness.
 import { anyStep, oneOf, type Spec } from '../../../checker/index.ts';
-import type { Dice } from '../dice.ts';
+import type { RandomSource } from '../dice.ts';
 import { livenessProperties, safetyProperties } from '../properties.ts';
 import { numberMachine } from './numbers.ts';
 
-export function liveness(dice: Dice): Spec {
+export function liveness(dice: RandomSource): Spec {
   const model = numberMachine(dice, true);
   const { actions } = model;
   const terms = dice.oneIn(4)

@@ -1,6 +1,6 @@
 // Protocols that do little but send, so that their few states are spent on the network and its faults.
 import type { Spec } from '../../../checker/index.ts';
-import { type Dice, times } from '../dice.ts';
+import { type RandomSource, times } from '../dice.ts';
 import { safetyProperties } from '../properties.ts';
 import {
   type DrawRoles,
@@ -54,7 +54,7 @@ export const scriptedRoles: DrawRoles = ({ below, oneIn, pick }, features) => {
   };
 };
 
-export function networks(dice: Dice): Spec {
+export function networks(dice: RandomSource): Spec {
   const model = tinyProtocol(dice, scriptedRoles, dice.oneIn(3));
   return model.specWith(safetyProperties(dice, model, 6));
 }

@@ -1,7 +1,7 @@
 // State machines over a few small numbers. They are the cheapest models, and exercise read sets, grouping and the property filter.
 import { atMostOverall, behaviour, type Spec, spec, system } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type Dice, times } from '../dice.ts';
+import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
 
 type State = Readonly<Record<string, number>>;
@@ -11,7 +11,10 @@ export interface NumberMachine extends TinyModel<SystemSubject<State>> {
 }
 
 /** @param isCyclic whether actions often reset a field, so that states recur */
-export function numberMachine({ below, oneIn, pick }: Dice, isCyclic = false): NumberMachine {
+export function numberMachine(
+  { below, oneIn, pick }: RandomSource,
+  isCyclic = false,
+): NumberMachine {
   // A state with more than eight fields has narrow slots.
   const names = [...'abcdefghijkl'].slice(0, pick(6, 6, 12));
   const first = below(names.length);
@@ -67,7 +70,7 @@ export function numberMachine({ below, oneIn, pick }: Dice, isCyclic = false): N
   };
 }
 
-export function numbers(dice: Dice): Spec {
+export function numbers(dice: RandomSource): Spec {
   const model = numberMachine(dice);
   return model.specWith(safetyProperties(dice, model, 16));
 }

@@ -1,12 +1,12 @@
 // Protocols with liveness properties, and fairness for each process, message and timer.
 import { action, each, eachPair, type Spec, stepsOf } from '../../../checker/index.ts';
-import { type Dice, not } from '../dice.ts';
+import { not, type RandomSource } from '../dice.ts';
 import { livenessProperties, safetyProperties } from '../properties.ts';
 import { localAtom, reactingRoles } from '../protocol-roles.ts';
 import { scriptedRoles } from './networks.ts';
 import { type Subject, tinyProtocol } from './protocols.ts';
 
-export function protocolLiveness(dice: Dice): Spec {
+export function protocolLiveness(dice: RandomSource): Spec {
   const { oneIn, pick } = dice;
   const model = tinyProtocol(dice, pick(reactingRoles, scriptedRoles), !oneIn(4));
   const terms = [

@@ -23,7 +23,7 @@ import type { ProtocolSubject } from '../../../checker/language/model/subject.ts
 import type { About, AboutPair, AboutStep } from '../../../checker/language/property/property.ts';
 import type { EnvironmentDefinition } from '../../../checker/language/spec/environment.ts';
 import { FAULTS } from '../../../checker/language/spec/faults.ts';
-import { allOf, type Condition, type Dice, not, times } from '../dice.ts';
+import { allOf, type Condition, not, type RandomSource, times } from '../dice.ts';
 import { type Properties, safetyProperties, type TinyModel } from '../properties.ts';
 import {
   type DrawRoles,
@@ -95,7 +95,7 @@ const TIMED_FAULTS: readonly Environment[] = [
   { synchronous: true, faults: { crash: 1 } },
 ];
 
-function environmentOf({ oneIn, pick }: Dice, hasTimers: boolean): Environment {
+function environmentOf({ oneIn, pick }: RandomSource, hasTimers: boolean): Environment {
   const faults = pick(...(hasTimers ? TIMED_FAULTS : UNTIMED_FAULTS));
   const only = [pick('a', 'b')];
   return {
@@ -112,7 +112,7 @@ function environmentOf({ oneIn, pick }: Dice, hasTimers: boolean): Environment {
 }
 
 function observed(
-  dice: Dice,
+  dice: RandomSource,
   model: Protocol<Locals, unknown>,
 ): Protocol<Locals, unknown, History | undefined> {
   const note = () => {
@@ -136,7 +136,10 @@ function observed(
   });
 }
 
-function worldAtom({ below, oneIn, pick }: Dice, isObserved: boolean): (world: World) => boolean {
+function worldAtom(
+  { below, oneIn, pick }: RandomSource,
+  isObserved: boolean,
+): (world: World) => boolean {
   const [kind, count] = [pick('m', 'n'), below(3)];
   if (isObserved && oneIn(2))
     return pick<(world: World) => boolean>(
@@ -152,7 +155,7 @@ function worldAtom({ below, oneIn, pick }: Dice, isObserved: boolean): (world: W
   );
 }
 
-function processAtomOf(dice: Dice, isObserved: boolean): Condition<Local, About<World>> {
+function processAtomOf(dice: RandomSource, isObserved: boolean): Condition<Local, About<World>> {
   const [isLocal, isAround, ticks] = [localAtom(dice), worldAtom(dice, isObserved), dice.below(2)];
   if (dice.oneIn(2)) return isLocal;
   return dice.pick<Condition<Local, About<World>>>(
@@ -165,7 +168,11 @@ function processAtomOf(dice: Dice, isObserved: boolean): Condition<Local, About<
   );
 }
 
-export function tinyProtocol(dice: Dice, drawRoles: DrawRoles, isCyclic = false): TinyProtocol {
+export function tinyProtocol(
+  dice: RandomSource,
+  drawRoles: DrawRoles,
+  isCyclic = false,
+): TinyProtocol {
   const { below, oneIn, pick } = dice;
   const [hasTimers, isObserved] = [oneIn(3), oneIn(3)];
   const environment = environmentOf(dice, hasTimers);
@@ -212,7 +219,7 @@ export function tinyProtocol(dice: Dice, drawRoles: DrawRoles, isCyclic = false)
 }
 
 /** Properties of each process, each pair and each step of a role. */
-const roleProperties = (dice: Dice, { processAtom }: TinyProtocol): Properties<Subject> =>
+const roleProperties = (dice: RandomSource, { processAtom }: TinyProtocol): Properties<Subject> =>
   times(8, (index) => {
     const { below, pick } = dice;
     const [name, role, holds] = [`role ${index}`, pick('a', 'b'), allOf(1 + below(3), processAtom)];
@@ -241,7 +248,7 @@ const roleProperties = (dice: Dice, { processAtom }: TinyProtocol): Properties<S
     )();
   });
 
-export function protocols(dice: Dice): Spec {
+export function protocols(dice: RandomSource): Spec {
   const model = tinyProtocol(dice, reactingRoles, dice.oneIn(6));
   return model.specWith([...safetyProperties(dice, model, 8), ...roleProperties(dice, model)]);
 }

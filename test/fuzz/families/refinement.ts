@@ -1,7 +1,7 @@
 // State machines and protocols that are mapped to abstract systems of two flags, which allow most steps but not all.
 import { behaviour, refines, type Spec, system } from '../../../checker/index.ts';
 import type { Subject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type Dice, times } from '../dice.ts';
+import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
 import { reactingRoles } from '../protocol-roles.ts';
 import { numberMachine } from './numbers.ts';
@@ -14,7 +14,7 @@ interface Flags {
 
 const ALL: readonly Flags[] = [false, true].flatMap((p) => [false, true].map((q) => ({ p, q })));
 
-function abstractSystem({ oneIn, pick }: Dice) {
+function abstractSystem({ oneIn, pick }: RandomSource) {
   const flips = pick<readonly (keyof Flags)[][]>([['p'], ['q']], [['p'], ['q'], ['p', 'q']]);
   const actions = flips.map((flags) => {
     const blocked = oneIn(2) ? pick(...ALL) : undefined;
@@ -26,7 +26,7 @@ function abstractSystem({ oneIn, pick }: Dice) {
   return system({ name: 'flags', define: () => behaviour<Flags>(initial, asActions(actions)) });
 }
 
-function refining<S extends Subject>(dice: Dice, model: TinyModel<S>): Spec {
+function refining<S extends Subject>(dice: RandomSource, model: TinyModel<S>): Spec {
   const refinements = times(4, (index) => {
     const [p, q] = [allOf(1 + dice.below(2), model.atom), model.atom()];
     return refines<S, unknown, Flags, unknown>(`refinement ${index}`, abstractSystem(dice), {
@@ -36,7 +36,7 @@ function refining<S extends Subject>(dice: Dice, model: TinyModel<S>): Spec {
   return model.specWith([...safetyProperties(dice, model, 2), ...refinements]);
 }
 
-export const refinement = (dice: Dice): Spec =>
+export const refinement = (dice: RandomSource): Spec =>
   dice.oneIn(3)
     ? refining(dice, tinyProtocol(dice, reactingRoles))
     : refining(dice, numberMachine(dice, dice.oneIn(2)));

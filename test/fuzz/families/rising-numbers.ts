@@ -2,7 +2,7 @@
 import { Set } from 'immutable';
 import { behaviour, type Rising, rising, type Spec, spec, system } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type Dice, times } from '../dice.ts';
+import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { livenessProperties, safetyProperties, type TinyModel } from '../properties.ts';
 
 const Epoch = rising('epoch');
@@ -21,7 +21,7 @@ interface State {
 type Subject = SystemSubject<State>;
 type Change = (state: State) => Partial<State>;
 
-function atomOf({ below, pick }: Dice): (state: State) => boolean {
+function atomOf({ below, pick }: RandomSource): (state: State) => boolean {
   const [one, other] = pick(['a', 'b'], ['b', 'a'], ['a', 'seen'], ['b', 'seen']);
   const value = below(2);
   return pick<(state: State) => boolean>(
@@ -36,7 +36,7 @@ function atomOf({ below, pick }: Dice): (state: State) => boolean {
   );
 }
 
-function changeOf({ below, pick }: Dice): Change {
+function changeOf({ below, pick }: RandomSource): Change {
   const [one, other] = pick(['a', 'b'], ['b', 'a']);
   const n = below(2);
   return pick<Change>(
@@ -55,7 +55,7 @@ function changeOf({ below, pick }: Dice): Change {
   );
 }
 
-export function risingNumbers(dice: Dice): Spec {
+export function risingNumbers(dice: RandomSource): Spec {
   const { below, oneIn, pick } = dice;
   const actions = asActions(
     times(4 + below(3), () => {

@@ -13,7 +13,7 @@ import {
 import type { Protocol } from '../../../checker/language/model/protocol.ts';
 import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
 import type { EnvironmentDefinition } from '../../../checker/language/spec/environment.ts';
-import { asActions, type Condition, type Dice, times } from '../dice.ts';
+import { asActions, type Condition, type RandomSource, times } from '../dice.ts';
 import { livenessProperties, safetyProperties, type TinyModel } from '../properties.ts';
 
 type Epoch = Rising<'epoch'>;
@@ -31,7 +31,7 @@ interface Local {
 type Subject = ProtocolSubject<{ node: Local }, Epoch | undefined>;
 type Known = Context<'node', never, Epoch>;
 
-function reactionOf({ below, oneIn, pick }: Dice, hasClock: boolean) {
+function reactionOf({ below, oneIn, pick }: RandomSource, hasClock: boolean) {
   const [from, to, sends] = [pick(1, 2), oneIn(3) ? below(2) : undefined, !hasClock && !oneIn(3)];
   // A clock multiplies the states, so a node that has one sends nothing and takes at most one step.
   const change = pick<(local: Local, told: Epoch) => Partial<Local>>(
@@ -49,7 +49,7 @@ function reactionOf({ below, oneIn, pick }: Dice, hasClock: boolean) {
 }
 
 function modelOf(
-  dice: Dice,
+  dice: RandomSource,
   hasClock: boolean,
 ): Protocol<{ node: Local }, unknown, Epoch | undefined> {
   const receive = reactionOf(dice, hasClock);
@@ -73,7 +73,7 @@ function modelOf(
   });
 }
 
-export function risingProtocols(dice: Dice): Spec {
+export function risingProtocols(dice: RandomSource): Spec {
   const { below, oneIn, pick } = dice;
   const [hasClock, drift] = [oneIn(4), below(2)];
   const model = modelOf(dice, hasClock);

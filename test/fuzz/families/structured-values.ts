@@ -8,7 +8,7 @@ import {
   symmetricCollectionSpecOf,
   symmetricCollectionTables,
 } from '../../reference/random-collections.ts';
-import type { Dice } from '../dice.ts';
+import type { RandomSource } from '../dice.ts';
 
 const SPECS: readonly fc.Arbitrary<Spec>[] = [
   memberTables.map(memberSpecOf),
@@ -16,5 +16,5 @@ const SPECS: readonly fc.Arbitrary<Spec>[] = [
   symmetricCollectionTables.map(symmetricCollectionSpecOf),
 ];
 
-export const structuredValues = ({ below, pick }: Dice): Spec =>
+export const structuredValues = ({ below, pick }: RandomSource): Spec =>
   fc.sample(pick(...SPECS), { numRuns: 1, seed: below(2 ** 31) })[0]!;

@@ -11,7 +11,7 @@ import {
   system,
 } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type Condition, type Dice, times } from '../dice.ts';
+import { allOf, asActions, type Condition, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
 
 interface State {
@@ -28,7 +28,7 @@ interface State {
 type Subject = SystemSubject<State>;
 type Change = (state: State, self: ProcessId) => Partial<State>;
 
-function conditionOf({ below, pick }: Dice): Condition<State, ProcessId> {
+function conditionOf({ below, pick }: RandomSource): Condition<State, ProcessId> {
   const [value, set] = [below(3), pick('s', 't')];
   return pick<Condition<State, ProcessId>>(
     ({ at }, self) => at.get(self) === value,
@@ -48,7 +48,7 @@ function conditionOf({ below, pick }: Dice): Condition<State, ProcessId> {
   );
 }
 
-function changeOf({ below, pick }: Dice): Change {
+function changeOf({ below, pick }: RandomSource): Change {
   const [value, set] = [1 + below(2), pick('s', 't')];
   return pick<Change>(
     ({ at }, self) => ({ at: at.set(self, value) }),
@@ -69,7 +69,7 @@ function changeOf({ below, pick }: Dice): Change {
   );
 }
 
-export function symmetric(dice: Dice): Spec {
+export function symmetric(dice: RandomSource): Spec {
   const { below, oneIn, pick } = dice;
   const ids = processes('p', 2 + below(2));
   const actions = times(2 + below(2), (index) => {

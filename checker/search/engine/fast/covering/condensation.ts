@@ -44,12 +44,14 @@ export function* condense(
     targets: Int32Array.from(edges.flat()),
   }).within(Int32Array.from(nodes.keys()), new Int32Array(nodes.length), 0);
   const componentOf = new Map(
-    found.flatMap((members, at) => Array.from(members, (index) => [nodes[index]!, at] as const)),
+    found.flatMap((members, component) =>
+      Array.from(members, (index) => [nodes[index]!, component] as const),
+    ),
   );
-  const components = found.map((members, at): Component => {
+  const components = found.map((members, component): Component => {
     const targets = [...members].flatMap((index) => edges[index]!);
     const next = new Set(targets.map((index) => componentOf.get(nodes[index]!)!));
-    next.delete(at);
+    next.delete(component);
     return { nodes: Array.from(members, (index) => nodes[index]!), next: [...next], depth: 0 };
   });
   for (const { next, depth } of components.toReversed())

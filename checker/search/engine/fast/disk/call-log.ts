@@ -103,9 +103,9 @@ export class CallLog {
   *replay(file: AppendOnlyFile): Generator<number | undefined, void, void> {
     const text = Buffer.alloc(file.extent.bytes);
     file.read(0, text);
-    for (let at = 0, end = 0; at < text.length; at = end + 1) {
-      end = text.indexOf('\n', at);
-      const [index, sum, ...stored] = JSON.parse(text.toString('utf8', at, end));
+    for (let start = 0, end = 0; start < text.length; start = end + 1) {
+      end = text.indexOf('\n', start);
+      const [index, sum, ...stored] = JSON.parse(text.toString('utf8', start, end));
       const args = stored.map(restoreArgument);
       const result = this.#invoke(this.#functions[index]!, args);
       yield this.#sumOf(result, args) === sum ? end / text.length : undefined;

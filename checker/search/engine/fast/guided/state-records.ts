@@ -54,19 +54,19 @@ export class StateRecords {
   }
 
   add(number: number, state: Int32Array): void {
-    const at = number * this.#width;
-    ensureLength(this.#ints, at + this.#width);
+    const offset = number * this.#width;
+    ensureLength(this.#ints, offset + this.#width);
     const { data } = this.#ints;
     const { all } = this.#abstractions;
     let hash = 0;
     for (let part = 0; HISTORY + part < this.#width; part++) {
       const index = this.#abstractions.indexOf(state, part);
-      data[at + HISTORY + part] = index;
+      data[offset + HISTORY + part] = index;
       hash = (hash + (part === 0 ? mix(all[index]!.shape, 0) : all[index]!.content)) | 0;
     }
-    data[at + IS_OPEN] = 1;
-    data[at + ABSTRACT] = hash;
-    data[at + IN_FLIGHT] = this.#compiled.stateParts.inFlightIn(state);
+    data[offset + IS_OPEN] = 1;
+    data[offset + ABSTRACT] = hash;
+    data[offset + IN_FLIGHT] = this.#compiled.stateParts.inFlightIn(state);
   }
 
   /** Records the step by which a state was found. An input that only sends a message is free, because the message has its own cost. */

@@ -53,8 +53,8 @@ export class Representatives {
     if (normalisation === undefined) return -1;
     const { states } = normalisation;
     for (const { bound, family, limit, fromFirst } of windows) {
-      const greatest = states.greatestIn(state, family);
-      if (greatest > limit && (fromFirst || greatest - states.leastIn(state, family) > limit))
+      const greatest = states.maxIn(state, family);
+      if (greatest > limit && (fromFirst || greatest - states.minIn(state, family) > limit))
         return bound;
     }
     return -1;
@@ -88,8 +88,8 @@ export class Representatives {
     const normalisation = this.#normalisation;
     if (normalisation === undefined) return 0;
     return normalisation.families.reduce((bits, _, family) => {
-      const least = normalisation.states.leastIn(after, family);
-      const was = normalisation.states.leastIn(before, family);
+      const least = normalisation.states.minIn(after, family);
+      const was = normalisation.states.minIn(before, family);
       const isRisen = least !== ABSENT && least > (was === ABSENT ? 0 : was);
       return isRisen ? bits | (1 << family) : bits;
     }, 0);

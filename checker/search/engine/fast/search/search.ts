@@ -269,13 +269,13 @@ export class Search implements Stoppable {
       this.rows.copy(number, 1, block + index * this.#memory.rowSize);
   }
 
-  #addFound(from: number, at: number, end: number): void {
+  #addFound(from: number, start: number, end: number): void {
     const { expander } = this;
     const count = this.#visited.add(expander.fingerprints, expander.indices);
     expander.keep(count);
     const { infos } = expander;
     let next = 0;
-    for (let index = at; index < end; index++) {
+    for (let index = start; index < end; index++) {
       const before = next;
       for (; infos[next + PARENT] === index; next += INFO)
         this.#parents.add(infos[next + STEP_INDEX]!);
@@ -293,8 +293,8 @@ export class Search implements Stoppable {
     this.size += count;
   }
 
-  #checkDeadlocks(from: number, at: number, end: number): void {
-    for (let index = at; index < end; index++)
+  #checkDeadlocks(from: number, start: number, end: number): void {
+    for (let index = start; index < end; index++)
       if (!this.expander.isAliveAt(index))
         this.#checkDeadlock(this.#blockAt(index), () => this.indexPathTo(from + index));
   }

@@ -47,12 +47,12 @@ export class StepResults {
   /** Encodes writes as offsets and ids, starting at an index of `ints`. Returns the index that follows them. */
   #encodeWrites(writes: readonly SlotWrite[], index: number): number {
     const memory = this.#memory;
-    let at = index;
+    let offset = index;
     for (const [slot, id] of writes) {
-      memory.ints[at++] = memory.offsetOf(slot);
-      memory.ints[at++] = memory.checkedId(id);
+      memory.ints[offset++] = memory.offsetOf(slot);
+      memory.ints[offset++] = memory.checkedId(id);
     }
-    return at;
+    return offset;
   }
 
   /**

@@ -79,5 +79,5 @@ export const shiftedInterner = (families: readonly string[], interner: Interner)
 };
 
 /** The image table for values that contain no rising numbers. */
-export const numberless = (families: number): ShiftedValues =>
+export const unshiftedValues = (families: number): ShiftedValues =>
   new ShiftedValues(families, { spanOf: () => undefined, shifted: (id) => id });

@@ -26,32 +26,32 @@ export class Normaliser {
   normalize(state: Int32Array): number {
     let shifted = 0;
     for (let family = 0; family < this.#families; family++) {
-      const least = this.leastIn(state, family);
-      if (least === 0 || least === ABSENT) continue;
+      const min = this.minIn(state, family);
+      if (min === 0 || min === ABSENT) continue;
       shifted |= 1 << family;
-      this.imageOf(state, shiftOf(family, -least, this.#families), state);
+      this.imageOf(state, shiftOf(family, -min, this.#families), state);
     }
     return shifted;
   }
 
   /** The minimum of a family in a state, or ABSENT. */
-  leastIn(state: Int32Array, family: number): number {
-    let least = ABSENT;
+  minIn(state: Int32Array, family: number): number {
+    let min = ABSENT;
     for (let slot = 0; slot < this.#values.length; slot++) {
-      const here = this.#values[slot]!.least(state[slot]!, family);
-      if (here < least) least = here;
+      const value = this.#values[slot]!.least(state[slot]!, family);
+      if (value < min) min = value;
     }
-    return least;
+    return min;
   }
 
   /** The maximum of a family in a state, or -1. */
-  greatestIn(state: Int32Array, family: number): number {
-    let greatest = -1;
+  maxIn(state: Int32Array, family: number): number {
+    let max = -1;
     for (let slot = 0; slot < this.#values.length; slot++) {
-      const here = this.#values[slot]!.greatest(state[slot]!, family);
-      if (here > greatest) greatest = here;
+      const value = this.#values[slot]!.greatest(state[slot]!, family);
+      if (value > max) max = value;
     }
-    return greatest;
+    return max;
   }
 
   /** Writes the shifted state into `into`, which may be the same array. */

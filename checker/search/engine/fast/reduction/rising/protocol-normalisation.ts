@@ -13,7 +13,7 @@ import { HistoryCheck } from '../history-check.ts';
 import { imagesBySlot } from '../keyed-fields.ts';
 import { ProtocolImages } from '../protocol-images.ts';
 import type { ProtocolTransformations } from '../transformations.ts';
-import { Normalisation, numberless, shiftedInterner } from './normalisation.ts';
+import { Normalisation, shiftedInterner, unshiftedValues } from './normalisation.ts';
 import { Normaliser } from './normaliser.ts';
 import { ABSENT, familyOf, offsetOf, ShiftedValues, shiftOf } from './shifted-values.ts';
 
@@ -40,7 +40,7 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolTran
       families,
       new Normaliser(families.length, [
         ...shiftedStates,
-        numberless(families.length),
+        unshiftedValues(families.length),
         ...imagesBySlot(history.fields, (interner) => shiftedInterner(families, interner)),
       ]),
     );
@@ -83,7 +83,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     const family = this.#names[familyOf(transform, this.#families)];
     if (clock === undefined || clock.family !== family) return image;
     const by = offsetOf(transform, this.#families);
-    return this.values.withCondition(image, { ...condition, clock: shifted(clock, by) });
+    return this.values.withCondition(image, { ...condition, clock: shiftClock(clock, by) });
   }
 
   /** The image table for the states of one process, or of all processes in a symmetry class. */
@@ -123,7 +123,7 @@ interface Span {
 
 const NO_SPAN: Span = { least: ABSENT, greatest: -1 };
 
-const shifted = (clock: Rising, by: number): Rising =>
+const shiftClock = (clock: Rising, by: number): Rising =>
   Rising.at(clock.family, Rising.numberOf(clock) + by);
 
 const spanIn = (values: ShiftedValues, id: number, family: number): Span => ({

@@ -49,14 +49,14 @@ export class ShiftedValues {
   /** The minimum of a family in a value, or ABSENT. */
   least(id: number, family: number): number {
     // This call must come first, because it may replace the array.
-    const at = this.#placeOf(id, family);
+    const at = this.#spanOffset(id, family);
     const known = this.#spans[at]!;
     return known === 1 ? ABSENT : known - 2;
   }
 
   /** The maximum of a family in a value, or -1. */
   greatest(id: number, family: number): number {
-    const at = this.#placeOf(id, family);
+    const at = this.#spanOffset(id, family);
     return this.#spans[at] === 1 ? -1 : this.#spans[at + 1]!;
   }
 
@@ -71,7 +71,7 @@ export class ShiftedValues {
   }
 
   /** The offset of a value's span in `#spans`, computing the span if necessary. */
-  #placeOf(id: number, family: number): number {
+  #spanOffset(id: number, family: number): number {
     const at = 2 * (id * this.#families + family);
     while (at + 1 >= this.#spans.length) this.#spans = enlarged(this.#spans);
     if (this.#spans[at] !== 0) return at;
