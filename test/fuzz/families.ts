@@ -1,6 +1,5 @@
 import type { Spec } from '../../checker/index.ts';
 import { anyNetworkSpec } from './any-network/protocols.ts';
-import type { RandomSource } from './dice.ts';
 import { collections } from './families/collections.ts';
 import { liveness } from './families/liveness.ts';
 import { networks } from './families/networks.ts';
@@ -12,6 +11,7 @@ import { risingNumbers } from './families/rising-numbers.ts';
 import { risingProtocols } from './families/rising-protocols.ts';
 import { structuredValues } from './families/structured-values.ts';
 import { symmetric } from './families/symmetric.ts';
+import type { RandomSource } from './random-source.ts';
 
 /** A kind of random model. */
 export interface Family {

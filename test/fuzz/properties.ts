@@ -16,7 +16,7 @@ import {
 import type { Subject } from '../../checker/language/model/subject.ts';
 import type { FairTerm } from '../../checker/language/property/fairness.ts';
 import type { Declared, OverState } from '../../checker/language/property/property.ts';
-import { allOf, type Condition, not, type RandomSource, times } from './dice.ts';
+import { allOf, type Condition, not, type RandomSource, times } from './random-source.ts';
 
 export type Properties<S extends Subject> = readonly Declared<S, unknown>[];
 

@@ -2,7 +2,7 @@
 import { Record } from 'immutable';
 import { type Context, type Outcome, type ProcessId, vocabulary } from '../../checker/index.ts';
 import type { Send, TimerChange } from '../../checker/language/model/effects.ts';
-import { allOf, asActions, type RandomSource, times } from './dice.ts';
+import { allOf, asActions, type RandomSource, times } from './random-source.ts';
 
 export type RoleName = 'a' | 'b';
 type Timer = 't' | 'u';

@@ -10,8 +10,8 @@ import { fastEngine } from '../../checker/search/engine/fast/index.ts';
 import type { SizeLimits } from '../../checker/search/engine/fast/size-limits.ts';
 import type { SearchLimits, SearchOptions } from '../../checker/search/engine/result.ts';
 import { withSizeLimits } from '../reference/size-limits.ts';
-import type { RandomSource } from './dice.ts';
 import type { Oracle } from './oracle.ts';
+import type { RandomSource } from './random-source.ts';
 
 // The engine inspects closures to decide whether it may call them speculatively.
 provideInspector(NODE_INSPECTOR);

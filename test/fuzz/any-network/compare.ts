@@ -6,7 +6,7 @@ import { buildExploration } from '../../../checker/search/engine/fast/covering/i
 import { CoveringSearch, tuning } from '../../../checker/search/engine/fast/covering/search.ts';
 import { Deadline } from '../../../checker/search/engine/limits/deadline.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
-import type { RandomSource } from '../dice.ts';
+import type { RandomSource } from '../random-source.ts';
 import { type Unreduced, unreducedSearch, viewOf } from './unreduced.ts';
 
 const MIN_VIEWS = 8;

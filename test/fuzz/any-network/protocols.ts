@@ -22,7 +22,7 @@ import {
 } from '../../../checker/index.ts';
 import type { Protocol } from '../../../checker/language/model/protocol.ts';
 import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
-import { type RandomSource, times } from '../dice.ts';
+import { type RandomSource, times } from '../random-source.ts';
 
 type RoleName = 'node' | 'hub';
 type Message = { readonly kind: 'a' | 'b'; readonly term: number };

@@ -10,8 +10,8 @@ import {
 } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
 import type { Action } from '../../../checker/language/model/system.ts';
-import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
+import { allOf, asActions, type RandomSource, times } from '../random-source.ts';
 
 interface State {
   readonly s: Set<number>;

@@ -1,7 +1,7 @@
 // State machines with cycles, and liveness properties under weak and strong fairness.
 import { anyStep, oneOf, type Spec } from '../../../checker/index.ts';
-import type { RandomSource } from '../dice.ts';
 import { livenessProperties, safetyProperties } from '../properties.ts';
+import type { RandomSource } from '../random-source.ts';
 import { numberMachine } from './numbers.ts';
 
 export function liveness(dice: RandomSource): Spec {

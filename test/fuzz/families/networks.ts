@@ -1,6 +1,5 @@
 // Protocols that do little but send, so that their few states are spent on the network and its faults.
 import type { Spec } from '../../../checker/index.ts';
-import { type RandomSource, times } from '../dice.ts';
 import { safetyProperties } from '../properties.ts';
 import {
   type DrawRoles,
@@ -14,6 +13,7 @@ import {
   start,
   step,
 } from '../protocol-roles.ts';
+import { type RandomSource, times } from '../random-source.ts';
 import { tinyProtocol } from './protocols.ts';
 
 /** Role `b` sends a script of messages, and counts them in `x`. Role `a` stores the latest value in `y`, and may acknowledge it. */

@@ -1,8 +1,8 @@
 // State machines over a few small numbers. They are the cheapest models, and exercise read sets, grouping and the property filter.
 import { atMostOverall, behaviour, type Spec, spec, system } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
+import { allOf, asActions, type RandomSource, times } from '../random-source.ts';
 
 type State = Readonly<Record<string, number>>;
 

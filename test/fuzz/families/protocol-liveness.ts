@@ -1,8 +1,8 @@
 // Protocols with liveness properties, and fairness for each process, message and timer.
 import { action, each, eachPair, type Spec, stepsOf } from '../../../checker/index.ts';
-import { not, type RandomSource } from '../dice.ts';
 import { livenessProperties, safetyProperties } from '../properties.ts';
 import { localAtom, reactingRoles } from '../protocol-roles.ts';
+import { not, type RandomSource } from '../random-source.ts';
 import { scriptedRoles } from './networks.ts';
 import { type Subject, tinyProtocol } from './protocols.ts';
 

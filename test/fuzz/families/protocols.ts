@@ -23,7 +23,6 @@ import type { ProtocolSubject } from '../../../checker/language/model/subject.ts
 import type { About, AboutPair, AboutStep } from '../../../checker/language/property/property.ts';
 import type { EnvironmentDefinition } from '../../../checker/language/spec/environment.ts';
 import { FAULTS } from '../../../checker/language/spec/faults.ts';
-import { allOf, type Condition, not, type RandomSource, times } from '../dice.ts';
 import { type Properties, safetyProperties, type TinyModel } from '../properties.ts';
 import {
   type DrawRoles,
@@ -33,6 +32,7 @@ import {
   type RoleName,
   reactingRoles,
 } from '../protocol-roles.ts';
+import { allOf, type Condition, not, type RandomSource, times } from '../random-source.ts';
 
 interface History {
   /** A Map with a key for each process has a slot for each, of which an event writes only one. */

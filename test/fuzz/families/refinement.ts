@@ -1,9 +1,9 @@
 // State machines and protocols that are mapped to abstract systems of two flags, which allow most steps but not all.
 import { behaviour, refines, type Spec, system } from '../../../checker/index.ts';
 import type { Subject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
 import { reactingRoles } from '../protocol-roles.ts';
+import { allOf, asActions, type RandomSource, times } from '../random-source.ts';
 import { numberMachine } from './numbers.ts';
 import { tinyProtocol } from './protocols.ts';
 

@@ -2,8 +2,8 @@
 import { Set } from 'immutable';
 import { behaviour, type Rising, rising, type Spec, spec, system } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type RandomSource, times } from '../dice.ts';
 import { livenessProperties, safetyProperties, type TinyModel } from '../properties.ts';
+import { allOf, asActions, type RandomSource, times } from '../random-source.ts';
 
 const Epoch = rising('epoch');
 const Token = rising('token');

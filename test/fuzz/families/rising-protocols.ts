@@ -13,8 +13,8 @@ import {
 import type { Protocol } from '../../../checker/language/model/protocol.ts';
 import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
 import type { EnvironmentDefinition } from '../../../checker/language/spec/environment.ts';
-import { asActions, type Condition, type RandomSource, times } from '../dice.ts';
 import { livenessProperties, safetyProperties, type TinyModel } from '../properties.ts';
+import { asActions, type Condition, type RandomSource, times } from '../random-source.ts';
 
 type Epoch = Rising<'epoch'>;
 const Epoch = rising('epoch');

@@ -8,7 +8,7 @@ import {
   symmetricCollectionSpecOf,
   symmetricCollectionTables,
 } from '../../reference/random-collections.ts';
-import type { RandomSource } from '../dice.ts';
+import type { RandomSource } from '../random-source.ts';
 
 const SPECS: readonly fc.Arbitrary<Spec>[] = [
   memberTables.map(memberSpecOf),

@@ -11,8 +11,8 @@ import {
   system,
 } from '../../../checker/index.ts';
 import type { SystemSubject } from '../../../checker/language/model/subject.ts';
-import { allOf, asActions, type Condition, type RandomSource, times } from '../dice.ts';
 import { safetyProperties, type TinyModel } from '../properties.ts';
+import { allOf, asActions, type Condition, type RandomSource, times } from '../random-source.ts';
 
 interface State {
   readonly at: Map<ProcessId, number>;
