@@ -197,7 +197,7 @@ function refine(left: Partition, right: Partition): Partition {
   });
 }
 
-/** Lets the least message of each class stand for the others. */
+/** Lets the message with the lowest number in each class stand for the others. */
 function merge(partition: Partition, { messages }: AnalysedProcess, into: Representatives) {
   const representatives = new Map([[0, DEAD]]);
   for (const [message, column] of messages) {

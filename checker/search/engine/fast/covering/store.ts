@@ -98,7 +98,7 @@ export class CoveringStore {
     this.queued++;
   }
 
-  /** The least image of some anchors under some permutations, and the permutations that give it, in ascending order. */
+  /** The minimal image of some anchors under some permutations, and the permutations that give it, in ascending order. */
   #leastAnchors(anchors: readonly number[], permutations: readonly number[]) {
     const { elements, nodes } = this.#group;
     if (permutations.length === 1 && permutations[0] === 0) return { anchors, ties: permutations };

@@ -113,7 +113,7 @@ export class SymmetryGroup {
     );
   }
 
-  /** The least image of a history, and the permutations that give it. */
+  /** The minimal image of a history, and the permutations that give it. */
   leastImageOf(history: number): { history: number; permutations: readonly number[] } {
     let least = this.#least.get(history);
     if (least === undefined) {

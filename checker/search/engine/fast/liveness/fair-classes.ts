@@ -35,7 +35,7 @@ export function fairClasses(
         if (found === undefined) return [];
         const isStrong = strength === 'strong';
         const name = `${assumption} ${number} ${found.key}`;
-        // The id is needed because different messages can print alike: a rising number that is `none` may appear as 0.
+        // The id is needed because different messages can be formatted identically: a rising number that is `none` may appear as 0.
         return found.isSingleMessage && message !== undefined
           ? [idOf(`${name} ${message.id}`, isStrong, message.families)]
           : [idOf(name, isStrong, 0)];

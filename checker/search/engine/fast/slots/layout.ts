@@ -63,7 +63,7 @@ export function splitReviewer(
   };
 }
 
-/** The collections with many values and few keys, each with a capacity that leaves room for more keys. */
+/** The collections with many values and few keys, each with a capacity that leaves space for more keys. */
 const worthSplitting = ({ fields, layout }: Slots, minValues: number) =>
   fields.flatMap(({ name, keys, split, values: { all } }): [string, number][] => {
     if (keys || split || layout.whole.includes(name)) return [];

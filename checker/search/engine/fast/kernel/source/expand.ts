@@ -224,8 +224,8 @@ export function fingerprintSuccessors(rows: usize): void {
 }
 
 function write(row: usize, writes: usize, count: i32): void {
-  for (let one = writes, left = count; left > 0; left--, one += 8)
-    set(row + load<u32>(one), load<i32>(one + WORD));
+  for (let entry = writes, left = count; left > 0; left--, entry += 8)
+    set(row + load<u32>(entry), load<i32>(entry + WORD));
 }
 
 /** Fills in the fingerprint delta of each step in a step table's result for this row. */
