@@ -16,7 +16,7 @@ import type { RandomSource } from './random-source.ts';
 /** A kind of random model. */
 export interface Family {
   readonly name: string;
-  readonly draw: (dice: RandomSource) => Spec;
+  readonly draw: (random: RandomSource) => Spec;
   /** The number of its models in each round of the fuzzer. Cheap families come more often. */
   readonly weight: number;
   /** The number of searches of each model, each with its own properties, options and size limits. They share one oracle. */

@@ -58,24 +58,24 @@ export const formulaName = (name: string): string => `${name} as a formula`;
  * @param overProcesses draws a predicate over each process or pair
  */
 export const livenessProperties = <S extends Subject>(
-  dice: RandomSource,
+  random: RandomSource,
   { atom }: TinyModel<S>,
   terms: readonly FairTerm[],
   overProcesses?: () => OverState<S>,
 ): Properties<S> =>
-  times(3 + dice.below(3), (index): Properties<S> => {
+  times(3 + random.below(3), (index): Properties<S> => {
     const name = `liveness ${index}`;
-    const strengths = dice.pick([weak], [strong], [weak, strong]);
+    const strengths = random.pick([weak], [strong], [weak, strong]);
     const fairness = terms
-      .filter(() => !dice.oneIn(6))
-      .map((term) => dice.pick(...strengths)(term));
-    const kind = dice.below(4);
+      .filter(() => !random.oneIn(6))
+      .map((term) => random.pick(...strengths)(term));
+    const kind = random.below(4);
     const declared = (trigger: OverState<S>, goal: OverState<S>) =>
       [eventually, alwaysEventually, eventuallyAlways][kind]?.<S>(name, goal, { fairness }) ??
       leadsTo<S>(name, trigger, goal, { fairness });
     const trigger = atom();
-    if (overProcesses && dice.oneIn(2)) return [declared(trigger, overProcesses())];
-    const goal = dice.oneIn(2) ? atom() : not(allOf(1 + dice.below(2), atom));
+    if (overProcesses && random.oneIn(2)) return [declared(trigger, overProcesses())];
+    const goal = random.oneIn(2) ? atom() : not(allOf(1 + random.below(2), atom));
     const asFormula = formula<S>(
       formulaName(name),
       ({ always, eventually, implies }) =>
@@ -83,5 +83,5 @@ export const livenessProperties = <S extends Subject>(
         always(implies(trigger, eventually(goal))),
       { fairness },
     );
-    return dice.oneIn(2) ? [declared(trigger, goal), asFormula] : [declared(trigger, goal)];
+    return random.oneIn(2) ? [declared(trigger, goal), asFormula] : [declared(trigger, goal)];
   }).flat();

@@ -46,9 +46,9 @@ const messageOf = ({ pick }: RandomSource): Message => ({
   value: pick(1, 2),
 });
 
-function effectOf(dice: RandomSource, { hasTimers }: Features): Effect {
-  const { below, oneIn, pick } = dice;
-  const [to, message, next] = [pick('a', 'b'), messageOf(dice), messageOf(dice)];
+function effectOf(random: RandomSource, { hasTimers }: Features): Effect {
+  const { below, oneIn, pick } = random;
+  const [to, message, next] = [pick('a', 'b'), messageOf(random), messageOf(random)];
   const [timer, ticks] = [pick('t', 't', 'u'), below(3)];
   if (hasTimers && oneIn(2))
     return pick<Effect>(
@@ -68,13 +68,13 @@ function effectOf(dice: RandomSource, { hasTimers }: Features): Effect {
 }
 
 function reactionOf(
-  dice: RandomSource,
+  random: RandomSource,
   features: Features,
   made: (local: Local) => Local,
 ): Reaction {
-  const { below, oneIn, pick } = dice;
-  const guard = allOf(pick(0, 0, 1), () => localAtom(dice));
-  const [field, value, effect] = [pick('x', 'y'), 1 + below(2), effectOf(dice, features)];
+  const { below, oneIn, pick } = random;
+  const guard = allOf(pick(0, 0, 1), () => localAtom(random));
+  const [field, value, effect] = [pick('x', 'y'), 1 + below(2), effectOf(random, features)];
   const [copies, remembers, branches] = [oneIn(3), oneIn(5), oneIn(8)];
   const [resets, waits] = [features.isCyclic && oneIn(2), features.hasTimers && oneIn(5)];
   return (local, context, message) => {
@@ -90,37 +90,37 @@ function reactionOf(
 
 /** Draws the two roles of a protocol. Role `a` has `count` processes, and role `b` has one. */
 export type DrawRoles = (
-  dice: RandomSource,
+  random: RandomSource,
   features: Features,
 ) => { readonly a: TinyRole; readonly b: TinyRole; readonly count: number };
 
 type TinyRole = ReturnType<typeof role<Local>>;
 
 /** Roles whose handlers and actions are all random. */
-export const reactingRoles: DrawRoles = (dice, features) => {
-  const count = dice.pick(1, 1, 1, 1, 2, 2, 2, 3);
+export const reactingRoles: DrawRoles = (random, features) => {
+  const count = random.pick(1, 1, 1, 1, 2, 2, 2, 3);
   return {
-    a: reactingRole(dice, features, count === 1 ? 1 : dice.below(2)),
-    b: reactingRole(dice, features, dice.pick(1, 1, 2)),
+    a: reactingRole(random, features, count === 1 ? 1 : random.below(2)),
+    b: reactingRole(random, features, random.pick(1, 1, 2)),
     count,
   };
 };
 
-function reactingRole(dice: RandomSource, features: Features, actions: number) {
-  const { below, oneIn, pick } = dice;
+function reactingRole(random: RandomSource, features: Features, actions: number) {
+  const { below, oneIn, pick } = random;
   const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
   const spontaneous = () => {
-    const react = reactionOf(dice, features, made);
+    const react = reactionOf(random, features, made);
     return (local: Local, context: Known) => react(local, context);
   };
   const handler = () => {
-    const react = reactionOf(dice, features, made);
+    const react = reactionOf(random, features, made);
     return (local: Local, message: Received, context: Known) => react(local, context, message);
   };
   const [opening, starts, lie] = [
-    effectOf(dice, { ...features, hasTimers: false }),
+    effectOf(random, { ...features, hasTimers: false }),
     below(8),
-    messageOf(dice),
+    messageOf(random),
   ];
   return role<Local>({
     initial: (context) => {

@@ -28,9 +28,9 @@ export interface Trial {
   readonly disk?: { readonly mostKeys: number; readonly crashAt?: number };
 }
 
-export function drawTrial(dice: RandomSource, whole: Configuration, oracle: Oracle): Trial {
-  const { below, oneIn, pick } = dice;
-  const configuration = { ...whole, properties: drawProperties(dice, whole, oracle) };
+export function drawTrial(random: RandomSource, whole: Configuration, oracle: Oracle): Trial {
+  const { below, oneIn, pick } = random;
+  const configuration = { ...whole, properties: drawProperties(random, whole, oracle) };
   const hasLiveness = configuration.properties.some(({ kind }) => isLiveness(kind));
   const isOnDisk = !hasLiveness && oneIn(12);
   const options: SearchOptions = {
@@ -39,10 +39,10 @@ export function drawTrial(dice: RandomSource, whole: Configuration, oracle: Orac
     seed: 1,
     symmetry: !oneIn(3),
     keepGoing: !oneIn(4),
-    limits: { ...RUNAWAY, ...(oneIn(isOnDisk ? 2 : 12) && drawLimit(dice, oracle)) },
+    limits: { ...RUNAWAY, ...(oneIn(isOnDisk ? 2 : 12) && drawLimit(random, oracle)) },
   };
   const disk = { mostKeys: pick(1, 1, 4, 12, 1000), ...(oneIn(6) && { crashAt: 2 + below(10) }) };
-  const sizeLimits = oneIn(4) ? {} : drawSizeLimits(dice, oracle.unreduced.states);
+  const sizeLimits = oneIn(4) ? {} : drawSizeLimits(random, oracle.unreduced.states);
   return { configuration, options, sizeLimits, ...(isOnDisk && { disk }) };
 }
 
@@ -50,9 +50,9 @@ export function drawTrial(dice: RandomSource, whole: Configuration, oracle: Orac
  * Random walks, which check only safety here. In a partial search, the limit on states also limits the steps. Walks of one step are so many
  * that they take every first step.
  */
-export function drawWalks(dice: RandomSource, whole: Configuration, oracle: Oracle): Trial {
-  const { below, oneIn } = dice;
-  const { options, sizeLimits } = drawTrial(dice, whole, oracle);
+export function drawWalks(random: RandomSource, whole: Configuration, oracle: Oracle): Trial {
+  const { below, oneIn } = random;
+  const { options, sizeLimits } = drawTrial(random, whole, oracle);
   const properties = whole.properties.filter(
     ({ name, kind }) => !isLiveness(kind) && oracle.verdicts.has(name) && oneIn(2),
   );

@@ -19,20 +19,20 @@ const MAX_CORES = 120;
  */
 export function compareAnyNetwork(
   configuration: Configuration,
-  dice: RandomSource,
+  random: RandomSource,
 ): readonly string[] | undefined {
   const expected = unreducedSearch(configuration, MAX_CORES);
   if (expected === undefined || expected.views.size < MIN_VIEWS) return undefined;
   // Early guesses from few walks are often wrong, which tests the restarts.
   const settings = {
-    shallow: dice.pick(0, 0, 0, 5),
-    unguessed: dice.pick(1, 1, 1, 4, 200),
-    idleWalks: dice.pick(0, 0, 0, 1),
-    firstCheck: dice.pick(1, 5, 1000),
-    silentDepth: dice.pick(1, 2, 16, 16),
-    closureSize: dice.oneIn(8) ? 3 : tuning.closureSize,
+    shallow: random.pick(0, 0, 0, 5),
+    unguessed: random.pick(1, 1, 1, 4, 200),
+    idleWalks: random.pick(0, 0, 0, 1),
+    firstCheck: random.pick(1, 5, 1000),
+    silentDepth: random.pick(1, 2, 16, 16),
+    closureSize: random.oneIn(8) ? 3 : tuning.closureSize,
   };
-  return withTuning(settings, () => differencesFrom(expected, configuration, !dice.oneIn(4)));
+  return withTuning(settings, () => differencesFrom(expected, configuration, !random.oneIn(4)));
 }
 
 export function withTuning<Result>(settings: Partial<typeof tuning>, work: () => Result): Result {

@@ -63,14 +63,14 @@ function stepBy(
   return step(next, sendAll(receivers, { kind: rule.kind, term: next.term }));
 }
 
-function roleOf(dice: RandomSource, name: RoleName) {
-  const { below, oneIn, pick } = dice;
+function roleOf(random: RandomSource, name: RoleName) {
+  const { below, oneIn, pick } = random;
   const made = pick<(local: Local) => Local>((local) => local, LocalRecord);
   const [idle, isMonotonic] = [35 + below(45), !oneIn(3)];
   /** A function of the field x and of a number below 6, which may return no step, one or two. */
   const reaction = () => {
     const table = times(18, () =>
-      times(below(100) < idle ? 0 : oneIn(8) ? 2 : 1, () => ruleOf(dice)),
+      times(below(100) < idle ? 0 : oneIn(8) ? 2 : 1, () => ruleOf(random)),
     );
     return (local: Local, context: Context<RoleName>, from: ProcessId | null, situation = 0) =>
       table[3 * situation + local.x]!.map((rule) => {
@@ -118,14 +118,14 @@ function roleOf(dice: RandomSource, name: RoleName) {
 
 /** No history, facts that accumulate, or one that keeps only the latest fact. */
 function withHistory(
-  dice: RandomSource,
+  random: RandomSource,
   model: Protocol<Locals, unknown>,
 ): Protocol<Locals, unknown, History> {
-  const noted = times(9, () => dice.oneIn(4));
+  const noted = times(9, () => random.oneIn(4));
   const factOf = (before: Local, { x, term }: Local, by: ProcessId) =>
     noted[3 * before.x + x] ? value({ by, term }) : undefined;
   const facts = { seen: Set<Fact>() };
-  return dice.pick<() => Protocol<Locals, unknown, History>>(
+  return random.pick<() => Protocol<Locals, unknown, History>>(
     () => model,
     () => remember(model, { facts, by: { node: (a, b, by) => ({ seen: factOf(a, b, by) }) } }),
     () =>
@@ -170,18 +170,18 @@ function propertyOf({ below, pick }: RandomSource, name: string): Property<Subje
   )();
 }
 
-export function anyNetworkSpec(dice: RandomSource): Spec {
-  const { below, oneIn, pick } = dice;
+export function anyNetworkSpec(random: RandomSource): Spec {
+  const { below, oneIn, pick } = random;
   const [nodes, hubs] = pick([2, 0], [2, 0], [2, 0], [1, 1], [2, 1], [3, 0]);
   const roles = {
-    node: { count: nodes, symmetric: true, role: roleOf(dice, 'node') },
-    hub: { count: hubs, role: roleOf(dice, 'hub') },
+    node: { count: nodes, symmetric: true, role: roleOf(random, 'node') },
+    hub: { count: hubs, role: roleOf(random, 'hub') },
   };
-  const model = withHistory(dice, protocol<Locals>({ name: 'tiny', roles: () => roles }));
+  const model = withHistory(random, protocol<Locals>({ name: 'tiny', roles: () => roles }));
   const crash = pick<number | 'unlimited'>(0, 0, 1, 2, 'unlimited');
   return spec<Subject, unknown, string>(model, {
     about: 'a tiny protocol',
-    properties: times(4, (index) => propertyOf(dice, `p${index}`)),
+    properties: times(4, (index) => propertyOf(random, `p${index}`)),
     network: 'any',
     faults: { crash, restart: pick(0, 1, crash, crash, crash) },
     ...(oneIn(4) && { crashing: ['node'] }),

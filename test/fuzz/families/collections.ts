@@ -81,22 +81,22 @@ function changeOf({ below, pick }: RandomSource, keys: number): Change {
 }
 
 /** @param waits whether the action waits for `n`, so that its keys appear only after the memo tables have entries */
-function actionOf(dice: RandomSource, keys: number, waits: boolean): Action<State> {
-  const guard = allOf(dice.pick(0, 0, 0, 1, 1, 2), () => atomOf(dice, keys));
+function actionOf(random: RandomSource, keys: number, waits: boolean): Action<State> {
+  const guard = allOf(random.pick(0, 0, 0, 1, 1, 2), () => atomOf(random, keys));
   const isEnabled = (state: State) => (!waits || state.n > 0) && guard(state, undefined);
-  const first = changeOf(dice, keys);
-  const second: Change = dice.oneIn(3) ? changeOf(dice, keys) : () => ({});
-  if (!dice.oneIn(7)) return (state) => isEnabled(state) && { ...second(state), ...first(state) };
+  const first = changeOf(random, keys);
+  const second: Change = random.oneIn(3) ? changeOf(random, keys) : () => ({});
+  if (!random.oneIn(7)) return (state) => isEnabled(state) && { ...second(state), ...first(state) };
   return forEach(
     ({ s }: State) => s,
     (state, member) => isEnabled(state) && { ...second(state), t: state.t.add(member) },
   );
 }
 
-export function collections(dice: RandomSource): Spec {
-  const { below, oneIn, pick } = dice;
+export function collections(random: RandomSource): Spec {
+  const { below, oneIn, pick } = random;
   const [keys, waits] = [3 + below(3), oneIn(2)];
-  const actions = times(4 + below(4), () => actionOf(dice, keys, waits));
+  const actions = times(4 + below(4), () => actionOf(random, keys, waits));
   if (waits) actions.unshift(({ n }) => n === 0 && [{ n: 1 }, { n: 2 }]);
   const first: State = { s: Set(oneIn(2) ? [] : [0]), t: Set(), map: Map(), list: List(), n: 0 };
   const initial = oneIn(6) ? [first, { ...first, t: Set([2]) }] : [first];
@@ -110,12 +110,12 @@ export function collections(dice: RandomSource): Spec {
     ({ s, map, n }) => (n > 0 ? s.size + map.size : 0),
   );
   const bounds = oneIn(2) ? { size: atMostOverall<Subject>(1 + below(2), measure) } : {};
-  const atom = () => atomOf(dice, keys);
+  const atom = () => atomOf(random, keys);
   const tiny: TinyModel<Subject> = {
     atom,
     stateAtom: atom,
     specWith: (properties) =>
       spec<Subject, unknown, string>(model, { about: 'small collections', properties, bounds }),
   };
-  return tiny.specWith(safetyProperties(dice, tiny));
+  return tiny.specWith(safetyProperties(random, tiny));
 }

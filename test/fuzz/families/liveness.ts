@@ -4,14 +4,14 @@ import { livenessProperties, safetyProperties } from '../properties.ts';
 import type { RandomSource } from '../random-source.ts';
 import { numberMachine } from './numbers.ts';
 
-export function liveness(dice: RandomSource): Spec {
-  const model = numberMachine(dice, true);
+export function liveness(random: RandomSource): Spec {
+  const model = numberMachine(random, true);
   const { actions } = model;
-  const terms = dice.oneIn(4)
+  const terms = random.oneIn(4)
     ? [oneOf(...actions.slice(0, 2)), ...actions.slice(2), anyStep]
     : actions;
   return model.specWith([
-    ...safetyProperties(dice, model, 2),
-    ...livenessProperties(dice, model, terms),
+    ...safetyProperties(random, model, 2),
+    ...livenessProperties(random, model, terms),
   ]);
 }

@@ -54,7 +54,7 @@ export const scriptedRoles: DrawRoles = ({ below, oneIn, pick }, features) => {
   };
 };
 
-export function networks(dice: RandomSource): Spec {
-  const model = tinyProtocol(dice, scriptedRoles, dice.oneIn(3));
-  return model.specWith(safetyProperties(dice, model, 6));
+export function networks(random: RandomSource): Spec {
+  const model = tinyProtocol(random, scriptedRoles, random.oneIn(3));
+  return model.specWith(safetyProperties(random, model, 6));
 }

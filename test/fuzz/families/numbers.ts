@@ -70,7 +70,7 @@ export function numberMachine(
   };
 }
 
-export function numbers(dice: RandomSource): Spec {
-  const model = numberMachine(dice);
-  return model.specWith(safetyProperties(dice, model, 16));
+export function numbers(random: RandomSource): Spec {
+  const model = numberMachine(random);
+  return model.specWith(safetyProperties(random, model, 16));
 }

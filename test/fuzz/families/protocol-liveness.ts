@@ -6,9 +6,9 @@ import { not, type RandomSource } from '../random-source.ts';
 import { scriptedRoles } from './networks.ts';
 import { type Subject, tinyProtocol } from './protocols.ts';
 
-export function protocolLiveness(dice: RandomSource): Spec {
-  const { oneIn, pick } = dice;
-  const model = tinyProtocol(dice, pick(reactingRoles, scriptedRoles), !oneIn(4));
+export function protocolLiveness(random: RandomSource): Spec {
+  const { oneIn, pick } = random;
+  const model = tinyProtocol(random, pick(reactingRoles, scriptedRoles), !oneIn(4));
   const terms = [
     ...pick(
       ['act0', 'deliver'],
@@ -18,7 +18,7 @@ export function protocolLiveness(dice: RandomSource): Spec {
     ...(model.hasTimers ? ['tick', 'timer t'] : [pick('restart', 'heal', 'resume', 'loss')]),
   ];
   const overProcesses = () => {
-    const [one, other] = [localAtom(dice), localAtom(dice)];
+    const [one, other] = [localAtom(random), localAtom(random)];
     if (oneIn(4))
       return eachPair<Subject, 'a'>('a', (first, second) => !one(first) || other(second));
     return each<Subject, 'a' | 'b'>(
@@ -27,7 +27,7 @@ export function protocolLiveness(dice: RandomSource): Spec {
     );
   };
   return model.specWith([
-    ...safetyProperties(dice, model, 2),
-    ...livenessProperties(dice, model, terms, overProcesses),
+    ...safetyProperties(random, model, 2),
+    ...livenessProperties(random, model, terms, overProcesses),
   ]);
 }

@@ -112,15 +112,15 @@ function environmentOf({ oneIn, pick }: RandomSource, hasTimers: boolean): Envir
 }
 
 function observed(
-  dice: RandomSource,
+  random: RandomSource,
   model: Protocol<Locals, unknown>,
 ): Protocol<Locals, unknown, History | undefined> {
   const note = () => {
-    const [isNoted, field] = [localAtom(dice), dice.pick('first', 'second')];
+    const [isNoted, field] = [localAtom(random), random.pick('first', 'second')];
     return (_: Local, after: Local, self: ProcessId) =>
       isNoted(after) ? value({ field, self }) : undefined;
   };
-  const isOrdered = dice.oneIn(2);
+  const isOrdered = random.oneIn(2);
   return observe(model, {
     initial: ({ a, b }) => ({
       first: a.merge(b).map(({ y }) => y),
@@ -155,10 +155,14 @@ function worldAtom(
   );
 }
 
-function processAtomOf(dice: RandomSource, isObserved: boolean): Condition<Local, About<World>> {
-  const [isLocal, isAround, ticks] = [localAtom(dice), worldAtom(dice, isObserved), dice.below(2)];
-  if (dice.oneIn(2)) return isLocal;
-  return dice.pick<Condition<Local, About<World>>>(
+function processAtomOf(random: RandomSource, isObserved: boolean): Condition<Local, About<World>> {
+  const [isLocal, isAround, ticks] = [
+    localAtom(random),
+    worldAtom(random, isObserved),
+    random.below(2),
+  ];
+  if (random.oneIn(2)) return isLocal;
+  return random.pick<Condition<Local, About<World>>>(
     ({ peer }) => peer !== null,
     (_, { world }) => isAround(world),
     (_, { world, self }) => !world.isUp(self) || world.isPaused(self) || world.isByzantine(self),
@@ -169,21 +173,21 @@ function processAtomOf(dice: RandomSource, isObserved: boolean): Condition<Local
 }
 
 export function tinyProtocol(
-  dice: RandomSource,
+  random: RandomSource,
   drawRoles: DrawRoles,
   isCyclic = false,
 ): TinyProtocol {
-  const { below, oneIn, pick } = dice;
+  const { below, oneIn, pick } = random;
   const [hasTimers, isObserved] = [oneIn(3), oneIn(3)];
-  const environment = environmentOf(dice, hasTimers);
+  const environment = environmentOf(random, hasTimers);
   const features = { hasTimers, isCyclic, hasAlphabet: environment.faults?.byzantine === 1 };
-  const { a, b, count } = drawRoles(dice, features);
+  const { a, b, count } = drawRoles(random, features);
   const roles = { a: { count, symmetric: true, role: a }, b: { count: 1, role: b } };
   const plain = protocol<Locals>({ name: 'protocol', roles: () => roles });
-  const model = isObserved ? observed(dice, plain) : plain;
-  const processAtom = () => processAtomOf(dice, isObserved);
+  const model = isObserved ? observed(random, plain) : plain;
+  const processAtom = () => processAtomOf(random, isObserved);
   const stateAtom = (): ((state: Subject['view']) => boolean) => {
-    const [name, holds] = [pick('a', 'b'), localAtom(dice)];
+    const [name, holds] = [pick('a', 'b'), localAtom(random)];
     return oneIn(3) ? (state) => state[name].every(holds) : (state) => state[name].some(holds);
   };
   const atom = (): Condition<Subject['view'], World> => {
@@ -219,14 +223,17 @@ export function tinyProtocol(
 }
 
 /** Properties of each process, each pair and each step of a role. */
-const roleProperties = (dice: RandomSource, { processAtom }: TinyProtocol): Properties<Subject> =>
+const roleProperties = (random: RandomSource, { processAtom }: TinyProtocol): Properties<Subject> =>
   times(8, (index) => {
-    const { below, pick } = dice;
+    const { below, pick } = random;
     const [name, role, holds] = [`role ${index}`, pick('a', 'b'), allOf(1 + below(3), processAtom)];
-    const [first, second] = [processAtom(), localAtom(dice)];
+    const [first, second] = [processAtom(), localAtom(random)];
     const isPair = (one: Local, other: Local, { first: self, world }: AboutPair<World>) =>
       first(one, { self, world }) && second(other);
-    const [from, cause] = [localAtom(dice), pick('act', 'deliver', 'timer', 'restart', undefined)];
+    const [from, cause] = [
+      localAtom(random),
+      pick('act', 'deliver', 'timer', 'restart', undefined),
+    ];
     const isStep = (before: Local, after: Local, { kind }: AboutStep) =>
       from(before) && second(after) && kind === (cause ?? kind);
     return pick(
@@ -248,7 +255,7 @@ const roleProperties = (dice: RandomSource, { processAtom }: TinyProtocol): Prop
     )();
   });
 
-export function protocols(dice: RandomSource): Spec {
-  const model = tinyProtocol(dice, reactingRoles, dice.oneIn(6));
-  return model.specWith([...safetyProperties(dice, model, 8), ...roleProperties(dice, model)]);
+export function protocols(random: RandomSource): Spec {
+  const model = tinyProtocol(random, reactingRoles, random.oneIn(6));
+  return model.specWith([...safetyProperties(random, model, 8), ...roleProperties(random, model)]);
 }

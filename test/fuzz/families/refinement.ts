@@ -26,17 +26,17 @@ function abstractSystem({ oneIn, pick }: RandomSource) {
   return system({ name: 'flags', define: () => behaviour<Flags>(initial, asActions(actions)) });
 }
 
-function refining<S extends Subject>(dice: RandomSource, model: TinyModel<S>): Spec {
+function refining<S extends Subject>(random: RandomSource, model: TinyModel<S>): Spec {
   const refinements = times(4, (index) => {
-    const [p, q] = [allOf(1 + dice.below(2), model.atom), model.atom()];
-    return refines<S, unknown, Flags, unknown>(`refinement ${index}`, abstractSystem(dice), {
+    const [p, q] = [allOf(1 + random.below(2), model.atom), model.atom()];
+    return refines<S, unknown, Flags, unknown>(`refinement ${index}`, abstractSystem(random), {
       map: (state, world) => ({ p: p(state, world), q: q(state, world) }),
     });
   });
-  return model.specWith([...safetyProperties(dice, model, 2), ...refinements]);
+  return model.specWith([...safetyProperties(random, model, 2), ...refinements]);
 }
 
-export const refinement = (dice: RandomSource): Spec =>
-  dice.oneIn(3)
-    ? refining(dice, tinyProtocol(dice, reactingRoles))
-    : refining(dice, numberMachine(dice, dice.oneIn(2)));
+export const refinement = (random: RandomSource): Spec =>
+  random.oneIn(3)
+    ? refining(random, tinyProtocol(random, reactingRoles))
+    : refining(random, numberMachine(random, random.oneIn(2)));

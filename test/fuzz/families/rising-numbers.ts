@@ -55,13 +55,13 @@ function changeOf({ below, pick }: RandomSource): Change {
   );
 }
 
-export function risingNumbers(dice: RandomSource): Spec {
-  const { below, oneIn, pick } = dice;
+export function risingNumbers(random: RandomSource): Spec {
+  const { below, oneIn, pick } = random;
   const actions = asActions(
     times(4 + below(3), () => {
-      const guard = allOf(pick(0, 0, 1), () => atomOf(dice));
-      const first = changeOf(dice);
-      const second: Change = oneIn(2) ? changeOf(dice) : () => ({});
+      const guard = allOf(pick(0, 0, 1), () => atomOf(random));
+      const first = changeOf(random);
+      const second: Change = oneIn(2) ? changeOf(random) : () => ({});
       return (state: State) => guard(state, undefined) && { ...first(state), ...second(state) };
     }),
   );
@@ -69,13 +69,15 @@ export function risingNumbers(dice: RandomSource): Spec {
   const initial: State = { a, b: a, seen: Epoch.none, held: Set(), issued, used: issued, n: 0 };
   const model = system({ name: 'rising', define: () => behaviour(initial, actions) });
   const windows = { epoch: 1 + below(2), token: 1 };
-  const atom = () => atomOf(dice);
+  const atom = () => atomOf(random);
   const tiny: TinyModel<Subject> = {
     atom,
     stateAtom: atom,
     specWith: (properties) => spec(model, { about: 'rising numbers', properties, rising: windows }),
   };
   return tiny.specWith(
-    oneIn(4) ? livenessProperties(dice, tiny, Object.keys(actions)) : safetyProperties(dice, tiny),
+    oneIn(4)
+      ? livenessProperties(random, tiny, Object.keys(actions))
+      : safetyProperties(random, tiny),
   );
 }

@@ -49,11 +49,11 @@ function reactionOf({ below, oneIn, pick }: RandomSource, hasClock: boolean) {
 }
 
 function modelOf(
-  dice: RandomSource,
+  random: RandomSource,
   hasClock: boolean,
 ): Protocol<{ node: Local }, unknown, Epoch | undefined> {
-  const receive = reactionOf(dice, hasClock);
-  const actions = times(dice.pick(1, 1, 2), () => reactionOf(dice, hasClock));
+  const receive = reactionOf(random, hasClock);
+  const actions = times(random.pick(1, 1, 2), () => reactionOf(random, hasClock));
   const node = role<Local>({
     initial: () => ({ at: 0, epoch: Epoch.first, seen: Epoch.none }),
     durable: ['epoch'],
@@ -65,7 +65,7 @@ function modelOf(
     name: 'rising',
     roles: () => ({ node: { count: 2, symmetric: true, role: node } }),
   });
-  if (!dice.oneIn(4)) return plain;
+  if (!random.oneIn(4)) return plain;
   return observe(plain, {
     initial: Epoch.none,
     note: { node: (before, after) => (after.epoch > before.epoch ? after.epoch : undefined) },
@@ -73,10 +73,10 @@ function modelOf(
   });
 }
 
-export function risingProtocols(dice: RandomSource): Spec {
-  const { below, oneIn, pick } = dice;
+export function risingProtocols(random: RandomSource): Spec {
+  const { below, oneIn, pick } = random;
   const [hasClock, drift] = [oneIn(4), below(2)];
-  const model = modelOf(dice, hasClock);
+  const model = modelOf(random, hasClock);
   const stateAtom = () => {
     const value = below(2);
     const holds = pick<Condition<Local, Local>>(
@@ -120,9 +120,9 @@ export function risingProtocols(dice: RandomSource): Spec {
         ...(hasClock ? { drift } : environment),
       }),
   };
-  if (oneIn(6)) return tiny.specWith(livenessProperties(dice, tiny, ['act0']));
+  if (oneIn(6)) return tiny.specWith(livenessProperties(random, tiny, ['act0']));
   // A clock can always advance, so its protocol has no deadlock.
   return tiny.specWith(
-    safetyProperties(dice, tiny).filter(({ kind }) => !(hasClock && kind === 'deadlock-free')),
+    safetyProperties(random, tiny).filter(({ kind }) => !(hasClock && kind === 'deadlock-free')),
   );
 }

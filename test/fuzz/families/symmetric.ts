@@ -69,20 +69,20 @@ function changeOf({ below, pick }: RandomSource): Change {
   );
 }
 
-export function symmetric(dice: RandomSource): Spec {
-  const { below, oneIn, pick } = dice;
+export function symmetric(random: RandomSource): Spec {
+  const { below, oneIn, pick } = random;
   const ids = processes('p', 2 + below(2));
   const actions = times(2 + below(2), (index) => {
-    const guard = allOf(index === 0 ? 0 : pick(0, 1, 1, 2), () => conditionOf(dice));
-    const first = changeOf(dice);
-    const second: Change = oneIn(2) ? changeOf(dice) : () => ({});
+    const guard = allOf(index === 0 ? 0 : pick(0, 1, 1, 2), () => conditionOf(random));
+    const first = changeOf(random);
+    const second: Change = oneIn(2) ? changeOf(random) : () => ({});
     return forEach<State, ProcessId>(
       oneIn(6) ? ({ s }) => s : ids,
       (state, self) => guard(state, self) && { ...first(state, self), ...second(state, self) },
     );
   });
   const atom = (): ((state: State) => boolean) => {
-    const holds = allOf(1 + below(2), () => conditionOf(dice));
+    const holds = allOf(1 + below(2), () => conditionOf(random));
     return oneIn(3)
       ? (state) => ids.every((id) => holds(state, id))
       : (state) => ids.some((id) => holds(state, id));
@@ -111,5 +111,5 @@ export function symmetric(dice: RandomSource): Spec {
     specWith: (properties) =>
       spec<Subject, unknown, string>(model, { about: 'interchangeable ids', properties, bounds }),
   };
-  return tiny.specWith(safetyProperties(dice, tiny));
+  return tiny.specWith(safetyProperties(random, tiny));
 }

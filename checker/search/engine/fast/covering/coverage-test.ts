@@ -17,7 +17,7 @@ export function coverageTest(
   for (const { history, sets: product } of store.states)
     if (product) byHistory.get(history)?.push(product) ?? byHistory.set(history, [product]);
   return ({ processes, history: value }) => {
-    const { history, permutations } = group.leastImageOf(histories.idOfValue(value));
+    const { history, permutations } = group.minimalImageOf(histories.idOfValue(value));
     const nodes = processes.map(({ local }, index) => graph.node(index, values.localId(local, UP)));
     const products = byHistory.get(history) ?? [];
     return permutations.some((permutation) => {

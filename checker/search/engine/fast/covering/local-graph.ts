@@ -124,7 +124,7 @@ export class LocalGraph {
     return this.#parts.local
       .deliveries(this.processOf(node), this.localOf(node), this.envelopeOf(message))
       .map((transition) => this.#move(node, transition, message))
-      .filter(({ to, effect, prunedBy: cut }) => to !== node || effect !== NO_EFFECT || cut >= 0);
+      .filter(({ to, effect, prunedBy }) => to !== node || effect !== NO_EFFECT || prunedBy >= 0);
   }
 
   #ownMoves(node: number): readonly LocalMove[] {

@@ -57,8 +57,8 @@ export class CoveringStore {
 
   /** Stores a draft unless a stored state covers it, and marks those that it covers. The draft becomes an image of itself. */
   add(draft: Draft, origin: CoveringOrigin): void {
-    const { history, permutations } = this.#group.leastImageOf(draft.history);
-    const { anchors, ties } = this.#leastAnchors(draft.anchors, permutations);
+    const { history, permutations } = this.#group.minimalImageOf(draft.history);
+    const { anchors, ties } = this.#minimalAnchors(draft.anchors, permutations);
     let key = internPair(this.#keys, 0, history);
     for (const anchor of anchors) key = internPair(this.#keys, key + 1, anchor);
     while (this.#buckets.length <= key) this.#buckets.push(undefined);
@@ -99,11 +99,11 @@ export class CoveringStore {
   }
 
   /** The minimal image of some anchors under some permutations, and the permutations that give it, in ascending order. */
-  #leastAnchors(anchors: readonly number[], permutations: readonly number[]) {
+  #minimalAnchors(anchors: readonly number[], permutations: readonly number[]) {
     const { elements, nodes } = this.#group;
     if (permutations.length === 1 && permutations[0] === 0) return { anchors, ties: permutations };
     let ties = permutations;
-    const least = anchors.map((_, process) => {
+    const minimal = anchors.map((_, process) => {
       let min = Infinity;
       let best: number[] = [];
       for (const tie of ties) {
@@ -114,7 +114,7 @@ export class CoveringStore {
       ties = best;
       return min;
     });
-    return { anchors: least, ties };
+    return { anchors: minimal, ties };
   }
 }
 

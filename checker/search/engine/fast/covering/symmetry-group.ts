@@ -76,7 +76,7 @@ export class SymmetryGroup {
   readonly messages: Images;
   readonly events: Images;
   readonly histories: Images;
-  readonly #least = new Map<number, { history: number; permutations: readonly number[] }>();
+  readonly #minimalImages = new Map<number, { history: number; permutations: readonly number[] }>();
 
   constructor({ symmetry }: ProtocolParts, graph: LocalGraph, histories: Histories) {
     const identity = Array.from({ length: graph.processes }, (_, process) => process);
@@ -114,18 +114,18 @@ export class SymmetryGroup {
   }
 
   /** The minimal image of a history, and the permutations that give it. */
-  leastImageOf(history: number): { history: number; permutations: readonly number[] } {
-    let least = this.#least.get(history);
-    if (least === undefined) {
+  minimalImageOf(history: number): { history: number; permutations: readonly number[] } {
+    let minimal = this.#minimalImages.get(history);
+    if (minimal === undefined) {
       const orbit = this.histories.orbitOf(history);
       const image = Math.min(...orbit);
-      least = {
+      minimal = {
         history: image,
         permutations: [...orbit.keys()].filter((index) => orbit[index] === image),
       };
-      this.#least.set(history, least);
+      this.#minimalImages.set(history, minimal);
     }
-    return least;
+    return minimal;
   }
 
   #generate({ permutations, images }: NonNullable<ProtocolParts['symmetry']>): void {

@@ -227,9 +227,9 @@ export class Folder {
     return { format: Number(format), manifest: JSON.parse(manifest) };
   }
 
-  #keepOnly(kept: readonly string[]): void {
+  #keepOnly(names: readonly string[]): void {
     for (const name of readdirSync(this.#path)) {
-      if (kept.includes(name) || name === this.#lock.name) continue;
+      if (names.includes(name) || name === this.#lock.name) continue;
       this.#files.get(name)?.close();
       this.#files.delete(name);
       rmSync(join(this.#path, name));

@@ -31,9 +31,9 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolTran
   ) {
     const images = new ShiftedProtocol(families, values, order);
     const known = new Map<ProcessStates, ShiftedValues>();
-    const shiftedStates = processStates.map((one) => {
-      const shifted = known.get(one) ?? images.processStates(one);
-      known.set(one, shifted);
+    const shiftedStates = processStates.map((states) => {
+      const shifted = known.get(states) ?? images.processStates(states);
+      known.set(states, shifted);
       return shifted;
     });
     super(
@@ -65,7 +65,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
         union(
           inboxes
             .envelopesOf(inbox)
-            .map((one) => spanIn(this.messages, secondOf(envelopes, one), family)),
+            .map((envelope) => spanIn(this.messages, secondOf(envelopes, envelope), family)),
         ),
       shifted: (inbox, family, by) => this.inbox(inbox, shiftOf(family, by, this.#families)),
     });
@@ -133,8 +133,8 @@ const spanIn = (values: ShiftedValues, id: number, family: number): Span => ({
 
 /** The smallest span that covers all spans, or undefined if they are all empty. */
 function union(spans: readonly Span[]): Span | undefined {
-  const least = Math.min(ABSENT, ...spans.map((one) => one.least));
+  const least = Math.min(ABSENT, ...spans.map((span) => span.least));
   return least === ABSENT
     ? undefined
-    : { least, greatest: Math.max(...spans.map((one) => one.greatest)) };
+    : { least, greatest: Math.max(...spans.map((span) => span.greatest)) };
 }
