@@ -29,7 +29,7 @@ export function exitCodeOf(answer: CheckReport): ExitCode {
   if (expectation === 'undecided') return EXIT.inconclusive;
   if (failsStrictly(answer)) return EXIT.violated;
   if (expectation === 'not reached' && !answer.hasDeclaredSettings) return EXIT.ok;
-  return expectation === 'as it should' ? EXIT.ok : EXIT.violated;
+  return expectation === 'passed' ? EXIT.ok : EXIT.violated;
 }
 
 /** What an error means for the check of a spec, or of a variant of it. */

@@ -167,7 +167,7 @@ async function effectOf(
   tools: Tools,
   signal: AbortSignal,
 ): Promise<MutationResult> {
-  if (!changes) return { kind: 'same answers' };
+  if (!changes) return { kind: 'equivalent' };
   try {
     const configurations = configuredScopes(spec, { removal });
     const prefix = `${spec.name} without ${subject}  `;
@@ -176,11 +176,11 @@ async function effectOf(
     const property = failureToShow(answer);
     if (property !== undefined) return { kind: 'breaks', property, scope };
     if (stopped === 'interrupted') return { kind: 'not run' };
-    if (stopped === 'time') return { kind: 'cut short', states };
+    if (stopped === 'time') return { kind: 'timed out', states };
     return outcome === 'holds' ? { kind: 'nothing breaks' } : { kind: 'too large', states };
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;
-    return { kind: 'refused', reason: error.message };
+    return { kind: 'rejected', reason: error.message };
   }
 }
 

@@ -27,13 +27,13 @@ function globalLaneName(trace: Trace): string {
  */
 export function lanesToDraw(
   trace: Trace,
-  story: readonly DisplayStep[],
+  steps: readonly DisplayStep[],
   isLive: boolean,
 ): readonly string[] {
   const { starts = [] } = trace;
   const [globalLane, all] = [globalLaneName(trace), lanesOf(trace)];
   if (all.length === 0) return [globalLane];
-  const visibleSteps = story.filter(({ isIdle }) => !isIdle);
+  const visibleSteps = steps.filter(({ isIdle }) => !isIdle);
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );
@@ -42,7 +42,7 @@ export function lanesToDraw(
   const hasGlobalLane =
     active.has(globalLane) ||
     starts.some((slot) => !all.includes(slot)) ||
-    story.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
+    steps.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
   return [...(hasGlobalLane ? [globalLane] : []), ...(lanes.length === 0 ? all : lanes)];
 }
 

@@ -1,5 +1,6 @@
 /** The title and verdict lines of a trace, which the terminal, the diagrams and the export formats share. */
 
+import { currentName } from '../../language/former-names.ts';
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { headingSettings } from '../../language/spec/heading-settings.ts';
@@ -32,8 +33,8 @@ export const verdictLine = ({ property: { shows, name, label } }: Trace): string
     : `${LABELS[shows].verdict}: ${name}${label === undefined ? '' : ` (${label})`}`;
 
 /** The parameters worth showing, then the fault budgets. A state-machine model has no network. */
-export const settingTexts = ({ parameters, processes }: Trace): readonly string[] => [
-  ...headingSettings(parameters)
+export const settingTexts = ({ format, parameters, processes }: Trace): readonly string[] => [
+  ...headingSettings(parameters, format === 'holds-trace/2')
     .filter(([name]) => name !== 'network' || processes.length > 0)
     .filter(([name, value]) => !isBudget(name, value))
     .map(([name, value]) => `${name} = ${value}`),
@@ -46,9 +47,15 @@ const isBudget = (name: string, value: ParameterValue): boolean =>
 /**
  * Describes a variant's bug: the settings that it changes (`This variant sets r to 1 instead of 2.`), and where it first breaks each rule.
  */
-export function variantChanges({ parameters, instead = {}, steps }: Trace): readonly string[] {
+export function variantChanges({
+  format,
+  parameters,
+  instead = {},
+  steps,
+}: Trace): readonly string[] {
   const set = Object.entries(instead).map(
-    ([name, original]) => `${name} to ${parameters[name]} instead of ${original}`,
+    ([name, original]) =>
+      `${currentName(name, parameters, format === 'holds-trace/2')} to ${parameters[name]} instead of ${original}`,
   );
   const firstSteps = new Map<string, number>();
   for (const [index, step] of steps.entries())
@@ -73,8 +80,8 @@ export const variantTexts = (trace: Trace): readonly string[] => [
 ];
 
 /** The text about omitted steps, which have no effect; undefined if all steps are shown. */
-export function omittedText(story: readonly DisplayStep[]): string | undefined {
-  const idle = story.filter(({ isIdle }) => isIdle).map(({ number }) => String(number));
+export function omittedText(steps: readonly DisplayStep[]): string | undefined {
+  const idle = steps.filter(({ isIdle }) => isIdle).map(({ number }) => String(number));
   if (idle.length === 0) return undefined;
   return idle.length === 1
     ? `Step ${idle[0]} has no effect and is omitted.`

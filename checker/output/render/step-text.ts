@@ -12,12 +12,12 @@ import type { Arrow } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
 /** The text of a step's box: its number and transition, the changes, and the sent messages that never arrive. */
-export function stepText(scene: DisplayStep, width: number): readonly Paragraph[] {
+export function stepText(step: DisplayStep, width: number): readonly Paragraph[] {
   return [
-    paragraph(`${scene.number}. ${stepTitle(scene)}`, TITLE, width),
-    ...scene.changes.map((line) => paragraph(line, CHANGE, width)),
-    ...scene.overruled.map((line) => paragraph(line, DECISION, width)),
-    ...asidesOf(scene).map((line) => paragraph(line, ASIDE, width)),
+    paragraph(`${step.number}. ${stepTitle(step)}`, TITLE, width),
+    ...step.changes.map((line) => paragraph(line, CHANGE, width)),
+    ...step.overruled.map((line) => paragraph(line, DECISION, width)),
+    ...asidesOf(step).map((line) => paragraph(line, ASIDE, width)),
   ];
 }
 
@@ -28,10 +28,10 @@ export const stepTitle = ({ transition, isByzantine }: DisplayStep): string =>
     : describeEvent(transition, isByzantine, ({ kind }) => kind);
 
 /** The effects of a step that its arrows do not show. */
-const asidesOf = (scene: DisplayStep): readonly string[] => [
-  ...(isIgnored(scene) ? ['no effect'] : []),
-  ...scene.historyChanges,
-  ...describeUndelivered(scene),
+const asidesOf = (step: DisplayStep): readonly string[] => [
+  ...(isIgnored(step) ? ['no effect'] : []),
+  ...step.historyChanges,
+  ...describeUndelivered(step),
 ];
 
 /** The label of an arrow: the kind of the message above its end, and the fields below. */

@@ -63,9 +63,9 @@ export function drawStoryboard(
   );
   const frameWidth = Math.max(minWidth, (width + GAP) / columns - GAP);
   const scale = Math.min(maxScale, frameWidth / minWidth);
-  const scenes = displayStepsOf(trace);
+  const steps = displayStepsOf(trace);
   const titles = frames.map((frame) =>
-    frameTitle(frame, scenes[frame.step - 1]!, frameWidth - 2 * PADDING, scale),
+    frameTitle(frame, steps[frame.step - 1]!, frameWidth - 2 * PADDING, scale),
   );
   const boxes: Box[] = [];
   let bottom = top;
@@ -97,25 +97,25 @@ function withoutIdle(frames: readonly StoryboardFrame[]): readonly StoryboardFra
 }
 
 /** The number of a step, followed by its milestone or else by its event. */
-export function frameHeading({ step, text }: StoryboardFrame, scene: DisplayStep): string {
-  const { transition, lane = '' } = scene;
+export function frameHeading({ step, text }: StoryboardFrame, displayed: DisplayStep): string {
+  const { transition, lane = '' } = displayed;
   const what =
     transition.kind === 'loss' || transition.kind === 'duplication'
-      ? `${stepTitle(scene)} to ${lane}`
-      : `${lane} ${stepTitle(scene)}`.trim();
+      ? `${stepTitle(displayed)} to ${lane}`
+      : `${lane} ${stepTitle(displayed)}`.trim();
   return `${step}. ${text ?? what}`;
 }
 
 /** The heading of a frame, then the results in which the variant differs from the original model. */
 function frameTitle(
   frame: StoryboardFrame,
-  scene: DisplayStep,
+  displayed: DisplayStep,
   width: number,
   scale: number,
 ): readonly Paragraph[] {
   return [
-    paragraph(frameHeading(frame, scene), scaleFont(FRAME_TITLE, scale), width),
-    ...scene.overruled.map((line) => paragraph(line, scaleFont(FRAME_DECISION, scale), width)),
+    paragraph(frameHeading(frame, displayed), scaleFont(FRAME_TITLE, scale), width),
+    ...displayed.overruled.map((line) => paragraph(line, scaleFont(FRAME_DECISION, scale), width)),
   ];
 }
 

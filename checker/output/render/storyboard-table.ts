@@ -64,9 +64,9 @@ export function drawStoryboardTable(
   width: number,
   height: number,
 ): Drawing {
-  const story = displayStepsOf(trace);
+  const steps = displayStepsOf(trace);
   const all = columnsOf(trace);
-  const ranked = stepsByImportance(trace, story, all).slice(
+  const ranked = stepsByImportance(trace, steps, all).slice(
     0,
     Math.max(MIN_STEPS, height / rowHeight([])),
   );
@@ -95,16 +95,20 @@ export function drawStoryboardTable(
   let remaining =
     height - sum(head.map(({ cells }) => rowHeight(cells))) - (end ? 3 : 1) * rowHeight([]);
   const shown = ranked
-    .map((scene) => {
-      const { number: step, transition } = scene;
-      const event = describeStep(trace, scene, hidden, free);
-      const cells = [[stepName(scene)], event, ...columns.map((column) => cellOf(column, step))];
+    .map((displayed) => {
+      const { number: step, transition } = displayed;
+      const event = describeStep(trace, displayed, hidden, free);
+      const cells = [
+        [stepName(displayed)],
+        event,
+        ...columns.map((column) => cellOf(column, step)),
+      ];
       const style = isFault(transition) ? FAULT_ROW : ROW;
       return {
         name: `frame_${step}`,
         step,
         cells,
-        style: step === story.length ? lastStepStyle(trace, style) : style,
+        style: step === steps.length ? lastStepStyle(trace, style) : style,
       };
     })
     .filter(({ cells }, index) => {
@@ -115,7 +119,7 @@ export function drawStoryboardTable(
   const cycle = shown.filter(({ step }) => step > (trace.loop ?? Infinity));
   const legend = [
     columns.some(({ isRead }) => isRead) ? 'The property reads the orange fields.' : '',
-    shown.length < story.length ? `These are ${shown.length} of the ${story.length} steps.` : '',
+    shown.length < steps.length ? `These are ${shown.length} of the ${steps.length} steps.` : '',
   ];
   const rows = [
     ...head,
@@ -135,17 +139,17 @@ const stepName = ({ number, lane = '' }: DisplayStep) =>
 /** Describes a step, with its milestone and its changes to the fields that have no column. */
 function describeStep(
   { frames }: Trace,
-  scene: DisplayStep,
+  displayed: DisplayStep,
   hidden: readonly Column[],
   width: number,
 ) {
-  const milestone = frames?.find(({ step }) => step === scene.number)?.text ?? [];
-  const effects = [milestone, changesIn(hidden, scene), describeUndelivered(scene)]
+  const milestone = frames?.find(({ step }) => step === displayed.number)?.text ?? [];
+  const effects = [milestone, changesIn(hidden, displayed), describeUndelivered(displayed)]
     .flat()
     .join(', ');
   return [
-    paragraph(`${transitionText(scene)}${effects && `: ${effects}`}`, CHANGE, width),
-    ...scene.overruled.map((line) => paragraph(line, DECISION, width)),
+    paragraph(`${transitionText(displayed)}${effects && `: ${effects}`}`, CHANGE, width),
+    ...displayed.overruled.map((line) => paragraph(line, DECISION, width)),
   ];
 }
 
@@ -177,7 +181,7 @@ function fitColumns(
     if (sum([...widths.values(), ...groupWidths]) > width) continue;
     for (const [index, column] of group.entries()) widths.set(column, groupWidths[index]!);
   }
-  return new Map([...widths].sort(([one], [other]) => one.ownerIndex - other.ownerIndex));
+  return new Map([...widths].sort(([a], [b]) => a.ownerIndex - b.ownerIndex));
 }
 
 const headerOf = ({ field, isRead }: Column): readonly Paragraph[] =>

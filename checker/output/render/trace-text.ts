@@ -33,8 +33,8 @@ export const traceToText = (trace: Trace, options: { readonly isWhole?: boolean 
 export function executionToText(trace: Trace, { isWhole = false } = {}): string {
   const lane = laneWidth(trace);
   const end = describeEnding(trace);
-  const story = displayStepsOf(trace);
-  const omitted = omittedText(story);
+  const steps = displayStepsOf(trace);
+  const omitted = omittedText(steps);
   return [
     headline(trace),
     ...hanging('  ', variantTexts(trace).join(' ')).filter((line) => line.trim() !== ''),
@@ -47,7 +47,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
     ),
     ...(trace.primaryKeys
       ? statementLines(trace, isWhole)
-      : story.flatMap((scene) => (scene.isIdle ? [] : stepLines(trace, scene, lane)))),
+      : steps.flatMap((step) => (step.isIdle ? [] : stepLines(trace, step, lane)))),
     ...(omitted === undefined ? [] : [`      ${omitted}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
@@ -84,10 +84,10 @@ export function causeToText(trace: Trace, lines: number): string {
   const lane = laneWidth(trace);
   const steps = keySteps
     .toSorted((a, b) => a.number - b.number)
-    .flatMap((scene) =>
+    .flatMap((step) =>
       joinParts(
-        stepLine(scene, lane),
-        [...changesIn(columns, scene), ...wrongResults(scene)],
+        stepLine(step, lane),
+        [...changesIn(columns, step), ...wrongResults(step)],
         ' '.repeat(6 + lane),
       ),
     );
@@ -103,7 +103,7 @@ const NOT_REPLAYED_NOTE =
 export function stepsToText(trace: Trace): string {
   const lane = laneWidth(trace);
   return displayStepsOf(trace)
-    .flatMap((scene) => stepLines(trace, scene, lane))
+    .flatMap((step) => stepLines(trace, step, lane))
     .map(escapeInvisible)
     .join('\n');
 }
@@ -111,14 +111,14 @@ export function stepsToText(trace: Trace): string {
 const laneWidth = (trace: Trace): number =>
   Math.max(0, ...lanesOf(trace).map((name) => name.length + 2));
 
-function stepLines(trace: Trace, scene: DisplayStep, lane: number): readonly string[] {
-  const opening = scene.number - 1 === trace.loop ? [CYCLE_START] : [];
-  const parts = [...effectTexts(scene), ...abstractStep(trace, scene)];
-  return [...opening, ...joinParts(stepLine(scene, lane), parts, ' '.repeat(6 + lane))];
+function stepLines(trace: Trace, step: DisplayStep, lane: number): readonly string[] {
+  const opening = step.number - 1 === trace.loop ? [CYCLE_START] : [];
+  const parts = [...effectTexts(step), ...abstractStep(trace, step)];
+  return [...opening, ...joinParts(stepLine(step, lane), parts, ' '.repeat(6 + lane))];
 }
 
-const stepLine = (scene: DisplayStep, lane: number): string =>
-  `${String(scene.number).padStart(4)}  ${(scene.lane ?? '').padEnd(lane)}${transitionText(scene)}`;
+const stepLine = (step: DisplayStep, lane: number): string =>
+  `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(lane)}${transitionText(step)}`;
 
 const wrongResults = ({ overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
@@ -145,9 +145,9 @@ const abstractStart = (
 ): string => `      ${isMismatch ? '≠' : '='} ${system}: ${formatRecordFields(initial)}`;
 
 /** The abstract system's step, on one line; none where it stutters. */
-function abstractStep({ abstract }: Trace, scene: DisplayStep): readonly string[] {
-  if (abstract === undefined || scene.abstract === undefined) return [];
-  const { kind, title, changes } = scene.abstract;
+function abstractStep({ abstract }: Trace, step: DisplayStep): readonly string[] {
+  if (abstract === undefined || step.abstract === undefined) return [];
+  const { kind, title, changes } = step.abstract;
   if (kind === 'stutters') return [];
   const detail = changes.length === 0 ? '' : ` (${changes.join(', ')})`;
   return [`${kind === 'unmatched' ? '≠' : '='} ${abstract.system}: ${title}${detail}`];
@@ -166,12 +166,12 @@ export function transitionText({ number, transition, isByzantine, received }: Di
 /**
  * The changes, a variant's wrong results, and the sent messages that never arrive. Other messages appear in the step that receives them.
  */
-const effectTexts = (scene: DisplayStep): readonly string[] => [
-  ...(isIgnored(scene) ? ['no effect'] : []),
-  ...[...scene.changes, ...scene.shared, ...scene.historyChanges]
+const effectTexts = (step: DisplayStep): readonly string[] => [
+  ...(isIgnored(step) ? ['no effect'] : []),
+  ...[...step.changes, ...step.shared, ...step.historyChanges]
     .join(', ')
     .split('\n')
     .filter((line) => line !== ''),
-  ...wrongResults(scene),
-  ...describeUndelivered(scene),
+  ...wrongResults(step),
+  ...describeUndelivered(step),
 ];

@@ -6,7 +6,7 @@ import type { CheckResult, PropertyResult } from '../../search/engine/result.ts'
 import type { Colours } from './colours.ts';
 import { clip, hanging, maxLength, table, WIDTH, wrap, wrapItems } from './layout.ts';
 import { count, counted, perSecond } from './numbers.ts';
-import { type CheckReport, titleOf, unitOf } from './outcome.ts';
+import { boundsToShow, type CheckReport, titleOf, unitOf } from './outcome.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
 export function checklistLines(report: CheckReport, paint: Colours): readonly string[] {
@@ -102,7 +102,7 @@ const lassoText = (steps: number, loop: number): string =>
 /** A line that says how many of the model's rules returned more than one value. */
 export function ruleLines(result: CheckResult): readonly string[] {
   const all = ruleResultCounts(result);
-  const deciding = all.filter(({ answers }) => answers > 1);
+  const deciding = all.filter(({ results }) => results > 1);
   return all.length === 0 || !result.complete
     ? []
     : [
@@ -111,12 +111,12 @@ export function ruleLines(result: CheckResult): readonly string[] {
 }
 
 /** The number of different values that each rule of the model returned. */
-export const ruleResultCounts = ({
+const ruleResultCounts = ({
   rules = {},
-}: CheckResult): readonly { readonly name: string; readonly answers: number }[] =>
+}: CheckResult): readonly { readonly name: string; readonly results: number }[] =>
   Object.entries(rules).map(([name, callers]) => ({
     name,
-    answers: uniqueForms(Object.values(callers).flatMap(({ answers }) => answers)).length,
+    results: uniqueForms(Object.values(callers).flatMap(({ answers }) => answers)).length,
   }));
 
 /** How often each action and fault was taken. */
@@ -133,8 +133,10 @@ export function transitionLines(result: CheckResult): readonly string[] {
 const DISCARD = '  discard: a message is dropped because its receiver is down or Byzantine.';
 
 /** The number of transitions that each bound pruned. */
-export const prunedLines = ({ limits }: CheckResult): readonly string[] =>
-  alignColumns(limits.map(({ name, limit, cut }) => [`${name} ≤ ${limit}`, cut] as const));
+export const prunedLines = (result: CheckResult): readonly string[] =>
+  alignColumns(
+    boundsToShow(result).map(({ name, limit, cut }) => [`${name} ≤ ${limit}`, cut] as const),
+  );
 
 /** Lays out names and numbers in up to three columns, ordered downward. */
 export function alignColumns(

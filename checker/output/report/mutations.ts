@@ -20,13 +20,13 @@ export type MutationResult =
     }
   | { readonly kind: 'nothing breaks' }
   /** The rule always returned the same value as its replacement. */
-  | { readonly kind: 'same answers' }
+  | { readonly kind: 'equivalent' }
   /** No property failed before the state limit. */
   | { readonly kind: 'too large'; readonly states: number }
   /** No property failed before the time limit. */
-  | { readonly kind: 'cut short'; readonly states: number }
+  | { readonly kind: 'timed out'; readonly states: number }
   /** The checker rejects the changed model, for instance as not symmetric. */
-  | { readonly kind: 'refused'; readonly reason: string }
+  | { readonly kind: 'rejected'; readonly reason: string }
   | { readonly kind: 'not run' };
 
 /** One mutation and its result. */
@@ -44,11 +44,11 @@ export interface MutationRow {
 export const isUnexplained = ({ ablation, effect, reason }: MutationRow): boolean =>
   reason === undefined &&
   (['nothing breaks', 'too large'].includes(effect.kind) ||
-    (effect.kind === 'same answers' && ablation.within === undefined));
+    (effect.kind === 'equivalent' && ablation.within === undefined));
 
 /** Whether a longer search might still kill the mutant, and the spec does not expect it to survive. */
 export const isUndecided = ({ effect, reason }: MutationRow): boolean =>
-  effect.kind === 'not run' || (effect.kind === 'cut short' && reason === undefined);
+  effect.kind === 'not run' || (effect.kind === 'timed out' && reason === undefined);
 
 /** The heading of a spec's table. */
 export const mutationHeading = (
@@ -62,7 +62,7 @@ const mutationName = ({ subject, within }: Mutant): string =>
   within === undefined ? subject : `  only in ${within}`;
 
 /** The results of mutants that were not searched. */
-const UNTESTED: readonly MutationResult['kind'][] = ['refused', 'same answers'];
+const UNTESTED: readonly MutationResult['kind'][] = ['rejected', 'equivalent'];
 
 /** One line of the table. @param all all mutations of the table, which determine the column widths */
 export function mutationLine(row: MutationRow, all: readonly Mutant[], paint: Colours): string {
@@ -90,11 +90,11 @@ function effectText(effect: MutationResult): string {
         : `${violationText(effect.property)}${effect.scope === undefined ? '' : `, ${effect.scope}`}`;
     case 'too large':
       return `nothing breaks in ${count(effect.states)} states (search incomplete)`;
-    case 'cut short':
+    case 'timed out':
       return `undecided within --max-seconds: nothing breaks in ${count(effect.states)} states`;
-    case 'refused':
+    case 'rejected':
       return `not tested, because Holds rejects the mutant: ${effect.reason.split('\n', 1)[0]}`;
-    case 'same answers':
+    case 'equivalent':
       return 'not tested: the rule always returns this value anyway';
     case 'nothing breaks':
     case 'not run':

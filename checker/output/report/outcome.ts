@@ -2,6 +2,7 @@
 
 import { IMPURE_OR_BUG } from '../../language/errors.ts';
 import { CODES } from '../../language/findings/codes.ts';
+import { currentName } from '../../language/former-names.ts';
 import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
@@ -84,7 +85,7 @@ export function failureToShow({ result, violates }: CheckReport): PropertyResult
 /** The comparison of a result with what its spec declares. */
 type Expectation =
   /** No variant is chosen, all properties hold, and every witness is found. */
-  | 'as it should'
+  | 'passed'
   /** No variant is chosen, and all properties hold, but a witness is unreachable. */
   | 'not reached'
   /** No variant is chosen, and all properties hold, but a warning shows that nothing was tested. */
@@ -103,7 +104,7 @@ type Expectation =
 
 /** Whether all properties hold, or the variant violates the property that it must violate. */
 export const isAsDeclared = (report: CheckReport): boolean =>
-  ['as it should', 'as expected'].includes(expectationOf(report));
+  ['passed', 'as expected'].includes(expectationOf(report));
 
 /** Compares a result with what its spec declares. */
 export function expectationOf(report: CheckReport): Expectation {
@@ -113,7 +114,7 @@ export function expectationOf(report: CheckReport): Expectation {
   if (violates === undefined) {
     if (result.outcome === 'violated') return 'violated';
     if (isUntested(result)) return 'untested';
-    return missingWitnesses(report).length === 0 ? 'as it should' : 'not reached';
+    return missingWitnesses(report).length === 0 ? 'passed' : 'not reached';
   }
   if (failures.some(({ name }) => name === violates))
     return report.failsAnyway ? 'fails anyway' : 'as expected';
@@ -159,6 +160,17 @@ function completedText(cost: number): string {
 
 /** Sentences on what a pass does not cover. */
 export const caveatsOf = ({ reexecution }: Size): readonly string[] => reexecution?.caveats ?? [];
+
+/** Whether a search is of async code, which alone has built-in bounds. */
+export const isAsync = ({ limits }: CheckResult): boolean =>
+  limits.some(({ words }) => words !== undefined);
+
+/** The bounds of a single search, under the names that reports use. */
+export const boundsToShow = (search: CheckResult): CheckResult['limits'] =>
+  search.limits.map((bound) => ({
+    ...bound,
+    name: currentName(bound.name, search.parameters, isAsync(search)),
+  }));
 
 /** The settings of a result that may be fault budgets. */
 export const faultSettings = ({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] =>

@@ -83,6 +83,6 @@ test('a state in which a function throws an exception has no choices', () => {
   expect(end.choices).toContain('no third hand');
   expect(end.evaluations.at(-1)).toMatchObject({
     name: 'no function throws an exception',
-    answer: 'violated',
+    result: 'violated',
   });
 });

@@ -36,11 +36,11 @@ interface Props {
 
 export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
   const [walk, setWalk] = useAddress(data.start);
-  const [message, setMessage] = useState(notice);
+  const [message, notify] = useState(notice);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [thrown, retry] = useErrorBoundary();
   const go = (next: Walk) => {
-    setMessage(undefined);
+    notify(undefined);
     retry();
     setWalk(next);
   };
@@ -66,17 +66,17 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
       {message && <p class="message changed">{message}</p>}
       {typeof result === 'string' && !outdated && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
-        <Panes {...replayed} walk={walk} go={go} data={data} setMessage={setMessage} />
+        <Panes {...replayed} walk={walk} go={go} data={data} notify={notify} />
       )}
     </>
   );
 }
 
-type PanesProps = Navigation & ReplayedWalk & { data: PageData; void => setMessage: (text: string) => void => void };
+type PanesProps = Navigation & ReplayedWalk & { data: PageData; notify: (text: string) => void };
 
 /** The panes for the current step: the enabled transitions, the diagram, the state and the properties. */
 function Panes(props: PanesProps): JSX.Element {
-  const { path, problem, walk, go, data, setMessage } = props;
+  const { path, problem, walk, go, data, notify } = props;
   const end = path[path.length - 1]!;
   const position = path[walk.taken] ?? end;
   const { shows, loop } = walk;
@@ -91,13 +91,13 @@ function Panes(props: PanesProps): JSX.Element {
   const find = async (property: string) => {
     const known = knownWalk(property);
     if (known !== undefined) return go(known);
-    setMessage(`Searching: ${property} …`);
+    notify(`Searching: ${property} …`);
     const from = location.hash;
     const response = await requestTrace({ ...walk, shows: property });
     // Ignores the response if the user has moved on in the meantime.
     if (location.hash !== from) return;
     if ('found' in response) go(response.found);
-    else setMessage(response.none);
+    else notify(response.none);
   };
   const canFind = (property: string) =>
     data.served !== undefined || knownWalk(property) !== undefined;
@@ -161,12 +161,12 @@ function Verdict({ trace }: PaneProps): JSX.Element | null {
 
 /** Buttons that jump to the key steps of a long trace, which the spec's storyboard names. */
 function Milestones({ trace, walk, go }: PaneProps): JSX.Element {
-  const story = displayStepsOf(trace);
+  const steps = displayStepsOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
       {(trace.frames ?? []).map((frame) => (
         <button key={frame.step} type="button" onClick={() => go(stepTo(walk, frame.step))}>
-          {frameHeading(frame, story[frame.step - 1]!)}
+          {frameHeading(frame, steps[frame.step - 1]!)}
         </button>
       ))}
     </nav>

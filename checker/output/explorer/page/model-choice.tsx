@@ -1,10 +1,11 @@
 /** The explorer's header controls, with which the user selects the spec, variant, scope, initial state and settings. */
 
 import type { JSX } from 'preact';
+import { settingName, withCurrentNames } from '../../../language/former-names.ts';
 import { choicesOf, type Parameter } from '../../../language/model/parameters.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import type { ReplayedWalk } from '../replayed-walk.ts';
-import { beginningOf, type Walk } from '../walk.ts';
+import { emptyWalk, type Walk } from '../walk.ts';
 import type { Navigation } from './pane-props.ts';
 
 interface Props extends Navigation {
@@ -17,17 +18,18 @@ interface Props extends Navigation {
 export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === walk.spec);
   const { variant, scope, set } = walk;
-  const begin = (chosen: Partial<Walk>) => go({ ...beginningOf(walk), ...chosen });
+  const begin = (chosen: Partial<Walk>) => go({ ...emptyWalk(walk), ...chosen });
   const starts = replayed?.starts ?? [];
-  const values = { ...replayed?.way[0]?.configuration.parameters, ...set };
+  const values = { ...replayed?.path[0]?.configuration.parameters, ...set };
   const setting = (name: string, parameter: Parameter) => {
-    const [value, words] = [String(values[name] ?? parameter.default), choicesOf(parameter)];
-    const change = (word = '') => begin({ set: { ...set, [name]: word } });
-    return words.length > 0 ? (
-      <Choice key={name} label={name} value={value} words={words} onChoice={change} />
+    const [value, options] = [String(values[name] ?? parameter.default), choicesOf(parameter)];
+    const label = spec ? settingName(spec, name) : name;
+    const change = (option = '') => begin({ set: { ...set, [name]: option } });
+    return options.length > 0 ? (
+      <Menu key={name} label={name} value={value} options={options} onChoice={change} />
     ) : (
       <label key={name}>
-        {name}
+        {label}
         <input value={value} onChange={({ currentTarget }) => change(currentTarget.value)} />
       </label>
     );
@@ -35,61 +37,67 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   return (
     <>
       {specs.length > 1 && (
-        <Choice
+        <Menu
           label="spec"
           value={walk.spec}
-          words={specs.map(({ name }) => name)}
-          onChoice={(name = '') => go(beginningOf({ spec: name }))}
+          options={specs.map(({ name }) => name)}
+          onChoice={(name = '') => go(emptyWalk({ spec: name }))}
         />
       )}
-      <Choice
+      <Menu
         label="variant"
         value={variant}
         none="original model"
-        words={Object.keys(spec?.variants ?? {})}
+        options={Object.keys(spec?.variants ?? {})}
         onChoice={(chosen) => begin({ variant: chosen })}
       />
-      <Choice
+      <Menu
         label="scope"
         value={scope}
         none="default settings"
-        words={Object.keys(spec?.scopes ?? {})}
+        options={Object.keys(spec?.scopes ?? {})}
         onChoice={(chosen) => begin({ scope: chosen })}
       />
       {starts.length > 1 && (
-        <Choice
+        <Menu
           label="initial state"
           value={String(walk.start + 1)}
-          words={starts.map((_, index) => String(index + 1))}
+          options={starts.map((_, index) => String(index + 1))}
           onChoice={(number) => begin({ start: Number(number) - 1 })}
         />
       )}
       <details class="settings">
-        <summary>{['settings', ...changed(set)].join(' ')}</summary>
-        <div>{Object.entries(spec?.parameters ?? {}).map(([name, one]) => setting(name, one))}</div>
+        <summary>
+          {['settings', ...settingTexts(spec && set && withCurrentNames(spec, set))].join(' ')}
+        </summary>
+        <div>
+          {Object.entries(spec?.parameters ?? {}).map(([name, parameter]) =>
+            setting(name, parameter),
+          )}
+        </div>
       </details>
     </>
   );
 }
 
-const changed = (set: Walk['set'] = {}): readonly string[] =>
+const settingTexts = (set: Walk['set'] = {}): readonly string[] =>
   Object.entries(set).map(([name, value]) => `${name}=${value}`);
 
 /** A drop-down menu. @param none the label of the option that selects nothing, if there is one */
-const Choice = ({
+const Menu = ({
   label,
   value = '',
   none,
-  words,
+  options,
   onChoice,
 }: {
   readonly label: string;
   readonly value: string | undefined;
   readonly none?: string;
-  readonly words: readonly string[];
-  readonly onChoice: (word: string | undefined) => void;
+  readonly options: readonly string[];
+  readonly onChoice: (option: string | undefined) => void;
 }): JSX.Element | null =>
-  words.length === 0 ? null : (
+  options.length === 0 ? null : (
     <label>
       {label}
       <select
@@ -97,9 +105,9 @@ const Choice = ({
         onChange={({ currentTarget }) => onChoice(currentTarget.value || undefined)}
       >
         {none !== undefined && <option value="">{none}</option>}
-        {words.map((word) => (
-          <option key={word} value={word}>
-            {word}
+        {options.map((text) => (
+          <option key={text} value={text}>
+            {text}
           </option>
         ))}
       </select>

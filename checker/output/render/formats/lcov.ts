@@ -55,7 +55,7 @@ function fileRecord(
     // If the branch never ran, the path around it did. genhtml rejects an executed line without any branch taken.
     return (ran.has(id) ? [1] : [0, 1]).map((taken, arm) => ({ line, block, arm, taken }));
   });
-  const lines = [...counts].sort(one - other => ([a], [b]) => a - b => one - other);
+  const lines = [...counts].sort(([a], [b]) => a - b);
   return [
     'TN:',
     `SF:${file}`,

@@ -26,8 +26,8 @@ export function traceToMermaid(trace: Trace): string {
   const everywhere = lanes.length === 1 ? 'p0' : `p0,p${lanes.length - 1}`;
   const participant = (process: string | undefined) =>
     process === undefined ? everywhere : `p${lanes.indexOf(process)}`;
-  const blocks = displayStepsOf(withKeyedRows(trace)).map((scene) =>
-    stepLines(scene, participant).join('\n'),
+  const blocks = displayStepsOf(withKeyedRows(trace)).map((step) =>
+    stepLines(step, participant).join('\n'),
   );
   const start = countOmitted(blocks);
   const cycle = blocks.slice(Math.max(start, loop));
@@ -60,12 +60,12 @@ function countOmitted(steps: readonly string[]): number {
 
 /** A step: its message if it has one, and what it changed. */
 function stepLines(
-  scene: DisplayStep,
+  step: DisplayStep,
   participant: (process: string | undefined) => string,
 ): readonly string[] {
-  const { number, transition, lane } = scene;
+  const { number, transition, lane } = step;
   const here = participant(lane);
-  const effects = effectsOf(scene);
+  const effects = effectsOf(step);
   if (!('message' in transition))
     return [note(here, [`${number}. ${briefDescriptionOf(transition)}`, ...effects])];
   const { arrow, prefix } = ARROWS[transition.kind];

@@ -16,7 +16,7 @@ const MAX_STEPS = 1000;
  */
 export function toSarif(suites: readonly Suite[]): string {
   const failures = suites.flatMap((suite) =>
-    suite.cases.filter(hasFailed).map((one) => ({ suite, one })),
+    suite.cases.filter(hasFailed).map((testCase) => ({ suite, testCase })),
   );
   const codes = new Set(suites.flatMap(({ warnings = [] }) => warnings.map(({ code }) => code)));
   const notes = suites.flatMap(({ name, notes = [] }) =>
@@ -34,7 +34,7 @@ export function toSarif(suites: readonly Suite[]): string {
           driver: {
             name: 'Holds',
             rules: [
-              ...failures.map(({ suite, one }) => ruleOf(suite, one)),
+              ...failures.map(({ suite, testCase }) => ruleOf(suite, testCase)),
               ...Array.from(codes, ruleOfCode),
             ],
           },
@@ -43,7 +43,7 @@ export function toSarif(suites: readonly Suite[]): string {
           invocations: [{ executionSuccessful: true, toolExecutionNotifications: notes }],
         }),
         results: [
-          ...failures.map(({ suite, one }) => resultOf(suite, one)),
+          ...failures.map(({ suite, testCase }) => resultOf(suite, testCase)),
           ...suites.flatMap(warningResults),
         ],
       },
@@ -54,8 +54,8 @@ export function toSarif(suites: readonly Suite[]): string {
 
 const idOf = (suite: Suite, { name }: TestCase): string => `${suite.name}: ${name}`;
 
-function ruleOf(suite: Suite, one: TestCase): object {
-  const text = idOf(suite, one);
+function ruleOf(suite: Suite, testCase: TestCase): object {
+  const text = idOf(suite, testCase);
   const { command = `npm run check ${suite.name.replace(' ', ' -- --variant ')}` } = suite;
   return {
     id: text,
@@ -65,14 +65,14 @@ function ruleOf(suite: Suite, one: TestCase): object {
   };
 }
 
-const resultOf = (suite: Suite, one: TestCase): object => ({
-  ruleId: idOf(suite, one),
+const resultOf = (suite: Suite, testCase: TestCase): object => ({
+  ruleId: idOf(suite, testCase),
   level: 'error',
-  message: { text: one.message },
-  locations: one.location === undefined ? [] : [locationOf(one.location)],
+  message: { text: testCase.message },
+  locations: testCase.location === undefined ? [] : [locationOf(testCase.location)],
   ...(suite.locator !== undefined &&
-    one.trace !== undefined &&
-    one.trace.steps.length > 0 && { codeFlows: [codeFlowOf(one.trace, suite.locator)] }),
+    testCase.trace !== undefined &&
+    testCase.trace.steps.length > 0 && { codeFlows: [codeFlowOf(testCase.trace, suite.locator)] }),
 });
 
 const ruleOfCode = (code: FindingCode): object => ({
@@ -99,10 +99,10 @@ const codeFlowOf = (trace: Trace, locator: SourceLocator): object => ({
     {
       locations: displayStepsOf(withKeyedRows(trace))
         .slice(-MAX_STEPS)
-        .map((scene) => {
-          const { number } = scene;
+        .map((step) => {
+          const { number } = step;
           const { transition } = trace.steps[number - 1]!;
-          const effects = effectsOf(scene).map((line) => `\n${escapeInvisible(line)}`);
+          const effects = effectsOf(step).map((line) => `\n${escapeInvisible(line)}`);
           const text = `${number}. ${escapeInvisible(descriptionOf(transition))}${effects.join('')}`;
           return { location: { ...locationOf(locator.ofStep(transition)), message: { text } } };
         }),

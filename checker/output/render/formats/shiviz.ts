@@ -22,14 +22,14 @@ type Clock = Readonly<Record<string, number>>;
 export function traceToShiViz(trace: Trace): string {
   const clocks: Clock[] = [];
   const hostClocks = new Map<string, Clock>();
-  const events = displayStepsOf(trace).map((scene) => {
-    const host = hostOf(trace, scene);
+  const events = displayStepsOf(trace).map((step) => {
+    const host = hostOf(trace, step);
     const isShared = trace.processes.length === 0;
-    const sent = (isShared ? clocks.at(-1) : clocks[(scene.received?.start ?? 0) - 1]) ?? {};
+    const sent = (isShared ? clocks.at(-1) : clocks[(step.received?.start ?? 0) - 1]) ?? {};
     const clock = tick(mergeClocks(hostClocks.get(host) ?? {}, sent), host);
     clocks.push(clock);
     hostClocks.set(host, clock);
-    return `${eventLine(scene)}\n${host} ${JSON.stringify(clock)}\n`;
+    return `${eventLine(step)}\n${host} ${JSON.stringify(clock)}\n`;
   });
   return `${EVENT}\n\n${events.join('')}`;
 }
@@ -50,9 +50,9 @@ const mergeClocks = (a: Clock, b: Clock): Clock =>
   mergeWith((old, now) => Math.max(Number(old), Number(now)), a, b);
 
 /** A step on one line. */
-function eventLine(scene: DisplayStep): string {
-  const { number, transition } = scene;
-  const effects = effectsOf(scene).join(', ');
+function eventLine(step: DisplayStep): string {
+  const { number, transition } = step;
+  const effects = effectsOf(step).join(', ');
   return escapeInvisible(
     `${number}. ${describeEvent(transition)}${effects === '' ? '' : `: ${effects}`}`,
   );
