@@ -6,21 +6,14 @@ import { isSame } from './equality.ts';
 import { formatCompletedCall } from './format-call.ts';
 import type { Order } from './linearizer.ts';
 import { linearize } from './longest-linearization.ts';
-import {
-  type Call,
-  callStatus,
-  type SequentialObject,
-  type TimedCall,
-} from './sequential-object.ts';
+import { type AnySequentialObject, callStatus, type TimedCall } from './sequential-object.ts';
 import { drawCallChart, formatTimedCall } from './text-chart.ts';
-
-type SomeObject = SequentialObject<Call, unknown>;
 
 /** Says why the calls of an execution are not linearizable: one line, an empty line, then a chart of the calls. */
 export function explainNonLinearizable(
   calls: readonly TimedCall[],
   clients: readonly ProcessId[],
-  object: SomeObject,
+  object: AnySequentialObject,
   ordering: Order,
 ): string {
   const last = lastResponseStep(calls);
@@ -36,7 +29,7 @@ export function explainNonLinearizable(
 /** The calls of an execution as plain data for a trace, with their positions in a longest linearization. */
 export function serializeCalls(
   calls: readonly TimedCall[],
-  object: SomeObject,
+  object: AnySequentialObject,
   keeps: Order,
 ): CallsForm {
   const order = longestLinearization(calls, object, keeps);
@@ -66,7 +59,7 @@ export function serializeCalls(
  */
 function longestLinearization(
   calls: readonly TimedCall[],
-  object: SomeObject,
+  object: AnySequentialObject,
   keeps: Order,
 ): readonly TimedCall[] {
   const last = lastResponseStep(calls);

@@ -3,12 +3,7 @@
 import { LinearizationSearch } from './linearization-search.ts';
 import type { Order } from './linearizer.ts';
 import { memoisedObject } from './memoised-object.ts';
-import {
-  type Call,
-  callStatus,
-  type SequentialObject,
-  type TimedCall,
-} from './sequential-object.ts';
+import { type AnySequentialObject, callStatus, type TimedCall } from './sequential-object.ts';
 
 interface Linearization {
   readonly isLinearizable: boolean;
@@ -25,7 +20,7 @@ interface Linearization {
  */
 export function linearize(
   calls: readonly TimedCall[],
-  sequential: SequentialObject<Call, unknown>,
+  sequential: AnySequentialObject,
   ordering: Order,
 ): Linearization {
   const object = memoisedObject(sequential);

@@ -4,9 +4,7 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import { keyOf } from './equality.ts';
 import { formatCall } from './format-call.ts';
 import { InternTable } from './intern-table.ts';
-import type { Call, SequentialObject, TimedCall } from './sequential-object.ts';
-
-type SomeObject = SequentialObject<Call, unknown>;
+import type { AnySequentialObject, Call, TimedCall } from './sequential-object.ts';
 
 /** A call and the client that makes it, without its times. */
 export type ClientCall = Pick<TimedCall, 'client' | 'call'>;
@@ -34,13 +32,13 @@ export class MemoisedObject {
   readonly states: InternTable<unknown> = new InternTable();
   readonly #operations = new InternTable<ClientCall>();
   readonly #operationIds = new WeakMap<ClientCall, number>();
-  readonly #object: SomeObject;
+  readonly #object: AnySequentialObject;
   /** Effects by state and operation; null where the operation blocks. */
   readonly #effects: (Effect | null | undefined)[][] = [];
   readonly #twins = new CloneCache();
   #applyCount = 0;
 
-  constructor(object: SomeObject) {
+  constructor(object: AnySequentialObject) {
     this.#object = object;
     this.initial = this.states.idOf(object.initial);
   }
@@ -102,17 +100,17 @@ export class MemoisedObject {
  * An object returned undefined as a response. In a model its client would seem to wait forever, and every history would be linearizable.
  */
 export class MissingResponse extends ModelError {
-  constructor({ name }: SomeObject, call: Call) {
+  constructor({ name }: AnySequentialObject, call: Call) {
     super(
       `object "${name}" returns undefined for ${formatCall(call)}, but undefined means that the call is still pending. Return null, as register(null) does, or 'ok' if the call has no result.`,
     );
   }
 }
 
-const memoised = new WeakMap<SomeObject, MemoisedObject>();
+const memoised = new WeakMap<AnySequentialObject, MemoisedObject>();
 
 /** The memoised form of an object, which all histories share. */
-export function memoisedObject(object: SomeObject): MemoisedObject {
+export function memoisedObject(object: AnySequentialObject): MemoisedObject {
   const cached = memoised.get(object) ?? new MemoisedObject(object);
   memoised.set(object, cached);
   return cached;

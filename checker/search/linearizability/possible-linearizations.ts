@@ -9,7 +9,7 @@ import { type CallEvent, resolveEvent } from './call-history.ts';
 import { fromComparable, toComparable } from './comparable.ts';
 import { isSame, keyOf } from './equality.ts';
 import { type ClientCall, type MemoisedObject, memoisedObject } from './memoised-object.ts';
-import type { Call, SequentialObject } from './sequential-object.ts';
+import type { AnySequentialObject, Call } from './sequential-object.ts';
 
 /** States, responses and operations pass through `toComparable`, since outcomes are members of a set. */
 interface OutcomeFields {
@@ -41,11 +41,9 @@ const PossibleLinearizations = Record<Fields>(
   'PossibleLinearizations',
 );
 
-type SomeObject = SequentialObject<Call, unknown>;
-
 export const initialLinearizations = (
   clients: readonly ProcessId[],
-  { initial }: SomeObject,
+  { initial }: AnySequentialObject,
 ): PossibleLinearizations =>
   PossibleLinearizations({
     pending: Map(clients.map((client): [ProcessId, null] => [client, null])),
@@ -56,7 +54,7 @@ export const initialLinearizations = (
 export function linearizationsAfter(
   before: PossibleLinearizations,
   event: CallEvent,
-  object: SomeObject,
+  object: AnySequentialObject,
 ): PossibleLinearizations {
   const { client } = event;
   const pending = before.pending.get(client, null);

@@ -27,6 +27,9 @@ export interface SequentialObject<C extends Call, Answer, State = unknown> {
   readonly okIsAnything?: boolean;
 }
 
+/** A sequential specification with its types erased. It must only receive calls of its own type. */
+export type AnySequentialObject = SequentialObject<Call, unknown>;
+
 /** A call that a client made, in a model or in a real system. */
 export interface TimedCall<C extends Call = Call, Client = ProcessId> {
   readonly client: Client;

@@ -19,12 +19,16 @@ import { clip, table } from '../../output/report/layout.ts';
 import { count, counted } from '../../output/report/numbers.ts';
 import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
-import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
+import type {
+  AnySequentialObject,
+  Call,
+  SequentialObject,
+} from '../../search/linearizability/sequential-object.ts';
 import { drawContradiction } from './contradiction-diagram.ts';
 import { findContradiction } from './find-contradiction.ts';
 import { normalizeCall, normalizeObject } from './normalize-responses.ts';
 import type { RecordedCall } from './recorded-call.ts';
-import { anObject, type SomeObject } from './recorded-call.ts';
+import { anObject } from './recorded-call.ts';
 
 /** Options of `checkHistory`. */
 export interface HistoryOptions {
@@ -72,7 +76,7 @@ export function checkHistory<C extends Call, Answer, State>(
   validateArguments('checkHistory', EXPECTED, { history, object, options });
   const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
   // The object is only called with calls of this history, and with states that it returned.
-  const normalized = normalizeObject(object as unknown as SomeObject);
+  const normalized = normalizeObject(object as unknown as AnySequentialObject);
   const endGuard = guardBuiltIns();
   try {
     return callNamed(
@@ -91,7 +95,7 @@ export function checkHistory<C extends Call, Answer, State>(
 
 function checkCalls(
   calls: readonly RecordedCall[],
-  object: SomeObject,
+  object: AnySequentialObject,
   maxStates: number,
 ): CheckedHistory {
   const completed = calls.filter(({ to }) => to !== undefined).length;

@@ -6,11 +6,14 @@
 import { keyOf } from '../../search/linearizability/equality.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
+import type {
+  AnySequentialObject,
+  TimedCall,
+} from '../../search/linearizability/sequential-object.ts';
 import { ContradictionFinder } from './contradiction-finder.ts';
 import { findFirstNonLinearizable } from './just-in-time.ts';
 import type { RecordedCall } from './recorded-call.ts';
-import { clientId, type SomeObject, validateKeyFunction } from './recorded-call.ts';
+import { clientId, validateKeyFunction } from './recorded-call.ts';
 import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
 
 /**
@@ -20,7 +23,7 @@ import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
  */
 export function findContradiction(
   history: readonly RecordedCall[],
-  object: SomeObject,
+  object: AnySequentialObject,
   limit: number,
 ): readonly RecordedCall[] | undefined {
   validateKeyFunction(history, object);
@@ -61,7 +64,7 @@ type KeyedCall = TimedCall & Pick<RecordedCall, 'key'>;
 /** Partitions the calls by object and by key. */
 function partitionByKey(
   calls: readonly KeyedCall[],
-  { key }: SomeObject,
+  { key }: AnySequentialObject,
 ): readonly (readonly TimedCall[])[] {
   const partitions = new Map<string, TimedCall[]>();
   for (const call of calls) {

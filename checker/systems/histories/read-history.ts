@@ -3,7 +3,7 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
-import type { Call } from '../../search/linearizability/sequential-object.ts';
+import type { AnySequentialObject, Call } from '../../search/linearizability/sequential-object.ts';
 import { parseCustomEntries, type ReadLine } from './custom-format.ts';
 import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conventions.ts';
 import { returnsOk } from './normalize-responses.ts';
@@ -14,11 +14,11 @@ import {
   type HistoryLine,
   parseEntries,
 } from './parse-entries.ts';
-import { anObject, clientId, type RecordedCall, type SomeObject } from './recorded-call.ts';
+import { anObject, clientId, type RecordedCall } from './recorded-call.ts';
 
 /** The exports of the user's module. */
 export interface HistoryModule {
-  readonly object: SomeObject;
+  readonly object: AnySequentialObject;
   /** Parses a line in the system's own format; undefined if the line is irrelevant. */
   readonly line?: ReadLine;
   /** The call that a line invokes. Default: Jepsen's conventions for a register, and otherwise `{ kind: f, key, value }`. */

@@ -6,8 +6,8 @@ import { ProcessId } from '../../language/values/process-id.ts';
 import { isSame, keyOf } from '../../search/linearizability/equality.ts';
 import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
 import type {
+  AnySequentialObject,
   Call,
-  SequentialObject,
   TimedCall,
 } from '../../search/linearizability/sequential-object.ts';
 
@@ -18,9 +18,6 @@ export interface RecordedCall<C extends Call = Call, Answer = unknown>
   /** Calls with different keys operate on separate objects. */
   readonly key?: unknown;
 }
-
-/** An object without its types. It is only called with calls that were recorded for it. */
-export type SomeObject = SequentialObject<Call, unknown>;
 
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 
@@ -38,7 +35,7 @@ const KEY_TEST_CALLS = 1000;
  */
 export function validateKeyFunction(
   history: readonly RecordedCall[],
-  { name, initial, key, apply }: SomeObject,
+  { name, initial, key, apply }: AnySequentialObject,
 ): void {
   const states = new Map([['', initial]]);
   for (const { client, call } of key ? history.slice(0, KEY_TEST_CALLS) : []) {

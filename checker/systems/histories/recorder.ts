@@ -1,8 +1,12 @@
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
-import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
+import type {
+  AnySequentialObject,
+  Call,
+  SequentialObject,
+} from '../../search/linearizability/sequential-object.ts';
 import { normalizeResponse, toPlainData } from './normalize-responses.ts';
-import { anObject, type RecordedCall, type SomeObject } from './recorded-call.ts';
+import { anObject, type RecordedCall } from './recorded-call.ts';
 
 /** Records the calls that the clients of a test make to a real system, as a history to check for linearizability. */
 export interface Recorder<C extends Call, Answer> {
@@ -38,7 +42,7 @@ export function recorder<C extends Call, Answer, State>(
 ): Recorder<C, Answer> {
   validateArguments('recorder', { object: anObject }, { object });
   // The object is only called with calls of its own type.
-  const untyped = object as unknown as SomeObject;
+  const untyped = object as unknown as AnySequentialObject;
   const calls = new Map<number, RecordedCall<C>>();
   const busy = new Set<string>();
   // A logical clock that orders invocations and completions as this process observes them.

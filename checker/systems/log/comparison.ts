@@ -3,7 +3,7 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import type { Flights } from './flights.ts';
 import type { Shown } from './mapping.ts';
-import type { ProcessSteps, Reached } from './process-steps.ts';
+import { type ProcessSteps, type Reached, stepsOrNone } from './process-steps.ts';
 import type { Projection } from './projection.ts';
 
 /**
@@ -98,14 +98,14 @@ export class Comparison {
         () => this.#steps.restart(from, line),
       ];
       for (const step of steps)
-        for (const reached of unlessItFails(step)) yield this.#candidate(reached);
+        for (const reached of stepsOrNone(step)) yield this.#candidate(reached);
     }
   }
 
   /** The actions that are possible in a state. */
   possibleIn(state: Candidate): readonly string[] {
     return this.#actions.filter(
-      (name) => unlessItFails(() => this.#steps.act(state, name, 0)).length > 0,
+      (name) => stepsOrNone(() => this.#steps.act(state, name, 0)).length > 0,
     );
   }
 
@@ -190,15 +190,6 @@ export class Comparison {
 /** Whether a line shows a step; else it belongs to the last one. */
 export const isStep = ({ act, receives, restarts }: Shown): boolean =>
   act !== undefined || receives !== undefined || restarts === true;
-
-/** A function of the model may fail where the model never comes, such as for a state and a message that never meet. */
-function unlessItFails(next: () => readonly Reached[]): readonly Reached[] {
-  try {
-    return next();
-  } catch {
-    return [];
-  }
-}
 
 export const listOf = (sends: Shown['sends'] = []): readonly object[] =>
   // `Array.isArray` does not narrow a readonly array.

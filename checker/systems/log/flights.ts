@@ -1,5 +1,5 @@
 import type { Envelope } from '../../language/model/subject.ts';
-import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { isSame } from '../../search/linearizability/equality.ts';
 import type { LogStep } from './process-steps.ts';
 import type { Projection } from './projection.ts';
 
@@ -54,6 +54,3 @@ export class Flights {
     if (flight !== undefined && !this.#mayRepeat && --flight.count === 0) this.#flights.delete(key);
   }
 }
-
-const isSame = (one: Envelope, other: Envelope): boolean =>
-  canonicalKey(one) === canonicalKey(other);

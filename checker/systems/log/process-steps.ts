@@ -63,6 +63,15 @@ export interface Reached {
   readonly taken: number;
 }
 
+/** Runs a speculative step. A function of the model may throw for a state and a message that never meet in an execution. */
+export function stepsOrNone(step: () => readonly Reached[]): readonly Reached[] {
+  try {
+    return step();
+  } catch {
+    return [];
+  }
+}
+
 /** What single processes may do, without the rest of the system: much faster than steps of the whole state. */
 export class ProcessSteps {
   readonly #protocol: ProtocolInstance;

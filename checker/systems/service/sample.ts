@@ -9,7 +9,7 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
-import { ProcessSteps, type Reached } from '../log/process-steps.ts';
+import { ProcessSteps, type Reached, stepsOrNone } from '../log/process-steps.ts';
 import { typesByPath } from './observed-types.ts';
 
 /** How many functions of the model are called for the sample. */
@@ -68,7 +68,7 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
   for (const one of [...alphabets(protocol), ...starts.flatMap(({ sent }) => sent)]) send(one);
   for (let calls = 0; calls < MAX_CALLS && pending.length > 0; calls++) {
     const [next] = pending.splice(random(pending.length), 1);
-    for (const one of next ? unlessItFails(next) : []) {
+    for (const one of next ? stepsOrNone(next) : []) {
       for (const { sent } of one.steps) sent.forEach(send);
       reach({ ...one, steps: [] });
     }
@@ -80,15 +80,6 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
       one.roleName === roleName ? [...states[at]!.values()].map(({ local }) => local) : [],
     ),
   };
-}
-
-/** A function of the model may fail for a state and a message that never meet. The search finds those that do. */
-function unlessItFails(next: () => readonly Reached[]): readonly Reached[] {
-  try {
-    return next();
-  } catch {
-    return [];
-  }
 }
 
 /** What Byzantine processes may send. */

@@ -52,8 +52,7 @@ test('a folder that cannot be written is named', async () => {
   `);
 });
 
-const [, program = ''] =
-  /```python\n(.*?)```/s.exec(readFileSync('docs/testing-an-implementation.md', 'utf8')) ?? [];
+const program = readFileSync('test/examples/drive_set.py', 'utf8');
 const python = spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 10))']);
 
 test.skipIf(python.status !== 0)(
