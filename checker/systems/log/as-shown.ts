@@ -3,9 +3,9 @@ import type { Json } from '../../language/values/canonical.ts';
 import { findMismatches } from '../../search/trace/mismatch.ts';
 
 /**
- * A message that the log shows otherwise than the model sends it, with the values of the log as far as they are plain. So its receiver can be
- * compared, too: a vote that the model refuses, and the log has granted, is granted.
- * @param form what the log shows of a message
+ * Adjusts a message of the model to the primitive values that the log has for it. After a mismatch at the sender, this lets trace
+ * validation continue at the receiver: a vote that the model denies but the log grants arrives as granted.
+ * @param project converts a message to its form in the log
  */
 export function asShown(sent: Envelope, shown: Json, form: (one: Envelope) => Json): Envelope {
   const distance = (one: Envelope) => findMismatches(shown, form(one), '').length;

@@ -1,3 +1,8 @@
+/**
+ * For a log line that does not match, finds the most similar state or message of the model, so that the report can list just the fields
+ * that differ.
+ */
+
 import type { Json } from '../../language/values/canonical.ts';
 import {
   fewestMismatches,
@@ -7,16 +12,15 @@ import {
 import type { Part } from './comparison.ts';
 import type { Instead } from './follower.ts';
 
-/** What comes closest in the model to a part of a line that does not fit. */
 export interface Closest {
-  /** The places that differ; undefined if the model has nothing there. */
+  /** The fields that differ; undefined if the model has nothing to compare with. */
   readonly places: readonly TraceMismatch[] | undefined;
-  /** Whether an equal message was sent, and has been received already. */
+  /** Whether an equal message was sent, but has already been received. */
   readonly isGone: boolean;
 }
 
 export function closestTo({ shown, instead, gone }: Instead, part: Part): Closest {
-  // The log must show all fields of a message, but only some of a state.
+  // A log must contain all fields of a message, but only some of a state.
   const isWhole = part === 'sends' || part === 'unsent';
   const among = (all: readonly Json[]) =>
     fewestMismatches(

@@ -1,3 +1,8 @@
+/**
+ * The entry of trace validation (`holds log`): checks that the log of a real system is an execution of its model, and evaluates the spec's
+ * properties along it.
+ */
+
 import { List } from 'immutable';
 import { ModelError, UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
@@ -6,7 +11,7 @@ import { type Explanation, Replay } from './explain.ts';
 import { Judged } from './judged.ts';
 import type { LogMapping } from './mapping.ts';
 
-/** A log that was compared with a spec. */
+/** The result of validating a log against a spec. */
 export interface Compared {
   readonly configuration: Configuration;
   readonly protocol: ProtocolInstance;
@@ -15,19 +20,19 @@ export interface Compared {
   readonly source: Source;
 }
 
-/** Where the lines of a log are from. */
+/** The origin of the lines of a log. */
 export interface Source {
-  /** The place of a line, by its number. */
+  /** The location of a line, such as `file:12`, by its number. */
   placeOf(line: number): string;
-  /** What the report must say of lines that were not read; known when all lines are. */
+  /** Notes for the report about lines that were skipped; complete only after all lines were read. */
   readonly notes: readonly string[];
 }
 
 const UNNAMED: Source = { placeOf: (line) => `line ${line}`, notes: [] };
 
 /**
- * Compares a log with the model of its mapping, and judges the properties of the spec in every state of the run.
- * @param log the lines; those that are undefined are only counted in places
+ * Validates a log against the model of its mapping, and evaluates the properties of the spec in every state of the matching execution.
+ * @param log the lines; undefined ones only count towards line numbers
  */
 export function compareLog(
   mapping: LogMapping,

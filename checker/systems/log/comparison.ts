@@ -1,3 +1,8 @@
+/**
+ * The core step of trace validation: matches one log line against the states in which its process may be, and returns the states that
+ * remain.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
@@ -7,49 +12,48 @@ import { type ProcessSteps, type Reached, stepsOrNone } from './process-steps.ts
 import type { Projection } from './projection.ts';
 
 /**
- * What can keep a line from fitting the model, in the order in which it is compared:
- * - `unshown`: the process sent a message in its step before, and no line shows that
- * - `before`: the state before the step
- * - `unsent`: the line receives a message that is not on its way
- * - `act`: the action, or the restart
- * - `sends`: a message that the line sends
- * - `after`: the state after the step
+ * The reasons why a line may not match the model, in the order in which they are checked:
+ * - `unmatched`: the process sent a message in its previous step, and no line has logged it
+ * - `before`: the state before the step differs
+ * - `unsent`: the line receives a message that is not in flight
+ * - `act`: the action or restart is not possible
+ * - `sends`: the model does not send a message of the line
+ * - `after`: the state after the step differs
  */
-export type Part = 'unshown' | 'before' | 'unsent' | 'act' | 'sends' | 'after';
+export type Part = 'unmatched' | 'before' | 'unsent' | 'act' | 'sends' | 'after';
 
-/** The first part of a line that does not fit. */
+/** The first part of a line that does not match. */
 export interface Mismatch {
   readonly part: Part;
-  /** The number of parts before, which fit. */
+  /** The number of earlier parts, which match. */
   readonly fitting: number;
   readonly shown: unknown;
-  /** The states that fit the parts before. */
+  /** The states that match the earlier parts. */
   readonly from: readonly Candidate[];
 }
 
 /** A state in which a process may be after its lines so far. */
 export interface Candidate extends Reached {
-  /** The messages that the last step of the process sent, without those that a line has shown. */
+  /** The messages that the last step of the process sent, and that no line has logged yet. */
   readonly unshown: readonly Envelope[];
 }
 
 export type Candidates = readonly Candidate[];
 
-/** More candidates than this mean that the log tells too little. */
+/** More candidates than this mean that the log contains too little information. */
 const MOST_CANDIDATES = 1000;
 
-/** Where a process may have taken any step, only so many of the last messages on their way are tried, and so many states are kept. */
+/** When any step must be guessed, only this many of the latest messages in flight are tried, and this many states are kept. */
 const MOST_TRIED = 50;
 const MOST_GUESSED = 10;
 
-/** Compares the lines of one process with the states in which it may be. */
 export class Comparison {
   readonly #steps: ProcessSteps;
   readonly #projection: Projection;
   readonly #arriving: Flights;
   readonly #actions: readonly string[];
 
-  /** @param arriving the messages on their way to the process */
+  /** @param arriving the messages in flight to the process */
   constructor(at: number, steps: ProcessSteps, projection: Projection, arriving: Flights) {
     this.#steps = steps;
     this.#projection = projection;
@@ -57,7 +61,7 @@ export class Comparison {
     this.#actions = steps.actionsOf(at);
   }
 
-  /** The states after a line, by one reading of it; or the first part that does not fit. */
+  /** The states after one interpretation of a line, or its first part that does not match. */
   compare(before: Candidates, reading: Shown, line: number): Candidates | Mismatch {
     let from = before;
     let fitting = 0;
@@ -70,7 +74,7 @@ export class Comparison {
     return from.length < 2 ? from : distinct(from);
   }
 
-  /** The states that one step of any kind reaches, or none, since a step may change nothing; only those that are wanted, and not all if they are many. */
+  /** Guesses a step: returns up to `MAX_GUESSED_STATES` wanted states that are at most one step of any kind away. */
   afterAnyStep(
     before: Candidates,
     isWanted: (one: Candidate) => boolean,
@@ -102,14 +106,14 @@ export class Comparison {
     }
   }
 
-  /** The actions that are possible in a state. */
+  /** The actions that are enabled in a state. */
   possibleIn(state: Candidate): readonly string[] {
     return this.#actions.filter(
       (name) => stepsOrNone(() => this.#steps.act(state, name, 0)).length > 0,
     );
   }
 
-  /** The parts of a line in order, each with what it leaves of the states before. */
+  /** The parts of a line in order, each with a function that advances or filters the candidate states. */
   *#parts(
     reading: Shown,
     line: number,
@@ -119,7 +123,7 @@ export class Comparison {
     const fitting = (state: object) => (from: Candidates) =>
       from.filter((one) => this.#projection.fits(state, one));
     if (isStep(reading))
-      yield ['unshown', null, (from) => from.filter((one) => this.#isSettled(one))];
+      yield ['unmatched', null, (from) => from.filter((one) => this.#isSettled(one))];
     if (isStep(reading) || sends === undefined)
       yield ['before', before, (from) => this.#withUnlogged(from, line)];
     if (before !== undefined) yield ['before', before, fitting(before)];
@@ -155,12 +159,12 @@ export class Comparison {
     return { ...reached, unshown: sent.filter(({ message }) => !unlogged.includes(message.kind)) };
   }
 
-  /** Whether lines have shown all that the last step sent. */
+  /** Whether every message of the last step has been logged. */
   #isSettled({ unshown }: Candidate): boolean {
     return unshown.every((one) => this.#projection.keyOf(one) === '');
   }
 
-  /** The state with one message less to be shown; none if it has not sent such a message. */
+  /** Marks a message of the last step as logged. Returns no state if the step did not send such a message. */
   #withShown(one: Candidate, key: string): Candidates {
     const place = one.unshown.findIndex((sent) => this.#projection.keyOf(sent) === key);
     return place < 0 ? [] : [{ ...one, unshown: one.unshown.toSpliced(place, 1) }];
@@ -171,7 +175,7 @@ export class Comparison {
     const hidden = this.#projection.unlogged.filter((name) => this.#actions.includes(name));
     if (hidden.length === 0) return from;
     const all = new Map(from.map((one) => [keyOf(one), one]));
-    // A map also visits what is added while it is visited.
+    // The iteration also visits the entries that it adds.
     for (const one of all.values()) {
       if (!this.#isSettled(one)) continue;
       for (const reached of hidden.flatMap((name) => this.#steps.act(one, name, line))) {
@@ -187,7 +191,7 @@ export class Comparison {
   }
 }
 
-/** Whether a line shows a step; else it belongs to the last one. */
+/** Whether a line logs a new step. Otherwise it belongs to the previous one. */
 export const isStep = ({ act, receives, restarts }: Shown): boolean =>
   act !== undefined || receives !== undefined || restarts === true;
 

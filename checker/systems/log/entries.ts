@@ -1,3 +1,5 @@
+/** Splits a log file into entries, whether it has one per line, is a JSON array, or is pretty-printed. */
+
 /** The line ends of Unix, Windows and old Macs. */
 export const LINE_END = /\r*\n|\r/;
 
@@ -6,9 +8,9 @@ export interface Entry {
   readonly text: string;
   /** The number of the line in which it begins. */
   readonly line: number;
-  /** Its number in the file, if other entries begin in the same line. */
+  /** Its number in the file, if other entries begin on the same line. */
   readonly index?: number;
-  /** Whether the file ends with it, and not with a line end, so that it may have been written only in part. */
+  /** Whether the file ends with it and not with a line end, so that it may be truncated. */
   readonly isLast: boolean;
 }
 
@@ -16,8 +18,8 @@ export interface Entry {
 const OPENS = /^\s*(\[\s*(\{|$)|\{\s*$)/;
 
 /**
- * The entries in the lines of a file. They are streamed, unless the file is one JSON array or is pretty-printed.
- * @param isJson whether to look for these two forms
+ * Yields the entries of a file. They are streamed, unless the file is one JSON array or is pretty-printed.
+ * @param isJson whether to look for these two formats
  */
 export function* entriesOf(lines: Iterable<string>, isJson: boolean): Generator<Entry> {
   let held: string[] = [];
@@ -45,9 +47,9 @@ function valuesIn(lines: readonly string[], first: number): readonly Entry[] {
   const all = lines.join('\n').replace(/^\s*\[/, '');
   const found: Entry[] = [];
   let [line, depth] = [first, 0];
-  let start: { readonly at: number; readonly line: number } | undefined;
+  let start: { readonly offset: number; readonly line: number } | undefined;
   const end = (at: number, isLast = false) => {
-    if (start) found.push({ text: all.slice(start.at, at), line: start.line, isLast });
+    if (start) found.push({ text: all.slice(start.offset, at), line: start.line, isLast });
     start = undefined;
   };
   for (const { 0: token, index } of all.matchAll(TOKEN)) {
@@ -57,7 +59,7 @@ function valuesIn(lines: readonly string[], first: number): readonly Entry[] {
       end(index);
       continue;
     }
-    start ??= { at: index, line };
+    start ??= { offset: index, line };
     if (token === '[' || token === '{') depth++;
     else if ((token === ']' || token === '}') && --depth === 0) end(index + 1);
   }

@@ -1,4 +1,6 @@
-/** A number in a text. A whole number that JavaScript would round, such as an id of 64 bits, stays a text. */
+/** Parses the JSON in logs and histories without rounding large integers, such as 64-bit ids. */
+
+/** Parses a number. An integer that JavaScript would round stays a string. */
 export const exactNumber = (text: string): number | string =>
   /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? text : Number(text);
 
@@ -15,7 +17,10 @@ export function exactJson(
   return JSON.parse(exact);
 }
 
-/** Parses a line of JSON: also one that a spreadsheet has saved as a cell, `"{""node"":""a""}"`, or an element of a list, `{"node":"a"},`. */
+/**
+ * Parses a line of JSON. Also accepts one that a spreadsheet saved as a cell, `"{""node"":""a""}"`, and an element of an array,
+ * `{"node":"a"},`.
+ */
 export function jsonLine(text: string): unknown {
   const [, cell] = /^\s*"(\{"".*\})"[\s,;]*$/.exec(text) ?? [];
   if (cell !== undefined) return exactJson(cell.replaceAll('""', '"'));

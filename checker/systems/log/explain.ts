@@ -1,3 +1,8 @@
+/**
+ * The main loop of trace validation: routes each log line to its process, orders the processes by the messages between them, and collects
+ * the lines that the model cannot produce.
+ */
+
 import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
@@ -11,36 +16,35 @@ import { Projection } from './projection.ts';
 import { hintOn, readingsIn } from './readings.ts';
 import { type Finding, Score, type Tally } from './score.ts';
 
-/** A line that no step of the model explains. */
+/** A line that matches no step of the model. */
 export interface Difference extends Instead, Background {
   readonly line: number;
   /** The line as it was read. */
   readonly text: unknown;
-  /** The number of the process. */
   readonly at: number;
   readonly part: Mismatch['part'];
 }
 
-/** What a log has of a run of the model. */
+/** The result of validating a log against the model. */
 export interface Explanation {
   readonly lines: number;
   readonly explained: number;
   readonly skipped: number;
-  /** The lines that were not compared, since it is not known how their processes went on after a difference. */
+  /** The number of lines that were not compared, because the state of their process was unknown after a difference. */
   readonly left: number;
-  /** The first line of each process that no step explains. Those that may only follow from others come last. */
+  /** The first mismatching line of each process. Those that may only be consequences of others come last. */
   readonly differences: readonly Difference[];
-  /** How often the model explains each kind of step. */
+  /** How often each kind of step matches. */
   readonly tallies: readonly Tally[];
-  /** All differences, also after the first ones, by what differs. */
+  /** All differences, including later ones, grouped by what differs. */
   readonly findings: readonly Finding<Difference>[];
   /** How many messages were sent and never received. */
   readonly lost: number;
-  /** Whether several states of a process fit the same lines. */
+  /** Whether several states of a process match the same lines. */
   readonly isUnclear: boolean;
   /** The names in the log of the processes that have no line. */
   readonly silent: readonly string[];
-  /** The fields of states that no line shows, such as `field term of server`. */
+  /** The state fields that no line logs, such as `field term of server`. */
   readonly neverShown: readonly string[];
 }
 
@@ -53,7 +57,7 @@ interface Line {
   isAgain: boolean;
 }
 
-/** A process of the log, with its lines that are not explained yet. */
+/** A process, with the queue of its lines that are not matched yet. */
 interface Writer {
   readonly at: number;
   readonly id: ProcessId;
@@ -61,19 +65,19 @@ interface Writer {
   hasLines: boolean;
   first: Line | undefined;
   last: Line | undefined;
-  /** Why each reading of the first line does not fit; empty if one does. */
+  /** Why each interpretation of the first line does not match; empty if one does. */
   mismatches: readonly Mismatch[];
-  /** Whether it is not known how the process went on after a difference. */
+  /** Whether the state of the process is unknown after a difference. */
   isLost: boolean;
 }
 
-/** Whether a reading of the first line may still fit, when another process has sent a message. */
+/** Whether the first line may still match, once another process has sent a message. */
 const isWaiting = ({ mismatches }: Writer): boolean =>
   mismatches.some(({ part }) => part === 'unsent');
 
 /**
- * Explains a log by steps of a protocol. Each process is followed alone, and waits where it receives a message that is not sent yet: so the
- * messages order the processes, and no clock is needed.
+ * Matches a log with steps of a protocol. Each process is tracked separately, and waits when it receives a message that has not been sent
+ * yet. The messages thus order the processes, and no clock is needed.
  */
 export class Replay {
   readonly #mapping: LogMapping;
@@ -83,7 +87,7 @@ export class Replay {
   readonly #byName: ReadonlyMap<string, Writer>;
   readonly #woken: Writer[] = [];
   readonly #score = new Score<Difference>();
-  /** What the log shows of messages that the model does not send so. */
+  /** The keys of logged messages that the model sends differently or not at all. */
   readonly #replaced = new Set<string>();
   readonly #placeOf: (line: number) => string;
   readonly #onStep: (step: LogStep) => void;
@@ -95,9 +99,9 @@ export class Replay {
   #isUnclear: boolean;
 
   /**
-   * @param mayRepeat whether a message may arrive more than once
-   * @param onStep gets the steps in an order in which they are a run of the whole model, as long as only one state fits
-   * @param placeOf the place of a line for error messages, by its number
+   * @param mayDuplicate whether a message may arrive more than once
+   * @param onStep receives the steps in an order that is an execution of the whole model, as long as only one state matches
+   * @param locationOf the location of a line for error messages, by its number
    */
   constructor(
     protocol: ProtocolInstance,
@@ -157,8 +161,8 @@ export class Replay {
   }
 
   /**
-   * The result for the lines so far. Where a process still waits for a message that its log receives, no process has sent it; or the sender was
-   * followed only up to an earlier difference of its own.
+   * The result for the lines so far. If a process still waits for a message, then either no process sent it, or its sender was tracked only
+   * up to an earlier difference.
    */
   end(): Explanation {
     const differences = this.#stuck().map((one) => this.#differenceOf(one));
@@ -181,7 +185,7 @@ export class Replay {
     };
   }
 
-  /** The processes whose first line differs, those that may only follow from others last. */
+  /** The processes whose first line does not match. Those that may only be waiting for another come last. */
   #stuck(): readonly Writer[] {
     return this.#writers
       .filter(({ mismatches, isLost }) => mismatches.length > 0 && !isLost)
@@ -205,7 +209,7 @@ export class Replay {
     }
   }
 
-  /** Explains lines of a process until one does not fit. */
+  /** Matches the queued lines of a process until one does not match. */
   #run(writer: Writer): void {
     for (; writer.first !== undefined; writer.first = writer.first.next) {
       writer.mismatches = [];
@@ -219,7 +223,7 @@ export class Replay {
     }
   }
 
-  /** Goes on with the first reading of a line that fits. Returns why those before it do not. */
+  /** Accepts the first interpretation of a line that matches. Returns why the earlier ones do not. */
   #mismatches({ at, follower }: Writer, { number, readings }: Line): readonly Mismatch[] {
     const mismatches: Mismatch[] = [];
     for (const reading of readings) {
@@ -232,7 +236,7 @@ export class Replay {
       if (isStep(reading))
         this.#score.begin(at, nameOfStep(steps.at(-1)!), this.#isDoubtful(reading));
       this.#isUnclear ||= compared.length > 1;
-      // The run that is judged ends with the first differences.
+      // Properties are evaluated only up to the first differences.
       if (!this.#isUnclear && !this.#isPastDifferences)
         for (const step of steps) this.#onStep(step);
       for (const one of sent) this.#send(one);
@@ -241,7 +245,10 @@ export class Replay {
     return mismatches;
   }
 
-  /** Puts a message on its way, and wakes its receiver if it waits for it. @param key what the log shows of it, if that is something else */
+  /**
+   * Puts a message in flight, and wakes its receiver if that is waiting.
+   * @param key the message's key in the log, if that differs from the model's
+   */
   #send(sent: Sent, key?: string): void {
     const receiver = this.#byId.get(sent.message.to);
     if (receiver === undefined) return;
@@ -249,7 +256,7 @@ export class Replay {
     if (isWaiting(receiver)) this.#woken.push(receiver);
   }
 
-  /** Compares the lines after the first differences, too, as far as it is known how their processes went on. */
+  /** Also compares the lines after the first differences, as long as the state of their process can be recovered. */
   #goOn(): void {
     this.#isPastDifferences = true;
     for (let [one] = this.#stuck(); one !== undefined; [one] = this.#stuck()) {
@@ -258,13 +265,13 @@ export class Replay {
     }
   }
 
-  /** Notes the difference of a process, and goes on behind it, or behind its line. */
+  /** Records the difference of a process and recovers its state, so that the same line or the next can be compared. */
   #passOver(writer: Writer): void {
     const { at, follower, mismatches } = writer;
     const line = writer.first!;
     const [reading, mismatch] = furthestOf(line, mismatches);
     const { part } = mismatch;
-    const isBefore = part === 'unshown' || part === 'before';
+    const isBefore = part === 'unmatched' || part === 'before';
     if (!isBefore && isStep(reading))
       this.#score.begin(at, follower.nameOf(reading, mismatch), this.#isDoubtful(reading, part));
     this.#score.differ(at, part, follower.insteadOf(mismatch), () => this.#differenceOf(writer));
@@ -293,7 +300,7 @@ export class Replay {
     writer.first = line.next;
   }
 
-  /** Runs functions of the mapping and the model for a line, whose place errors have. */
+  /** Runs user code for a line, and adds the line's location to any error. */
   #at<Result>(line: number, run: () => Result, hint = ''): Result {
     try {
       return run();
@@ -305,14 +312,17 @@ export class Replay {
     }
   }
 
-  /** Whether a line receives a message that the model does not send so, or that a process may have sent that was not followed to its end. */
+  /**
+   * Whether a difference in this line may only be a consequence of an earlier one: it receives a message that the model sends differently,
+   * or that a process with an unknown state may have sent.
+   */
   #isDoubtful({ receives }: Shown, part?: Mismatch['part']): boolean {
     if (receives === undefined) return false;
     if (part === 'unsent' && this.#writers.some(({ isLost }) => isLost)) return true;
     return this.#replaced.size > 0 && this.#replaced.has(this.#projection.keyOfFields(receives));
   }
 
-  /** The difference of a process in the reading that goes furthest. */
+  /** The difference of a process, for the interpretation that matches furthest. */
   #differenceOf({ at, follower, first, mismatches }: Writer): Difference {
     const { number: line, text } = first!;
     const [, furthest] = furthestOf(first!, mismatches);

@@ -1,3 +1,8 @@
+/**
+ * Tracks the possible states of one process through its log lines during trace validation, and recovers a state after a line that does not
+ * match.
+ */
+
 import type { Envelope } from '../../language/model/subject.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
@@ -10,30 +15,29 @@ import type { Shown } from './mapping.ts';
 import { type LogStep, nameOfStep, type ProcessSteps } from './process-steps.ts';
 import type { Projection } from './projection.ts';
 
-/** A part of a line that does not fit, and what the model has in its place. */
+/** The logged value that does not match, and the values that the model has instead. */
 export interface Instead {
   readonly shown: Json;
   /** States or messages. */
   readonly instead: readonly Json[];
-  /** Of an `unsent` message: the messages that the process has received in earlier lines, since this may be one of them again. Else empty. */
+  /** For an `unsent` message, the messages that the process received earlier, since this may be a duplicate. Otherwise empty. */
   readonly gone: readonly Json[];
 }
 
-/** How a process came to a line that does not fit. */
+/** How a process arrived at a line that does not match. */
 export interface Background {
-  /** The actions that are possible there. */
+  /** The actions that are enabled there. */
   readonly possible: readonly string[];
-  /** The last steps of the process, and those that sent what it received in them, in order. */
+  /** The last steps of the process, and the steps that sent the messages which these received, in order. */
   readonly past: readonly LogStep[];
 }
 
-/** How many steps are kept to compare messages with those that they received, and how many of them a report shows. */
+/** How many steps are kept to recognize duplicate messages, and how many of them a report shows. */
 const KEPT = 100;
 const LAST_STEPS = 6;
 
-/** Follows one process through its lines. */
 export class Follower {
-  /** The messages on their way to the process. */
+  /** The messages in flight to the process. */
   readonly arriving: Flights;
   readonly #projection: Projection;
   readonly #comparison: Comparison;
@@ -41,7 +45,7 @@ export class Follower {
   #candidates: Candidates;
   readonly #past: LogStep[] = [];
 
-  /** @param mayRepeat whether a message may arrive more than once */
+  /** @param mayDuplicate whether a message may arrive more than once */
   constructor(at: number, steps: ProcessSteps, projection: Projection, mayRepeat: boolean) {
     this.#projection = projection;
     this.arriving = new Flights(projection, mayRepeat);
@@ -50,17 +54,17 @@ export class Follower {
     this.#candidates = steps.starts(at).map((start) => ({ ...start, unshown: [] }));
   }
 
-  /** The fields of its state that the log never shows. */
+  /** The fields of its state that no line logs. */
   get neverShown(): readonly string[] {
     return this.#projection.neverShown(this.#candidates[0]!);
   }
 
-  /** The states after a line, by one reading of it; or the first part that does not fit. */
+  /** The states after one interpretation of a line, or its first part that does not match. */
   compare(reading: Shown, line: number): Candidates | Mismatch {
     return this.#comparison.compare(this.#candidates, reading, line);
   }
 
-  /** Goes on from the states after a line. Returns the steps to the first of them, and what was sent on the way to at least one. */
+  /** Advances to the states after a line. Returns the steps to the first of them, and the messages sent on the path to any of them. */
   accept({ receives }: Shown, candidates: Candidates) {
     const { steps } = candidates[0]!;
     this.#candidates = candidates.map((one) => ({ ...one, steps: [] }));
@@ -71,9 +75,9 @@ export class Follower {
   }
 
   /**
-   * The states from which to go on after a line that differs: those that one step of any kind reaches and that look like the line, or else the
-   * last known one as `resume` changes it. None if there is neither.
-   * @param look the fields of the state that the line shows
+   * The states from which to continue after a mismatching line: those that are one step of any kind away and agree with the logged state,
+   * or else the last known state as `resume` changes it. Empty if there is neither.
+   * @param loggedState the state fields in the line
    */
   statesLike(
     look: object | undefined,
@@ -81,16 +85,16 @@ export class Follower {
     line: number,
     resume: (local: unknown) => unknown,
   ): Candidates {
-    if (part === 'unshown') return this.#candidates;
+    if (part === 'unmatched') return this.#candidates;
     const isLike = (one: Candidates[number]) =>
       look === undefined || this.#projection.fits(look, one);
-    // The step itself may be right, and only a message of it wrong.
+    // The step itself may be right, and only one of its messages wrong.
     const sameStep = part === 'sends' ? from.filter(isLike) : [];
     if (sameStep.length > 0)
       return nearest(sameStep, ({ unshown }) => Math.min(...unshown.map(this.#distanceTo(shown))));
     const last = from[0]!;
     const others = this.#comparison.afterAnyStep(this.#candidates, isLike, line);
-    // What the line's own step sends was sent, though it leads elsewhere.
+    // The messages of the line's own step were sent, although it leads to another state.
     if (part === 'after' && others.length > 0)
       return others.map(({ local, timers }) => ({ ...last, local, timers }));
     if (others.length > 0) return others;
@@ -99,8 +103,8 @@ export class Follower {
   }
 
   /**
-   * Goes on from the states after a line that differs, or before it. Its messages count as sent, those that the model does not send so with
-   * what the model sends instead.
+   * Continues from recovered states before or after a mismatching line. Its messages count as sent; those that the model sends differently
+   * are replaced by the model's closest message.
    */
   goOn(reading: Shown, states: Candidates, isBefore: boolean) {
     if (isBefore) {
@@ -128,7 +132,7 @@ export class Follower {
     );
   }
 
-  /** How much a message differs from one in the log: most if it is sent to another process. */
+  /** How much a message differs from a logged one. A different receiver counts most. */
   #distanceTo(shown: unknown): (one: Envelope) => number {
     const form = this.#projection.form(shown);
     const values: readonly unknown[] = Object.values(Object(form));
@@ -137,7 +141,7 @@ export class Follower {
       findMismatches(form, this.#projection.message(one) ?? null, '').length;
   }
 
-  /** The name of the step that a line shows, though it differs. */
+  /** The name of the step in a mismatching line. */
   nameOf({ act, receives }: Shown, { from }: Mismatch): string {
     const key = receives && this.#projection.keyOfFields(receives);
     const known = [...(from[0]?.steps ?? []), ...this.#past].findLast(
@@ -148,9 +152,9 @@ export class Follower {
     return this.#actions.includes(act) ? nameOfAction(act) : `timer ${act}`;
   }
 
-  /** What the model has in place of a part that does not fit. */
+  /** Pairs the logged part that does not match with the model's values. */
   insteadOf({ part, shown, from }: Mismatch): Instead {
-    /** Nothing for a message that the log never shows. */
+    /** Empty for a message that is never logged. */
     const form = (one: Envelope) => this.#projection.message(one) ?? [];
     const messages =
       part === 'unsent'
@@ -183,7 +187,7 @@ export class Follower {
   }
 }
 
-/** Those with the least distance. */
+/** The items with the minimal distance. */
 function nearest<One>(all: readonly One[], distance: (one: One) => number): readonly One[] {
   const distances = all.map(distance);
   const least = Math.min(...distances);
@@ -195,7 +199,7 @@ function sentByAny(candidates: Candidates): readonly Sent[] {
     steps.flatMap((by) => by.sent.map((message) => ({ message, by }))),
   );
   if (all.length === 1) return all.flat();
-  // Equal messages that one candidate sent have different places, so they all count.
+  // Equal messages from one candidate have different positions, so they all count.
   const byText = all.flatMap((sent) =>
     sent.map((one, place) => [`${place} ${canonicalKey(one.message)}`, one] as const),
   );

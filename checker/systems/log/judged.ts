@@ -1,3 +1,8 @@
+/**
+ * Evaluates the properties of a spec along the execution that matches a log, so that trace validation also finds violations in the real
+ * system.
+ */
+
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -12,30 +17,31 @@ import { type LogStep, nameOfStep } from './process-steps.ts';
 type AnyProperty = Configuration['properties'][number];
 
 /**
- * How much is judged, counted and not timed, so that each run says the same. Properties compare the parts of a state in pairs, so a state
- * counts as the square of its length as text, and at least as that of a short one. This is enough for 100,000 small states.
+ * The work limit for evaluating properties. It is counted instead of timed, so that the result is deterministic. Properties compare the
+ * parts of a state in pairs, so a state costs the square of its serialized length plus `BASE_LENGTH`. The limit suffices for 100,000 small
+ * states.
  */
 const MOST_WORK = 3e13;
 const SHORT = 17_000;
 
-/** What is known of a property after a log: where it is violated or reached, or why it cannot be judged. */
+/** The result for a property: the line where it is violated or reached, or why it cannot be checked. */
 export type Finding =
   | { readonly line: number; readonly reason: string }
-  | { readonly unjudged: string };
+  | { readonly unchecked: string };
 
 const RUNNING = { condition: 'up', timers: {}, ahead: 0, inbox: [] } as const;
 
-/** A property reads what a log does not show. */
+/** Thrown when a property reads something that a log does not contain. */
 class NotInLog extends Error {}
 
-/** Follows the run that explains a log, judges the properties of its spec in every state, and notes what happens. */
+/** Follows the matching execution step by step, evaluates the properties in every state, and records which kinds of steps occur. */
 export class Judged {
   readonly findings = new Map<string, Finding>();
   /** The kinds of steps that have happened, by the names of `actionNames`. */
   readonly seen = new Set<string>();
   /** The number of changes of the state. */
   changes = 0;
-  /** How many of them are judged, from the first on. */
+  /** How many of them were checked, counting from the first. */
   judged = 0;
   #work = 0;
   readonly #protocol: ProtocolInstance;
@@ -48,7 +54,7 @@ export class Judged {
     const isJudged = ({ kind }: AnyProperty) => !isLiveness(kind) && kind !== 'deadlock-free';
     this.#open = new Set(properties.filter(isJudged));
     for (const { name } of properties.filter((one) => !isJudged(one)))
-      this.findings.set(name, { unjudged: 'a finite log cannot decide it' });
+      this.findings.set(name, { unchecked: 'a finite log cannot decide it' });
     const locals = protocol.processes.map((_, at) => initialStepsOfProcess(protocol, at)[0]!.next);
     this.#state = {
       processes: locals.map((local) => ({ local, ...RUNNING })),
@@ -91,7 +97,9 @@ export class Judged {
     }
   }
 
-  /** The state as properties see it. Of the world around the processes a log shows only what a history variable noted. */
+  /**
+   * The state as properties see it. Of the world around the processes, a log reveals only the history variable and which processes are up.
+   */
   #viewed(): StateView {
     const { history } = this.#state;
     const get = (shown: object, name: string | symbol): unknown => {
@@ -119,7 +127,7 @@ function findingOf(
     const reason = reasonOf(property, moment);
     return reason === undefined ? undefined : { line, reason };
   } catch (error) {
-    if (error instanceof NotInLog) return { unjudged: error.message };
+    if (error instanceof NotInLog) return { unchecked: error.message };
     throw error;
   }
 }

@@ -3,14 +3,17 @@ import { type Entry, entriesOf } from './entries.ts';
 import { jsonLine } from './exact-json.ts';
 import type { LogMapping } from './mapping.ts';
 
-/** The entries of some files, one file after the other; undefined for those that show nothing. */
+/**
+ * Streams the parsed entries of log files for trace validation, one file after another, and keeps the location of each for reports. Blank
+ * and skipped lines yield undefined.
+ */
 export class LogLines implements Iterable<unknown> {
   readonly #parse: LogMapping['parse'];
   readonly #files: Readonly<Record<string, Iterable<string>>>;
-  /** The files so far, how many entries come before each, and the places of those entries that are not simply its lines. */
-  readonly #begun: { file: string; before: number; places: Map<number, string> }[] = [];
+  /** The files opened so far, the number of entries before each, and the locations of entries that are not simply one per line. */
+  readonly #begun: { file: string; before: number; locations: Map<number, string> }[] = [];
   readonly #cut: string[] = [];
-  /** The places of lines that are neither JSON nor a part of it, such as a title. */
+  /** The locations of lines that are not JSON or part of it, such as a title. */
   readonly #others: string[] = [];
 
   constructor({ parse }: LogMapping, files: Readonly<Record<string, Iterable<string>>>) {
@@ -21,19 +24,19 @@ export class LogLines implements Iterable<unknown> {
   *[Symbol.iterator](): Generator<unknown> {
     let number = 0;
     for (const [file, lines] of Object.entries(this.#files)) {
-      const [before, places] = [number, new Map<number, string>()];
-      this.#begun.push({ file, before, places });
+      const [before, locations] = [number, new Map<number, string>()];
+      this.#begun.push({ file, before, locations });
       for (const entry of entriesOf(lines, this.#parse === jsonLine)) {
         const { line, index } = entry;
         number++;
-        if (index !== undefined) places.set(number, `${line} (entry ${index})`);
-        else if (line !== number - before) places.set(number, `${line}`);
+        if (index !== undefined) locations.set(number, `${line} (entry ${index})`);
+        else if (line !== number - before) locations.set(number, `${line}`);
         yield this.#read(entry, number);
       }
     }
   }
 
-  /** What a reader of the report must know of lines that were left out, or may have been cut. */
+  /** Notes for the report about lines that were skipped or may be truncated. */
   get notes(): readonly string[] {
     const [first] = this.#others;
     return [
@@ -51,9 +54,9 @@ export class LogLines implements Iterable<unknown> {
     const {
       file = '',
       before = 0,
-      places,
+      locations,
     } = this.#begun.findLast((one) => one.before < number) ?? {};
-    return `${file}:${places?.get(number) ?? number - before}`;
+    return `${file}:${locations?.get(number) ?? number - before}`;
   }
 
   #read({ text, isLast }: Entry, number: number): unknown {
@@ -68,7 +71,7 @@ export class LogLines implements Iterable<unknown> {
     } catch (error) {
       if (error instanceof ModelError) throw error;
       if (this.#parse === jsonLine && !/[{}]/.test(text)) {
-        // The brackets of a list show nothing.
+        // The brackets of an array are not worth a note.
         if (!/^\s*[[\]]\s*$/.test(text)) this.#others.push(this.placeOf(number));
         return undefined;
       }

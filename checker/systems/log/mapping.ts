@@ -1,3 +1,7 @@
+/**
+ * `logOf`: the user's mapping between the log of a real system and the steps of its model, on which trace validation (`holds log`) relies.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { aModel } from '../../language/model/model.ts';
@@ -22,7 +26,10 @@ import {
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { jsonLine } from './exact-json.ts';
 
-/** What a line of a log shows of one process, in this order. A log rarely tells everything, so all parts but the process may be missing. */
+/**
+ * The information in one log line about one process, in the order of these fields. Logs are rarely complete, so every field except the
+ * process is optional.
+ */
 export interface Shown {
   /** The name of the process in the log. */
   readonly process: string | number;
@@ -30,7 +37,7 @@ export interface Shown {
   readonly before?: object | undefined;
   /** Its step: an action or a timer, by its name in the model; */
   readonly act?: string | undefined;
-  /** What the action got from outside, where the model has `input`. Default: any of the values there; */
+  /** the action's external input, if the model uses `input` (default: any of the model's values); */
   readonly input?: unknown;
   /** or the message that it receives, with exactly the fields of `message`; */
   readonly receives?: object | undefined;
@@ -42,7 +49,7 @@ export interface Shown {
   readonly after?: object | undefined;
 }
 
-/** A whole step as the model writes it, see `LogDefinition.write`. */
+/** A complete step of the model, as passed to `LogDefinition.write`. */
 export interface Written extends Shown {
   readonly before: object;
   readonly sends: readonly object[];
@@ -55,23 +62,26 @@ export interface LogDefinition<Locals, M extends Message, Line> {
   readonly set?: SpecSettings;
   /** The names of the processes in the log, by role. Default: their ids, `server-1`. */
   readonly names?: { readonly [Role in keyof Locals]?: readonly (string | number)[] };
-  /** What the log can show of a local state. Ids become names, and rising numbers become numbers. */
+  /** The fields of a local state that the log may contain. Ids become names, and rising numbers become numbers. */
   readonly state: {
     readonly [Role in keyof Locals]?: (local: Locals[Role], self: ProcessId) => object;
   };
-  /** What the log shows of a message; undefined if it never shows this one. */
+  /** The logged fields of a message; undefined if this message is never logged. */
   readonly message: (
     message: M,
     between: { readonly from: ProcessId; readonly to: ProcessId },
   ) => object | undefined;
   /**
-   * What a line shows; several readings if it is not clear, of which the first that fits counts; undefined if it is skipped. Default: the
-   * lines are such objects themselves.
+   * Interprets a line. It may return several interpretations, of which the first that matches counts, or undefined to skip the line.
+   * Default: the lines are such objects themselves.
    */
   readonly line?: (line: Line) => Shown | readonly Shown[] | undefined;
-  /** Reads the text of a line. Default: it is JSON, in which whole numbers beyond 2^53 become texts. */
+  /** Parses the text of a line. Default: JSON, in which integers beyond 2^53 become strings. */
   readonly parse?: (text: string) => Line;
-  /** The line that the system writes for a step, or an array of lines, to test the mapping with logs of the model. Necessary for this if there is `line`. */
+  /**
+   * The line or lines that the system would log for a step, so that the mapping can be tested with logs generated from the model.
+   * Generating requires it if `line` is set.
+   */
   readonly write?: (step: Written) => unknown;
   /**
    * A number by which the lines are sorted, if those of one process are not in order. All lines are then kept in memory. The clocks of
@@ -79,21 +89,21 @@ export interface LogDefinition<Locals, M extends Message, Line> {
    */
   readonly order?: (line: Line) => number;
   /**
-   * After a line that differs, if no step of the model leads to what it shows: puts that into the last known state of its process, so that
-   * the lines after it can be compared, too. Default: these are not compared.
+   * Recovers from a mismatching line if no step of the model leads to its state: applies the line to the last known state of its process,
+   * so that later lines can be compared too. Default: they are not compared.
    */
   readonly resume?: (
     state: Locals[keyof Locals],
     line: Line,
     self: ProcessId,
   ) => Locals[keyof Locals] | undefined;
-  /** Actions that no line shows, and kinds of messages for which no line shows that they are sent. */
+  /** Actions that are never logged, and kinds of messages whose sending is never logged. */
   readonly unlogged?: readonly string[];
 }
 
 type AnyDefinition = LogDefinition<Readonly<Record<string, unknown>>, Message, unknown>;
 
-/** A spec, and how a log of a real system is read as a run of its model. Made by `logOf`. The types of the model are erased. */
+/** A spec, and the mapping from the log of a real system to its model, with the model's types erased. Created by `logOf`. */
 export interface LogMapping
   extends Required<Omit<AnyDefinition, 'order' | 'resume'>>,
     Pick<AnyDefinition, 'order' | 'resume'> {
@@ -125,7 +135,7 @@ const DEFINITION = fields({
  * });
  * ```
  *
- * @param model gives the types of the states; the spec is of this model
+ * @param model the spec's model, which supplies the types of the states
  */
 export function logOf<
   Locals,

@@ -9,9 +9,9 @@ import type { Difference } from './explain.ts';
 import type { LogStep } from './process-steps.ts';
 
 /**
- * The steps that led to a line that the model does not explain, as a trace: the last ones of its process, and those that sent what it
- * received in them. Other steps are left out, and so are messages that no shown step receives, except those of the last step.
- * @param reason the difference in words
+ * Builds the trace that a report shows for a mismatching log line: the last steps of its process, and the steps that sent the messages
+ * which these received. Other steps are omitted, and so are messages that no included step receives, except those of the last step.
+ * @param reason a description of the difference
  */
 export function pastOf(
   { configuration, protocol }: Compared,
@@ -66,12 +66,12 @@ export function pastOf(
   };
 }
 
-/** How many steps a process has taken between those of the past, which leaves them out. */
+/** How many steps the processes took between those in the trace, which omits them. */
 export function leftOutOf({ past }: Difference): number {
   const last = new Map<number, number>();
   let leftOut = 0;
   for (const { at, number } of past) {
-    // Where several states fit, steps to two of them may have the same number.
+    // If several states match, the steps to two of them may have the same number.
     leftOut += Math.max(0, number - 1 - (last.get(at) ?? number - 1));
     last.set(at, number);
   }

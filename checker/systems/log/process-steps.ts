@@ -1,3 +1,8 @@
+/**
+ * Executes the steps of a single process without the rest of the system. Trace validation uses this to follow a log, and `holds/core` to
+ * run a process in a service.
+ */
+
 import { callNamed, ModelError } from '../../language/errors.ts';
 import { Step, type TimerChange } from '../../language/model/effects.ts';
 import { type InputProvider, withInput } from '../../language/model/input.ts';
@@ -21,21 +26,20 @@ import type { RunningTimers } from '../../search/semantics/protocol-state.ts';
 import { initialTimers } from '../../search/semantics/protocol-system.ts';
 import { nameOfAction } from '../../search/semantics/transition-text.ts';
 
-/** A step of one process in the run that explains a log. */
+/** A step of one process, with its cause and effects. */
 export interface LogStep {
   readonly kind: StepKind;
-  /** The number of the process. */
   readonly at: number;
-  /** The number of the line that shows it. */
+  /** The number of the log line that contains it. */
   readonly line: number;
-  /** Greater than that of all steps on which it depends. */
+  /** A logical time, greater than that of all steps on which it depends. */
   readonly turn: number;
   /** Its number among the steps of the process, from 1. */
   readonly number: number;
   /** An action or a timer. */
   readonly action?: string | undefined;
   readonly received?: Envelope | undefined;
-  /** The step that sent what it receives, without its own cause; undefined for a message of the beginning. */
+  /** The step that sent the received message, without its own cause; undefined for an initial message. */
   readonly cause?: LogStep | undefined;
   readonly before: unknown;
   readonly after: unknown;
@@ -54,12 +58,11 @@ type Cause = Pick<LogStep, 'kind' | 'line' | 'action' | 'received' | 'cause'>;
 
 /** A state in which a process may be, and the steps to it since its last line. */
 export interface Reached {
-  /** The number of the process. */
   readonly at: number;
   readonly local: unknown;
   readonly timers: RunningTimers;
   readonly steps: readonly LogStep[];
-  /** The number of all steps to it. */
+  /** The total number of steps that lead to it. */
   readonly taken: number;
 }
 
@@ -72,7 +75,7 @@ export function stepsOrNone(step: () => readonly Reached[]): readonly Reached[] 
   }
 }
 
-/** What single processes may do, without the rest of the system: much faster than steps of the whole state. */
+/** The transition functions of single processes, which are much faster than steps of the global state. */
 export class ProcessSteps {
   readonly #protocol: ProtocolInstance;
   readonly #ids: ReadonlyMap<string, ProcessId>;
@@ -97,7 +100,7 @@ export class ProcessSteps {
     return id;
   };
 
-  /** The states in which a process may begin, and what it sends then. */
+  /** The initial states of a process, with the messages that each sends. */
   starts(at: number): readonly (Reached & { readonly sent: readonly Envelope[] })[] {
     const process = this.#protocol.processes[at]!;
     return initialStepsOfProcess(this.#protocol, at).map((start) => ({
@@ -123,8 +126,8 @@ export class ProcessSteps {
 
   /**
    * @param name an action, or a timer that is running
-   * @param given what the action gets from outside, with processes as `{ '#id': 'node-2' }`. Default: any of the values in the model
-   * @throws ModelError if there is neither
+   * @param getInput the action's external input, with processes as `{ '#id': 'node-2' }`. Default: any of the values in the model
+   * @throws ModelError if the role has no such action or timer
    */
   act(from: Reached, name: string, line: number, given?: InputProvider): readonly Reached[] {
     const { role, roleName } = this.#protocol.processes[from.at]!;
@@ -147,7 +150,7 @@ export class ProcessSteps {
     );
   }
 
-  /** @param by the step that sent the message */
+  /** @param sentIn the step that sent the message */
   receive(from: Reached, received: Envelope, by: LogStep | undefined, line: number) {
     const { on = {} } = this.#protocol.processes[from.at]!.role;
     const message = { ...received.message, from: received.from };
@@ -157,11 +160,11 @@ export class ProcessSteps {
     );
   }
 
-  /** The states after a restart. The log does not show the crash, which happened at some time since the last line of the process. */
+  /** The states after a restart. The log does not contain the crash, which happened at some time since the last line of the process. */
   restart(from: Reached, line: number): readonly Reached[] {
     const role = this.#protocol.processes[from.at]!.role;
     const { durable = [], durableTimers = [], timers = {}, recover } = role;
-    // Also those that are not known to run.
+    // This includes timers that are not known to be running.
     const stopped = Object.keys(timers)
       .filter((timer) => !durableTimers.includes(timer))
       .map((timer) => ({ timer, ticks: null }));
@@ -174,7 +177,7 @@ export class ProcessSteps {
     });
   }
 
-  /** A copy of what comes from outside, since states freeze what they contain. */
+  /** Copies external input, since states freeze their contents, and resolves the ids in it. */
   readonly #withIds = (given: unknown): unknown => {
     const isData = isObject(given) && (Array.isArray(given) || isPlain(given));
     if (!isData) return structuredClone(given);

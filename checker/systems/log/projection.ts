@@ -7,22 +7,24 @@ import type { JsonObject } from '../../language/values/shape.ts';
 import type { LogMapping } from './mapping.ts';
 import { fits, keyOfFields, type Names, shownForm } from './shown-form.ts';
 
-/** The local state of the process with a number. */
 interface Local {
   readonly at: number;
   readonly local: unknown;
 }
 
-/** What a log shows of the states and messages of a model. */
+/**
+ * Projects the states and messages of a model to their form in the log, through the user's mapping, so that trace validation can compare
+ * the two.
+ */
 export class Projection {
   readonly unlogged: readonly string[];
   readonly #names: Names;
   readonly #processes: ProtocolInstance['processes'];
   readonly #mapping: LogMapping;
-  /** The fields of states that a line has shown, by role. */
+  /** The state fields that some line has logged, by role. */
   readonly #shown = new Map<string, Set<string>>();
 
-  /** @throws ModelError if the names in the mapping do not fit the processes */
+  /** @throws ModelError if the names in the mapping do not match the processes */
   constructor(protocol: ProtocolInstance, mapping: LogMapping) {
     this.#names = namesOf(protocol, mapping);
     this.unlogged = mapping.unlogged;
@@ -30,12 +32,12 @@ export class Projection {
     this.#mapping = mapping;
   }
 
-  /** The name of the process with a number. */
+  /** The name of a process in the log. */
   nameOf(at: number): string | number {
     return this.#names.get(this.#processes[at]!.id)!;
   }
 
-  /** A value as the log shows it. */
+  /** Converts a value to its form in the log. */
   form(value: unknown): Json {
     return shownForm(value, this.#names);
   }
@@ -45,29 +47,29 @@ export class Projection {
     return Object(this.form(this.#fieldsOf(one)));
   }
 
-  /** The fields of a message; undefined if the log never shows it. */
+  /** The fields of a message; undefined if it is never logged. */
   message(one: Envelope): JsonObject | undefined {
     const fields = this.#mapping.message(one.message, one);
     return fields && Object(this.form(fields));
   }
 
-  /** The text of the fields of a message; empty if the log never shows it. */
+  /** A key for the logged fields of a message; empty if it is never logged. */
   keyOf(one: Envelope): string {
     return this.keyOfFields(this.#mapping.message(one.message, one) ?? {});
   }
 
-  /** The same text for the fields of a message in a line. */
+  /** The same key, for the fields of a message in a line. */
   keyOfFields(fields: object): string {
     return keyOfFields(fields, this.#names);
   }
 
-  /** Whether a local state has the fields that a line shows. */
+  /** Whether a local state matches the fields in a line. */
   fits(shown: object, one: Local): boolean {
     this.#note(shown, this.#processes[one.at]!.roleName);
     return fits(shown, this.#fieldsOf(one), this.#names);
   }
 
-  /** The fields of a local state that no line has shown of any process of its role, such as `field term of server`. */
+  /** The fields of a local state that no line has logged for any process of its role, such as `field term of server`. */
   neverShown(one: Local): readonly string[] {
     const { roleName } = this.#processes[one.at]!;
     const shown = this.#shown.get(roleName);

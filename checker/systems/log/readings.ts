@@ -1,7 +1,9 @@
+/** Handles the nulls that loggers write for fields that do not apply, so that they do not break a log mapping. */
+
 import { isObject } from '../../language/validators.ts';
 import type { Shown } from './mapping.ts';
 
-/** The readings that a mapping has returned for a line. Many loggers write null for a field that does not apply, so null counts as absent. */
+/** The interpretations that a mapping returned for a line, as a list. A null field counts as absent. */
 export const readingsIn = (read: Shown | readonly Shown[] | null | undefined) =>
   [read].flat().flatMap((one) => (one === undefined || one === null ? [] : withoutNulls(one)));
 
@@ -11,7 +13,7 @@ const withoutNulls = (reading: Shown): Shown =>
       (Object.fromEntries(Object.entries(reading).filter(([, one]) => one !== null)) as Shown)
     : reading;
 
-/** What may explain why a mapping fails on a line, as a sentence that follows others; empty if nothing does. */
+/** A sentence to append to the error of a mapping that fails on this line; empty if there is no likely cause. */
 export function hintOn(line: unknown): string {
   if (Array.isArray(line)) return ' This line is an array; put each element on its own line.';
   const nulls = isObject(line) ? Object.keys(line).filter((name) => line[name] === null) : [];

@@ -1,8 +1,10 @@
+/** The statistics of trace validation: how often each kind of step matches the model, and which differences are frequent. */
+
 import { closestTo } from './closest.ts';
 import type { Part } from './comparison.ts';
 import type { Instead } from './follower.ts';
 
-/** How many steps of one kind the log has, and how many of them the model explains with all that their lines show. */
+/** How many steps of one kind the log has, and how many of them match the model completely. `--format json` prints these fields. */
 export interface Tally {
   /** An action, or `receive vote`. */
   readonly name: string;
@@ -10,7 +12,7 @@ export interface Tally {
   readonly explained: number;
 }
 
-/** Differences of steps of one kind, in the same fields. */
+/** The differences of one kind of step in the same fields. */
 export interface Finding<Example> {
   readonly name: string;
   readonly count: number;
@@ -20,19 +22,18 @@ export interface Finding<Example> {
 /** A step of the log whose lines are being compared. */
 interface Current {
   readonly tally: { name: string; steps: number; explained: number };
-  /** Whether it received a message that the model does not send so: then a difference may only follow from that. */
+  /** Whether it received a message that the model sends differently, so that a difference may only be a consequence of that. */
   readonly isDoubtful: boolean;
   isExplained: boolean;
 }
 
-/** Counts for each kind of step how often the model explains it, and which differences are frequent. */
 export class Score<Example> {
   readonly #tallies = new Map<string, Current['tally']>();
   readonly #findings = new Map<string, { name: string; count: number; first: Example }>();
-  /** By the number of the process. */
+  /** By process index. */
   readonly #current: Current[] = [];
 
-  /** A line shows a step. */
+  /** Counts a step that a line begins. */
   begin(at: number, name: string, isDoubtful = false): void {
     const tally = this.#tallies.get(name) ?? { name, steps: 0, explained: 0 };
     this.#tallies.set(name, tally);
@@ -41,7 +42,10 @@ export class Score<Example> {
     this.#current[at] = { tally, isDoubtful, isExplained: true };
   }
 
-  /** A line of the last step of a process differs. @param example makes what a report shows of the first difference of its kind */
+  /**
+   * Counts a mismatch in the current step of a process.
+   * @param example builds the details that a report shows for the first difference of a group
+   */
   differ(at: number, part: Part, instead: Instead, example: () => Example): void {
     const current = this.#current[at];
     if (current?.isExplained) {
@@ -60,7 +64,7 @@ export class Score<Example> {
     this.#findings.set(key, finding);
   }
 
-  /** First those that are explained least. */
+  /** The kinds of steps with the lowest share of matches come first. */
   get tallies(): readonly Tally[] {
     const share = ({ steps, explained }: Tally) => explained / steps;
     return [...this.#tallies.values()]

@@ -1,3 +1,5 @@
+/** Converts values of a model to the JSON that a log would contain, and matches them against logged values, for trace validation. */
+
 import { Map as ImmutableMap, List, Record, Set } from 'immutable';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -6,9 +8,9 @@ import { isRising } from '../../language/values/rising.ts';
 /** The names of processes in a log. */
 export type Names = ReadonlyMap<ProcessId, string | number>;
 
-/** A value of the model as a log shows it: ids by their names in the log, sets sorted, and no fields that are undefined. */
+/** A value of the model in its logged form: ids become their names in the log, sets are sorted, and undefined fields are omitted. */
 export function shownForm(value: unknown, names: Names): Json {
-  // Neither a function nor a symbol: a model that returned one would have been refused.
+  // It is neither a function nor a symbol, because a model that returned one would have been rejected.
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json;
   if (value instanceof ProcessId) return names.get(value) ?? String(value);
   if (isRising(value)) return shownForm(value.toJSON(), names);
@@ -33,7 +35,7 @@ const wordOf = (form: Json): string =>
 const byText = (one: Json, other: Json): number =>
   wordOf(one).localeCompare(wordOf(other), 'en', { numeric: true });
 
-/** Whether a value of the model fits what a log shows of it. Fields that the log does not show fit; the order of a set does not matter. */
+/** Whether a value of the model matches a logged value. Fields that are not logged match, and the order of a set does not matter. */
 export function fits(shown: unknown, value: unknown, names: Names): boolean {
   if (shown === undefined) return true;
   if (typeof value !== 'object' || value === null) return shown === (value ?? null);
@@ -52,7 +54,7 @@ export function fits(shown: unknown, value: unknown, names: Names): boolean {
     : items.every((item, at) => fits(shown[at], item, names));
 }
 
-/** The text of what a log shows of the fields of a message, the same for any order of them. A field that is null counts as absent. */
+/** A key for the logged fields of a message, independent of their order. A null field counts as absent. */
 export function keyOfFields(fields: object, names: Names): string {
   let text = '';
   for (const name of Object.keys(fields).sort()) {

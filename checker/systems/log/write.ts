@@ -1,3 +1,5 @@
+/** Generates logs from a model, so that a mapping can be tested without the real system, and so that `holds/core` can log its steps. */
+
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -7,15 +9,15 @@ import type { LogMapping } from './mapping.ts';
 import { type LogStep, ProcessSteps, type Reached } from './process-steps.ts';
 import { Projection } from './projection.ts';
 
-/** Where a fault is possible that the spec allows, it happens once in this number of steps. */
+/** A fault that the spec allows happens once in this many opportunities. */
 const FAULTY = 40;
 
 /** With this number of messages in flight, every second step is an action; with more messages, fewer steps are. */
 const BALANCED = 10;
 
 /**
- * Writes the log of a random run of the model, as its system would write it: a test of the mapping without a system.
- * @param steps ends earlier if nothing can happen any more
+ * Generates the log of a random execution of the model, as the real system would write it.
+ * @param steps it ends earlier if nothing can happen any more
  */
 export function* writeLog(mapping: LogMapping, steps: number, seed = 1): Generator<unknown> {
   const { model, environment } = configure(mapping.spec, { set: mapping.set });
@@ -27,7 +29,7 @@ export function* writeLog(mapping: LogMapping, steps: number, seed = 1): Generat
     yield* linesOf(run.next().value ?? [], projection, mapping);
 }
 
-/** Each time what happens next; nothing if a message is lost. */
+/** Yields the steps of each transition; none if a message is lost. */
 function* randomRun(
   protocol: ProtocolInstance,
   budget: FaultBudget,
@@ -51,7 +53,7 @@ function* randomRun(
     return possible.receive(states[receiver]!, one, undefined, 0);
   };
   const restarted = () => possible.restart(states[random(states.length)]!, 0);
-  /** The states after the first action that is possible, from a random one on. */
+  /** The states after the first enabled action, starting at a random one. */
   const acted = (): readonly Reached[] => {
     const first = random(actions.length);
     for (const { at, name } of [...actions.slice(first), ...actions.slice(0, first)]) {
@@ -70,8 +72,8 @@ function* randomRun(
 }
 
 /**
- * The lines that the system writes for a step; for a crash and the restart after it, those of one step.
- * @param input what the action got from outside
+ * The lines that the system logs for a step. A crash and its restart count as one step.
+ * @param input the action's external input
  */
 export function linesOf(
   steps: readonly LogStep[],

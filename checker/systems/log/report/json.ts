@@ -6,7 +6,7 @@ import type { Finding } from '../../log/score.ts';
 import { comparison, TITLES } from './difference.ts';
 import { isRun, missing } from './report.ts';
 
-/** A compared log as the object that `holds log --format json` prints, with all differences. */
+/** The result of trace validation as the object that `holds log --format json` prints, with all differences. */
 export function logJson(compared: Compared): object {
   const { configuration, explanation, judged, source } = compared;
   const { lines, explained, skipped, left, lost, isUnclear, tallies, findings } = explanation;
@@ -30,10 +30,10 @@ export function logJson(compared: Compared): object {
       if (found === undefined) return { name, kind, status: status[1] };
       return 'line' in found
         ? { name, kind, status: status[0], place: source.placeOf(found.line), reason: found.reason }
-        : { name, kind, status: 'not judged', reason: found.unjudged };
+        : { name, kind, status: 'not judged', reason: found.unchecked };
     }),
     judgedStates: judged.judged,
-    // After a difference the log may have them in the lines that were not judged.
+    // After a difference, they may be in the lines that were not checked.
     notInThisLog: first ? undefined : missing(compared),
     notes: source.notes,
   };

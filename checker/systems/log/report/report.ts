@@ -1,3 +1,8 @@
+/**
+ * The terminal report of trace validation (`holds log`): the verdict, the first mismatch, statistics, the properties, and what the log
+ * never exercised.
+ */
+
 import { joinNames } from '../../../language/values/format.ts';
 import type { Colours } from '../../../output/report/colours.ts';
 import { clip, hanging, section } from '../../../output/report/layout.ts';
@@ -12,7 +17,7 @@ import { leftOutOf, pastOf } from '../../log/past.ts';
 import { comparison, LONGEST, TITLES } from './difference.ts';
 import { score } from './score.ts';
 
-/** The steps that led to the first line that the model does not explain, with the fields that differ; undefined if there is none. */
+/** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */
 export function differenceTrace(compared: Compared): Trace | undefined {
   const [first] = compared.explanation.differences;
   if (first === undefined) return undefined;
@@ -28,7 +33,7 @@ export function differenceTrace(compared: Compared): Trace | undefined {
   return pastOf(compared, first, [`${compared.source.placeOf(line)}:`, ...lines].join('\n'));
 }
 
-/** That some processes have no lines, if the first difference is a message that one of them may have sent. */
+/** A note that some processes have no lines, if the first difference is a message that one of them may have sent. */
 function missingSenders({ explanation }: Compared): string | undefined {
   const { differences, silent } = explanation;
   return differences[0]?.part === 'unsent' && silent.length > 0
@@ -36,7 +41,7 @@ function missingSenders({ explanation }: Compared): string | undefined {
     : undefined;
 }
 
-/** The report of a compared log. @param past the text of the steps that led to the first difference */
+/** @param traceText the formatted steps that led to the first difference */
 export function logReport(compared: Compared, paint: Colours, past?: string): string {
   const { explanation, protocol, source, configuration } = compared;
   const [first] = explanation.differences;
@@ -62,7 +67,7 @@ export function logReport(compared: Compared, paint: Colours, past?: string): st
       properties(compared, paint),
       paint,
     ),
-    // After a difference the log may have them in the lines that were not compared.
+    // After a difference, they may be in the lines that were not compared.
     ...(first === undefined
       ? section('Not in this log', hanging('  ', missing(compared).join(', ')), paint)
       : []),
@@ -89,11 +94,11 @@ function figures(explanation: Explanation): string {
   return `${parts.join(', ')}.${unknown}${doubt}`;
 }
 
-/** Whether every line is explained, and no property is violated. */
+/** Whether every line matches, and no property is violated. */
 export const isRun = (compared: Compared): boolean =>
   compared.explanation.differences.length === 0 && violated(compared).length === 0;
 
-/** The properties that are violated in a state of the run. */
+/** The properties that are violated in a state of the matching execution. */
 const violated = ({ configuration, judged }: Compared): readonly string[] =>
   configuration.properties.flatMap(({ name, kind }) => {
     const found = judged.findings.get(name);
@@ -107,8 +112,8 @@ function properties(
   const { findings } = judged;
   return configuration.properties.flatMap(({ name, kind }) => {
     const found = findings.get(name);
-    if (found !== undefined && 'unjudged' in found)
-      return [`  ? unchecked   ${name}: ${found.unjudged}`];
+    if (found !== undefined && 'unchecked' in found)
+      return [`  ? unchecked   ${name}: ${found.unchecked}`];
     if (isWitness(kind))
       return found === undefined ? [] : [`  ${paint.green('✓ reached')}     ${name}`];
     return found === undefined
@@ -125,7 +130,7 @@ function properties(
 const statesJudged = ({ judged: { judged, changes } }: Compared): string =>
   judged === changes ? 'every state' : `the first ${count(judged)} of ${count(changes)} states`;
 
-/** The witnesses, actions, messages and faults of the spec, and the fields of states, that the log never showed. */
+/** The witnesses, actions, messages, faults and state fields of the spec that never occur in the log. */
 export function missing({ configuration, judged, explanation }: Compared): readonly string[] {
   const seen = (name: string) => judged.seen.has(name) || (name === 'loss' && explanation.lost > 0);
   const witnesses = configuration.properties.flatMap(({ name, kind }) =>
@@ -141,6 +146,6 @@ export function missing({ configuration, judged, explanation }: Compared): reado
   ];
 }
 
-/** Whether a log can show a transition: of those of the environment only some faults. */
+/** Whether a log can reveal a transition. Of the environment's transitions, it reveals only some faults. */
 const isLogged = (name: string): boolean =>
   !ENVIRONMENT_TRANSITIONS.has(name) || ['loss', 'crash', 'restart'].includes(name);

@@ -9,7 +9,7 @@ import { comparison, TITLES } from './difference.ts';
 const MOST_FINDINGS = 3;
 const MOST_FIELDS = 3;
 
-/** How often the model explains each kind of step, and what differs most often. */
+/** The statistics sections of the trace validation report: the most frequent mismatches, and how often each kind of step matches. */
 export function score({ explanation, source }: Compared, paint: Colours): readonly string[] {
   const { findings, tallies } = explanation;
   const total = findings.reduce((sum, one) => sum + one.count, 0);
@@ -22,7 +22,7 @@ export function score({ explanation, source }: Compared, paint: Colours): readon
     ];
   });
   return [
-    // A single difference is in the story above.
+    // A single difference is already described above.
     ...section('Most frequent mismatches', total > 1 ? shown : [], paint),
     ...section(
       'Matched steps',
