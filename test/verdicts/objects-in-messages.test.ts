@@ -4,7 +4,7 @@ import * as api from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import type { EngineName } from '../../checker/search/engine/result.ts';
-import { shownForm } from '../../checker/systems/log/shown-form.ts';
+import { toLogValue } from '../../checker/systems/log/shown-form.ts';
 import { searching } from '../reference/agreement.ts';
 
 /** The API as models in JavaScript see it. */
@@ -69,7 +69,7 @@ test('objects in a log are told apart as keys of a map and as members of a set',
   const names = new globalThis.Map();
   const [one, two] = [api.value({ at: 1 }), api.value({ at: 2 })];
   expect(
-    shownForm(
+    toLogValue(
       Map([
         [one, 'a'],
         [two, 'b'],
@@ -77,5 +77,5 @@ test('objects in a log are told apart as keys of a map and as members of a set',
       names,
     ),
   ).toEqual({ '{"at":1}': 'a', '{"at":2}': 'b' });
-  expect(shownForm(Set([two, one]), names)).toEqual(shownForm(Set([one, two]), names));
+  expect(toLogValue(Set([two, one]), names)).toEqual(toLogValue(Set([one, two]), names));
 });

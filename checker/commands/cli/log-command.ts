@@ -4,11 +4,11 @@ import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { compareLog } from '../../systems/log/compare.ts';
+import { validateLog } from '../../systems/log/compare.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping } from '../../systems/log/mapping.ts';
-import { logJson } from '../../systems/log/report/json.ts';
-import { differenceTrace, isRun, logReport } from '../../systems/log/report/report.ts';
+import { logResultToJson } from '../../systems/log/report/json.ts';
+import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/report/report.ts';
 import { writeLog } from '../../systems/log/write.ts';
 import type { Io } from '../outside/io.ts';
 import { filesOf, folderOf, save, type TextFile } from '../result-files/counterexample-files.ts';
@@ -40,16 +40,16 @@ export async function runLog(
     mapping,
     Object.fromEntries(files.map((file) => [file, io.files.lines(file)])),
   );
-  const compared = compareLog(mapping, lines, lines);
+  const compared = validateLog(mapping, lines, lines);
   const trace = differenceTrace(compared);
   const text = trace && traceToText(trace);
   const saying = format === 'json' ? io.err : io.out;
-  if (format === 'json') io.out.write(`${JSON.stringify(logJson(compared), null, 2)}\n`);
-  else io.out.write(logReport(compared, createColours(io.out.isTerminal), text));
-  const plain = logReport(compared, createColours(false), text);
+  if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(compared), null, 2)}\n`);
+  else io.out.write(formatLogReport(compared, createColours(io.out.isTerminal), text));
+  const plain = formatLogReport(compared, createColours(false), text);
   const saved = await save(filesOfLog(trace, report, plain), io.files);
   if (saved.length > 0) saying.write(savedFileLines(saved, createColours(saying.isTerminal)));
-  return isRun(compared) ? EXIT.ok : EXIT.violated;
+  return isValidLog(compared) ? EXIT.ok : EXIT.violated;
 }
 
 /** The picture of the steps that led to a difference, and the page with the report, if it is wanted. */

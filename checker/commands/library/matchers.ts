@@ -26,11 +26,11 @@ import {
   type HistoryOptions,
 } from '../../systems/histories/check-history.ts';
 import type { RecordedCall } from '../../systems/histories/recorded-call.ts';
-import { compareLog } from '../../systems/log/compare.ts';
+import { validateLog } from '../../systems/log/compare.ts';
 import { LINE_END } from '../../systems/log/entries.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping, type LogMapping } from '../../systems/log/mapping.ts';
-import { differenceTrace, isRun, logReport } from '../../systems/log/report/report.ts';
+import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/report/report.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import type { Level } from '../../systems/transactions/levels.ts';
 import type { RecordedTransaction } from '../../systems/transactions/transaction.ts';
@@ -76,11 +76,11 @@ export const matchers = {
   toBeARunOf(log: string | Iterable<unknown>, mapping: LogMapping) {
     validateArguments('toBeARunOf', EXPECTED, { log, mapping });
     const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split(LINE_END) });
-    const compared = lines ? compareLog(mapping, lines, lines) : compareLog(mapping, log);
+    const compared = lines ? validateLog(mapping, lines, lines) : validateLog(mapping, log);
     const trace = differenceTrace(compared);
     return {
-      pass: isRun(compared),
-      message: () => logReport(compared, createColours(false), trace && traceToText(trace)),
+      pass: isValidLog(compared),
+      message: () => formatLogReport(compared, createColours(false), trace && traceToText(trace)),
     };
   },
   toBeLinearizable<C extends Call, Answer, State>(

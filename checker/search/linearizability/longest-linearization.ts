@@ -28,7 +28,7 @@ export function linearize(
   const steps = threads.map((thread) =>
     thread.map((call) => ({
       operation: object.operationOf(call),
-      answer: call.answer === undefined ? undefined : object.answers.idOf(call.answer),
+      answer: call.answer === undefined ? undefined : object.responses.idOf(call.answer),
       after: threads.map((others) => countBefore(call, others, ordering)),
     })),
   );
@@ -46,7 +46,7 @@ export function linearize(
     const call = remaining[thread]!.shift()!;
     const effect = object.effectOf(state, object.operationOf(call))!;
     state = effect.state;
-    return { ...call, answer: object.answers.valueOf(effect.answer) };
+    return { ...call, answer: object.responses.valueOf(effect.answer) };
   });
   return { isLinearizable: isLinearizable === true, order };
 }

@@ -27,7 +27,7 @@ const SAMPLE_INTERVAL = 64;
 export class MemoisedObject {
   /** The id of the initial state. */
   readonly initial: number;
-  readonly answers: InternTable<unknown> = new InternTable();
+  readonly responses: InternTable<unknown> = new InternTable();
   /** All states so far. */
   readonly states: InternTable<unknown> = new InternTable();
   readonly #operations = new InternTable<ClientCall>();
@@ -70,7 +70,7 @@ export class MemoisedObject {
   apply(state: unknown, call: Call, client: ProcessId): readonly [unknown, unknown] | undefined {
     const effect = this.effectOf(this.states.idOf(state), this.operationId(client, call));
     if (effect === null) return undefined;
-    return [this.states.valueOf(effect.state), this.answers.valueOf(effect.answer)];
+    return [this.states.valueOf(effect.state), this.responses.valueOf(effect.answer)];
   }
 
   #computeEffect(state: number, operation: ClientCall): Effect | null {
@@ -92,7 +92,7 @@ export class MemoisedObject {
     if (result === undefined) return null;
     const [next, answer] = result;
     if (answer === undefined) throw new MissingResponse(this.#object, call);
-    return { state: this.states.idOf(next), answer: this.answers.idOf(answer) };
+    return { state: this.states.idOf(next), answer: this.responses.idOf(answer) };
   }
 }
 

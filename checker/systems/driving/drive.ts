@@ -130,7 +130,7 @@ const isTimerDue = (driven: readonly ProtocolProcess[], world: World<unknown>): 
 
 /** The path of a step's handler within a role's driver, and its arguments. */
 interface HandlerCall {
-  readonly at: readonly string[];
+  readonly path: readonly string[];
   readonly input: readonly unknown[];
   readonly isOptional?: boolean;
 }
@@ -140,7 +140,7 @@ interface HandlerCall {
  * @throws UsageError if a required handler is missing
  */
 function bindHandler(
-  { at: path, input, isOptional }: HandlerCall,
+  { path, input, isOptional }: HandlerCall,
   role: string,
   transition: Transition,
   { roles }: Driver,
@@ -162,24 +162,24 @@ function handlerCallFor(
   const message = taken && { ...taken.message, from: taken.from };
   switch (transition.kind) {
     case 'act':
-      return { at: ['actions', transition.action], input: [id, choice] };
+      return { path: ['actions', transition.action], input: [id, choice] };
     case 'timer':
-      return { at: ['timers', transition.timer], input: [id, choice], isOptional: true };
+      return { path: ['timers', transition.timer], input: [id, choice], isOptional: true };
     case 'deliver': {
       const { kind } = transition.message;
       const isOptional = !Object.hasOwn(role.on ?? {}, kind);
       return {
-        at: ['on', kind],
+        path: ['on', kind],
         input: [message, id, taken && carried.get(taken), choice],
         isOptional,
       };
     }
     case 'crash':
     case 'restart':
-      return { at: [transition.kind], input: [id] };
+      return { path: [transition.kind], input: [id] };
     case 'loss':
     case 'duplication':
-      return { at: [transition.kind], input: [message, id], isOptional: true };
+      return { path: [transition.kind], input: [message, id], isOptional: true };
     case 'discard':
       return undefined;
     default:

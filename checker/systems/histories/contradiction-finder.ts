@@ -80,7 +80,7 @@ export class ContradictionFinder {
   #representativeStates(states: readonly number[], calls: readonly TimedCall[]): readonly number[] {
     const steps = calls.map((call) => ({
       operation: this.#object.operationOf(call),
-      answer: call.to === undefined ? undefined : this.#object.answers.idOf(call.answer),
+      answer: call.to === undefined ? undefined : this.#object.responses.idOf(call.answer),
     }));
     const known = new Map<string, number>();
     for (const state of states) {

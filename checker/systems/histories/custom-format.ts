@@ -1,7 +1,7 @@
 /** Reads a history in a system's own log format, through the `line` function that the user's module exports for `holds history`. */
 
-import { entriesOf } from '../log/entries.ts';
-import { jsonLine } from '../log/exact-json.ts';
+import { splitEntries } from '../log/entries.ts';
+import { parseJsonLine } from '../log/exact-json.ts';
 import {
   createLineGuard,
   type HistoryEntry,
@@ -25,7 +25,7 @@ export function parseCustomEntries(
   const guard = createLineGuard(file, lines);
   const entries: HistoryEntry[] = [];
   let truncatedLine: number | undefined;
-  for (const { text, line: number, isLast } of entriesOf(lines, true)) {
+  for (const { text, line: number, isLast } of splitEntries(lines, true)) {
     if (text.trim() === '') continue;
     const entry = guard(number, () => {
       const read = line(jsonOrString(text));
@@ -40,7 +40,7 @@ export function parseCustomEntries(
 
 function jsonOrString(text: string): unknown {
   try {
-    return jsonLine(text);
+    return parseJsonLine(text);
   } catch {
     return text;
   }

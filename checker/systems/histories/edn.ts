@@ -2,7 +2,7 @@
 
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@nextjournal/lezer-clojure';
-import { exactNumber } from '../log/exact-json.ts';
+import { parseExactNumber } from '../log/exact-json.ts';
 
 /** The syntax node of an EDN value. `type.isError` is set where the source is not valid EDN. */
 export type Form = SyntaxNode;
@@ -100,7 +100,7 @@ const CHARACTERS: Readonly<Record<string, string>> = {
 
 /** Integers may end in N, and decimals in M. A fraction stays a string. */
 function parseNumber(text: string): number | string {
-  const number = exactNumber(text.replace(/^\+|[NM]$/g, ''));
+  const number = parseExactNumber(text.replace(/^\+|[NM]$/g, ''));
   return Number.isNaN(number) ? text : number;
 }
 

@@ -103,7 +103,7 @@ function startCall(
 ): RunningCall {
   let bit = 1;
   while (running.some((other) => other.bit === bit)) bit *= 2;
-  const answer = call.to === undefined ? undefined : object.answers.idOf(call.answer);
+  const answer = call.to === undefined ? undefined : object.responses.idOf(call.answer);
   return { call, operation: object.operationOf(call), answer, bit };
 }
 

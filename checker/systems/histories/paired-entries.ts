@@ -4,7 +4,7 @@ import type { HistoryEntry, LineGuard } from './parse-entries.ts';
 
 /** An entry with its logical time: its line number, or its entry number if lines have several entries. */
 export interface TimedEntry extends HistoryEntry {
-  readonly at: number;
+  readonly logicalTime: number;
 }
 
 export function withLogicalTimes(entries: readonly HistoryEntry[]): readonly TimedEntry[] {
@@ -14,7 +14,7 @@ export function withLogicalTimes(entries: readonly HistoryEntry[]): readonly Tim
 
 export interface PairedEntries {
   /** If the file has no invocation, this is the completion with time 0. */
-  readonly begun: TimedEntry;
+  readonly invocation: TimedEntry;
   readonly completion?: TimedEntry;
 }
 
@@ -28,10 +28,10 @@ export function pairEntries(
   const add = (entry: TimedEntry): void => {
     const client = String(entry.process);
     const index = running.get(client) ?? calls.length;
-    const { begun: invocation } = calls[index] ?? {};
+    const { invocation } = calls[index] ?? {};
     if (entry.type !== 'invoke') {
       running.delete(client);
-      calls[index] = { begun: invocation ?? { ...entry, at: 0 }, completion: entry };
+      calls[index] = { invocation: invocation ?? { ...entry, logicalTime: 0 }, completion: entry };
       return;
     }
     if (invocation !== undefined)
@@ -39,7 +39,7 @@ export function pairEntries(
         `process ${client} has not completed its operation from line ${invocation.line}; concurrent processes need different names`,
       );
     running.set(client, index);
-    calls.push({ begun: entry });
+    calls.push({ invocation: entry });
   };
   for (const entry of entries) if (entry.isClient) guard(entry.line, () => add(entry));
   return calls;

@@ -3,7 +3,7 @@
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
-import { exactJson, exactNumber, jsonLine } from '../log/exact-json.ts';
+import { parseExactJson, parseExactNumber, parseJsonLine } from '../log/exact-json.ts';
 import { childForms, type Form, formToValue, isUnclosed, mapEntries, parseForms } from './edn.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -138,7 +138,7 @@ function locateJsonEntries(lines: readonly string[]): readonly LocatedEntry[] | 
 /** The maps in a line of JSON; undefined if it has anything else. */
 function parseJsonObjects(line: string): readonly Fields[] | undefined {
   try {
-    const all = [jsonLine(line)].flat();
+    const all = [parseJsonLine(line)].flat();
     return all.every(isObject) ? all : undefined;
   } catch {
     return undefined;
@@ -196,7 +196,7 @@ function parseMapEntry(form: Form, text: string): Omit<HistoryEntry, 'line'> {
   if (isUnclosed(form)) throw new Error('it is incomplete');
   const source = text.slice(form.from, form.to);
   // A JSON object has only string keys.
-  if (/^\{\s*"/.test(source)) return jsonEntry(exactJson(source) as Fields);
+  if (/^\{\s*"/.test(source)) return jsonEntry(parseExactJson(source) as Fields);
   const all = mapEntries(form, text);
   const fields = FIELD_NAMES.flatMap((name) => {
     const value = all.get(name);
@@ -220,7 +220,7 @@ function parseLogLine(line: string, isLast: boolean): Omit<HistoryEntry, 'line'>
   const caller = /[^\s[(]*$/.exec(line.slice(0, offset).trimEnd())?.[0] ?? '';
   return validateEntry(
     {
-      process: /^\d+$/.test(caller) ? exactNumber(caller) : caller.replace(/^:/, ''),
+      process: /^\d+$/.test(caller) ? parseExactNumber(caller) : caller.replace(/^:/, ''),
       type,
       f: f && formToValue(f, after),
       ...(value && { value: formToValue(value, after) }),

@@ -83,11 +83,11 @@ export function readHistory(
     );
   };
   const toRecordedCall = ({
-    begun: invocation,
+    invocation,
     completion,
   }: PairedEntries): RecordedCall | readonly [] => {
     if (invocation.type === 'info') return [];
-    const { process, line, at: from, key } = invocation;
+    const { process, line, logicalTime: from, key } = invocation;
     const invoked = guard(line, () => invokedCall(invocation));
     const pending = { client: String(process), call: invoked, from, ...(isKeyed && { key }) };
     if (completion === undefined || completion.type === 'info') return pending;
@@ -98,7 +98,7 @@ export function readHistory(
     );
     return completion.type === 'fail' && response === undefined
       ? []
-      : { ...pending, to: completion.at, answer: response };
+      : { ...pending, to: completion.logicalTime, answer: response };
   };
   const pairs = pairEntries(entries, guard);
   const last = entries.findLast(({ line }) => line === truncatedLine);
@@ -107,9 +107,9 @@ export function readHistory(
     calls: pairs.flatMap(toRecordedCall),
     nonClientEntries: [
       ...entries.filter(({ isClient }) => !isClient),
-      ...pairs.flatMap(({ begun: invocation }) => (invocation.type === 'info' ? invocation : [])),
+      ...pairs.flatMap(({ invocation }) => (invocation.type === 'info' ? invocation : [])),
     ],
-    truncated: isResponse ? { line: truncatedLine, time: last?.at } : undefined,
+    truncated: isResponse ? { line: truncatedLine, time: last?.logicalTime } : undefined,
   };
 }
 

@@ -37,7 +37,7 @@ export function buildThreads(
     lanes.map((lane) => countWhile(lane, ({ to = 0 }) => to < from));
   const threads = lanes.map((lane) =>
     lane.map((call): ThreadOperation => {
-      const answer = object.answers.idOf(call.answer);
+      const answer = object.responses.idOf(call.answer);
       return { operation: object.operationOf(call), answer, after: predecessorCounts(call) };
     }),
   );

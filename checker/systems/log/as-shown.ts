@@ -7,15 +7,19 @@ import { findMismatches } from '../../search/trace/mismatch.ts';
  * validation continue at the receiver: a vote that the model denies but the log grants arrives as granted.
  * @param project converts a message to its form in the log
  */
-export function asShown(sent: Envelope, shown: Json, form: (one: Envelope) => Json): Envelope {
-  const distance = (one: Envelope) => findMismatches(shown, form(one), '').length;
-  const values: readonly unknown[] = [true, false, ...Object.values(Object(shown))];
+export function alignWithLog(
+  sent: Envelope,
+  logged: Json,
+  project: (one: Envelope) => Json,
+): Envelope {
+  const distance = (envelope: Envelope) => findMismatches(logged, project(envelope), '').length;
+  const values: readonly unknown[] = [true, false, ...Object.values(Object(logged))];
   let nearest = sent;
-  for (const [name, own] of Object.entries(sent.message)) {
-    if (name === 'kind' || typeof own === 'object') continue;
-    for (const value of values.filter((one) => typeof one === typeof own)) {
-      const other = { ...sent, message: { ...nearest.message, [name]: value } };
-      if (distance(other) < distance(nearest)) nearest = other;
+  for (const [name, modelValue] of Object.entries(sent.message)) {
+    if (name === 'kind' || typeof modelValue === 'object') continue;
+    for (const value of values.filter((one) => typeof one === typeof modelValue)) {
+      const adjusted = { ...sent, message: { ...nearest.message, [name]: value } };
+      if (distance(adjusted) < distance(nearest)) nearest = adjusted;
     }
   }
   return nearest;

@@ -9,26 +9,32 @@ import {
   findMismatches,
   type TraceMismatch,
 } from '../../search/trace/mismatch.ts';
-import type { Part } from './comparison.ts';
-import type { Instead } from './follower.ts';
+import type { LinePart } from './comparison.ts';
+import type { Discrepancy } from './follower.ts';
 
-export interface Closest {
+export interface ClosestMatch {
   /** The fields that differ; undefined if the model has nothing to compare with. */
-  readonly places: readonly TraceMismatch[] | undefined;
+  readonly fields: readonly TraceMismatch[] | undefined;
   /** Whether an equal message was sent, but has already been received. */
-  readonly isGone: boolean;
+  readonly wasReceived: boolean;
 }
 
-export function closestTo({ shown, instead, gone }: Instead, part: Part): Closest {
+export function findClosestMatch(
+  { logged, expected, alreadyReceived }: Discrepancy,
+  part: LinePart,
+): ClosestMatch {
   // A log must contain all fields of a message, but only some of a state.
-  const isWhole = part === 'sends' || part === 'unsent';
-  const among = (all: readonly Json[]) =>
+  const needsAllFields = part === 'sends' || part === 'unsent';
+  const closestAmong = (candidates: readonly Json[]) =>
     fewestMismatches(
-      all.map((one) =>
-        findMismatches(shown, one, '').filter(({ trace }) => isWhole || trace !== 'missing'),
+      candidates.map((candidate) =>
+        findMismatches(logged, candidate, '').filter(
+          ({ trace }) => needsAllFields || trace !== 'missing',
+        ),
       ),
     );
-  const [here, before] = [among(instead), among(gone)];
-  const isNearer = here === undefined || (before && before.length < here.length);
-  return { places: isNearer ? before : here, isGone: before?.length === 0 };
+  const [inModel, inReceived] = [closestAmong(expected), closestAmong(alreadyReceived)];
+  const isReceivedCloser =
+    inModel === undefined || (inReceived && inReceived.length < inModel.length);
+  return { fields: isReceivedCloser ? inReceived : inModel, wasReceived: inReceived?.length === 0 };
 }

@@ -7,55 +7,62 @@ import { List } from 'immutable';
 import { ModelError, UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Configuration, configure, withoutRanges } from '../../language/spec/configuration.ts';
-import { type Explanation, Replay } from './explain.ts';
-import { Judged } from './judged.ts';
+import { TraceValidator, type ValidationResult } from './explain.ts';
+import { PropertyMonitor } from './judged.ts';
 import type { LogMapping } from './mapping.ts';
 
 /** The result of validating a log against a spec. */
-export interface Compared {
+export interface ValidatedLog {
   readonly configuration: Configuration;
   readonly protocol: ProtocolInstance;
-  readonly explanation: Explanation;
-  readonly judged: Judged;
-  readonly source: Source;
+  readonly result: ValidationResult;
+  readonly monitor: PropertyMonitor;
+  readonly source: LogSource;
 }
 
 /** The origin of the lines of a log. */
-export interface Source {
+export interface LogSource {
   /** The location of a line, such as `file:12`, by its number. */
-  placeOf(line: number): string;
+  locationOf(line: number): string;
   /** Notes for the report about lines that were skipped; complete only after all lines were read. */
   readonly notes: readonly string[];
 }
 
-const UNNAMED: Source = { placeOf: (line) => `line ${line}`, notes: [] };
+const UNNAMED: LogSource = { locationOf: (line) => `line ${line}`, notes: [] };
 
 /**
  * Validates a log against the model of its mapping, and evaluates the properties of the spec in every state of the matching execution.
  * @param log the lines; undefined ones only count towards line numbers
  */
-export function compareLog(
+export function validateLog(
   mapping: LogMapping,
   log: Iterable<unknown>,
-  source: Source = UNNAMED,
-): Compared {
-  const placeOf = (line: number) => source.placeOf(line);
+  source: LogSource = UNNAMED,
+): ValidatedLog {
+  const locationOf = (line: number) => source.locationOf(line);
   const configuration = configure(withoutRanges(mapping.spec), { set: mapping.set });
   // `logOf` only takes protocols.
   const protocol = configuration.model as ProtocolInstance;
-  const judged = new Judged(configuration, protocol);
-  const mayRepeat = configuration.environment.budget.duplication > 0;
-  const replay = new Replay(protocol, mapping, mayRepeat, (step) => judged.follow(step), placeOf);
-  for (const [number, line] of inOrder(log, mapping.order, placeOf)) replay.add(number, line);
-  const explanation = replay.end();
-  const { lines, skipped } = explanation;
+  const monitor = new PropertyMonitor(configuration, protocol);
+  const mayDuplicate = configuration.environment.budget.duplication > 0;
+  const validator = new TraceValidator(
+    protocol,
+    mapping,
+    mayDuplicate,
+    (step) => monitor.follow(step),
+    locationOf,
+  );
+  for (const [number, line] of sortedLines(log, mapping.order, locationOf))
+    validator.add(number, line);
+  const result = validator.end();
+  const { lines, skipped } = result;
   if (lines === skipped)
     throw new UsageError(
       lines === 0
         ? ['The log is empty.', ...source.notes].join(' ')
         : `Nothing was compared, because the mapping's \`line\` function returned undefined for every line (${lines} in total).`,
     );
-  return { configuration, protocol, explanation, judged, source };
+  return { configuration, protocol, result, monitor, source };
 }
 
 type Numbered = readonly [number: number, line: unknown];
@@ -69,15 +76,15 @@ function* numbered(log: Iterable<unknown>): Generator<Numbered> {
 }
 
 /** The lines with their numbers, sorted if the mapping has an order. */
-function inOrder(
+function sortedLines(
   log: Iterable<unknown>,
   order: LogMapping['order'],
-  placeOf: (line: number) => string,
+  locationOf: (line: number) => string,
 ): Iterable<Numbered> {
   if (order === undefined) return numbered(log);
   return List(numbered(log)).sortBy(([number, line]) => {
     const rank = order(line);
     if (typeof rank === 'number' && !Number.isNaN(rank)) return rank;
-    throw new ModelError(`${placeOf(number)}: order returned ${rank}; it must return a number.`);
+    throw new ModelError(`${locationOf(number)}: order returned ${rank}; it must return a number.`);
   });
 }

@@ -6,9 +6,9 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import type { Flights } from './flights.ts';
-import type { Shown } from './mapping.ts';
-import { type ProcessSteps, type Reached, stepsOrNone } from './process-steps.ts';
+import type { InFlightMessages } from './flights.ts';
+import type { LogEvent } from './mapping.ts';
+import { type ProcessSteps, type ReachedState, stepsOrNone } from './process-steps.ts';
 import type { Projection } from './projection.ts';
 
 /**
@@ -20,56 +20,61 @@ import type { Projection } from './projection.ts';
  * - `sends`: the model does not send a message of the line
  * - `after`: the state after the step differs
  */
-export type Part = 'unmatched' | 'before' | 'unsent' | 'act' | 'sends' | 'after';
+export type LinePart = 'unmatched' | 'before' | 'unsent' | 'act' | 'sends' | 'after';
 
 /** The first part of a line that does not match. */
-export interface Mismatch {
-  readonly part: Part;
+export interface LineMismatch {
+  readonly part: LinePart;
   /** The number of earlier parts, which match. */
-  readonly fitting: number;
-  readonly shown: unknown;
+  readonly matchedParts: number;
+  readonly logged: unknown;
   /** The states that match the earlier parts. */
-  readonly from: readonly Candidate[];
+  readonly from: readonly CandidateState[];
 }
 
 /** A state in which a process may be after its lines so far. */
-export interface Candidate extends Reached {
+export interface CandidateState extends ReachedState {
   /** The messages that the last step of the process sent, and that no line has logged yet. */
-  readonly unshown: readonly Envelope[];
+  readonly unmatched: readonly Envelope[];
 }
 
-export type Candidates = readonly Candidate[];
+export type Candidates = readonly CandidateState[];
 
 /** More candidates than this mean that the log contains too little information. */
-const MOST_CANDIDATES = 1000;
+const MAX_CANDIDATES = 1000;
 
 /** When any step must be guessed, only this many of the latest messages in flight are tried, and this many states are kept. */
-const MOST_TRIED = 50;
-const MOST_GUESSED = 10;
+const MAX_GUESSED_MESSAGES = 50;
+const MAX_GUESSED_STATES = 10;
 
-export class Comparison {
+export class LineMatcher {
   readonly #steps: ProcessSteps;
   readonly #projection: Projection;
-  readonly #arriving: Flights;
+  readonly #arriving: InFlightMessages;
   readonly #actions: readonly string[];
 
   /** @param arriving the messages in flight to the process */
-  constructor(at: number, steps: ProcessSteps, projection: Projection, arriving: Flights) {
+  constructor(
+    processIndex: number,
+    steps: ProcessSteps,
+    projection: Projection,
+    arriving: InFlightMessages,
+  ) {
     this.#steps = steps;
     this.#projection = projection;
     this.#arriving = arriving;
-    this.#actions = steps.actionsOf(at);
+    this.#actions = steps.actionsOf(processIndex);
   }
 
   /** The states after one interpretation of a line, or its first part that does not match. */
-  compare(before: Candidates, reading: Shown, line: number): Candidates | Mismatch {
+  compare(before: Candidates, event: LogEvent, line: number): Candidates | LineMismatch {
     let from = before;
-    let fitting = 0;
-    for (const [part, shown, compared] of this.#parts(reading, line)) {
-      const next = compared(from);
-      if (next.length === 0) return { part, fitting, shown, from };
+    let matchedParts = 0;
+    for (const [part, logged, advance] of this.#parts(event, line)) {
+      const next = advance(from);
+      if (next.length === 0) return { part, matchedParts, logged, from };
       from = next;
-      fitting++;
+      matchedParts++;
     }
     return from.length < 2 ? from : distinct(from);
   }
@@ -77,25 +82,27 @@ export class Comparison {
   /** Guesses a step: returns up to `MAX_GUESSED_STATES` wanted states that are at most one step of any kind away. */
   afterAnyStep(
     before: Candidates,
-    isWanted: (one: Candidate) => boolean,
+    isWanted: (state: CandidateState) => boolean,
     line: number,
   ): Candidates {
-    const found = new Map<string, Candidate>();
-    for (const one of this.#nextTo(before, line)) {
-      if (found.size === MOST_GUESSED) break;
-      if (isWanted(one)) found.set(keyOf(one), one);
+    const found = new Map<string, CandidateState>();
+    for (const state of this.#successors(before, line)) {
+      if (found.size === MAX_GUESSED_STATES) break;
+      if (isWanted(state)) found.set(keyOf(state), state);
     }
     return [...found.values()];
   }
 
-  *#nextTo(before: Candidates, line: number): Generator<Candidate> {
+  *#successors(before: Candidates, line: number): Generator<CandidateState> {
     yield* before;
-    const arriving = this.#arriving.all.slice(-MOST_TRIED);
+    const arriving = this.#arriving.all.slice(-MAX_GUESSED_MESSAGES);
     for (const from of before) {
       const steps = [
-        ...this.#steps.namesOf(from.at).map((name) => () => this.#steps.act(from, name, line)),
+        ...this.#steps
+          .namesOf(from.processIndex)
+          .map((name) => () => this.#steps.act(from, name, line)),
         ...arriving.map(
-          ({ message, by }) =>
+          ({ message, sentIn: by }) =>
             () =>
               this.#steps.receive(from, message, by, line),
         ),
@@ -107,7 +114,7 @@ export class Comparison {
   }
 
   /** The actions that are enabled in a state. */
-  possibleIn(state: Candidate): readonly string[] {
+  enabledActions(state: CandidateState): readonly string[] {
     return this.#actions.filter(
       (name) => stepsOrNone(() => this.#steps.act(state, name, 0)).length > 0,
     );
@@ -115,76 +122,89 @@ export class Comparison {
 
   /** The parts of a line in order, each with a function that advances or filters the candidate states. */
   *#parts(
-    reading: Shown,
+    event: LogEvent,
     line: number,
-  ): Generator<readonly [Part, unknown, (from: Candidates) => Candidates]> {
-    const { before, act, input, receives, restarts, sends, after } = reading;
-    const next = (reached: readonly Reached[]) => reached.map((one) => this.#candidate(one));
-    const fitting = (state: object) => (from: Candidates) =>
-      from.filter((one) => this.#projection.fits(state, one));
-    if (isStep(reading))
-      yield ['unmatched', null, (from) => from.filter((one) => this.#isSettled(one))];
-    if (isStep(reading) || sends === undefined)
-      yield ['before', before, (from) => this.#withUnlogged(from, line)];
-    if (before !== undefined) yield ['before', before, fitting(before)];
+  ): Generator<readonly [LinePart, unknown, (from: Candidates) => Candidates]> {
+    const { before, act, input, receives, restarts, sends, after } = event;
+    const next = (reached: readonly ReachedState[]) =>
+      reached.map((candidate) => this.#candidate(candidate));
+    const matching = (state: object) => (from: Candidates) =>
+      from.filter((candidate) => this.#projection.matches(state, candidate));
+    if (isStep(event))
+      yield [
+        'unmatched',
+        null,
+        (from) => from.filter((candidate) => this.#isFullyLogged(candidate)),
+      ];
+    if (isStep(event) || sends === undefined)
+      yield ['before', before, (from) => this.#closeUnderUnlogged(from, line)];
+    if (before !== undefined) yield ['before', before, matching(before)];
     if (receives !== undefined) {
-      const all = this.#arriving.like(this.#projection.keyOfFields(receives));
-      const received = (from: Candidate) =>
-        all.flatMap(({ message, by }) => this.#steps.receive(from, message, by, line));
+      const all = this.#arriving.matching(this.#projection.keyOfFields(receives));
+      const received = (from: CandidateState) =>
+        all.flatMap(({ message, sentIn: by }) => this.#steps.receive(from, message, by, line));
       yield ['unsent', receives, (from) => next(from.flatMap(received))];
     }
-    const given = input === undefined ? undefined : () => input;
+    const getInput = input === undefined ? undefined : () => input;
     if (act !== undefined)
       yield [
         'act',
         act,
-        (from) => next(from.flatMap((one) => this.#steps.act(one, act, line, given))),
+        (from) =>
+          next(from.flatMap((candidate) => this.#steps.act(candidate, act, line, getInput))),
       ];
     if (restarts)
       yield [
         'act',
         'restart',
-        (from) => next(from.flatMap((one) => this.#steps.restart(one, line))),
+        (from) => next(from.flatMap((candidate) => this.#steps.restart(candidate, line))),
       ];
-    for (const message of listOf(sends)) {
+    for (const message of sentMessages(sends)) {
       const key = this.#projection.keyOfFields(message);
-      yield ['sends', message, (from) => from.flatMap((one) => this.#withShown(one, key))];
+      yield [
+        'sends',
+        message,
+        (from) => from.flatMap((candidate) => this.#matchSend(candidate, key)),
+      ];
     }
-    if (after !== undefined) yield ['after', after, fitting(after)];
+    if (after !== undefined) yield ['after', after, matching(after)];
   }
 
-  #candidate(reached: Reached): Candidate {
+  #candidate(reached: ReachedState): CandidateState {
     const { sent = [] } = reached.steps.at(-1) ?? {};
     const { unlogged } = this.#projection;
-    return { ...reached, unshown: sent.filter(({ message }) => !unlogged.includes(message.kind)) };
+    return {
+      ...reached,
+      unmatched: sent.filter(({ message }) => !unlogged.includes(message.kind)),
+    };
   }
 
   /** Whether every message of the last step has been logged. */
-  #isSettled({ unshown }: Candidate): boolean {
-    return unshown.every((one) => this.#projection.keyOf(one) === '');
+  #isFullyLogged({ unmatched }: CandidateState): boolean {
+    return unmatched.every((envelope) => this.#projection.keyOf(envelope) === '');
   }
 
   /** Marks a message of the last step as logged. Returns no state if the step did not send such a message. */
-  #withShown(one: Candidate, key: string): Candidates {
-    const place = one.unshown.findIndex((sent) => this.#projection.keyOf(sent) === key);
-    return place < 0 ? [] : [{ ...one, unshown: one.unshown.toSpliced(place, 1) }];
+  #matchSend(state: CandidateState, key: string): Candidates {
+    const position = state.unmatched.findIndex((sent) => this.#projection.keyOf(sent) === key);
+    return position < 0 ? [] : [{ ...state, unmatched: state.unmatched.toSpliced(position, 1) }];
   }
 
   /** The states, and those to which unlogged actions lead. */
-  #withUnlogged(from: Candidates, line: number): Candidates {
+  #closeUnderUnlogged(from: Candidates, line: number): Candidates {
     const hidden = this.#projection.unlogged.filter((name) => this.#actions.includes(name));
     if (hidden.length === 0) return from;
-    const all = new Map(from.map((one) => [keyOf(one), one]));
+    const all = new Map(from.map((state) => [keyOf(state), state]));
     // The iteration also visits the entries that it adds.
-    for (const one of all.values()) {
-      if (!this.#isSettled(one)) continue;
-      for (const reached of hidden.flatMap((name) => this.#steps.act(one, name, line))) {
+    for (const state of all.values()) {
+      if (!this.#isFullyLogged(state)) continue;
+      for (const reached of hidden.flatMap((name) => this.#steps.act(state, name, line))) {
         const next = { ...this.#candidate(reached), unshown: [] };
         if (!all.has(keyOf(next))) all.set(keyOf(next), next);
       }
-      if (all.size > MOST_CANDIDATES)
+      if (all.size > MAX_CANDIDATES)
         throw new ModelError(
-          `more than ${MOST_CANDIDATES} states match, because the log contains too little information. Log the actions listed in unlogged: ${hidden.join(', ')}.`,
+          `more than ${MAX_CANDIDATES} states match, because the log contains too little information. Log the actions listed in unlogged: ${hidden.join(', ')}.`,
         );
     }
     return [...all.values()];
@@ -192,16 +212,16 @@ export class Comparison {
 }
 
 /** Whether a line logs a new step. Otherwise it belongs to the previous one. */
-export const isStep = ({ act, receives, restarts }: Shown): boolean =>
+export const isStep = ({ act, receives, restarts }: LogEvent): boolean =>
   act !== undefined || receives !== undefined || restarts === true;
 
-export const listOf = (sends: Shown['sends'] = []): readonly object[] =>
+export const sentMessages = (sends: LogEvent['sends'] = []): readonly object[] =>
   // `Array.isArray` does not narrow a readonly array.
   Array.isArray(sends) ? (sends as readonly object[]) : [sends];
 
-const keyOf = ({ local, timers, unshown }: Candidate): string =>
-  canonicalKey([local, timers, unshown]);
+const keyOf = ({ local, timers, unmatched }: CandidateState): string =>
+  canonicalKey([local, timers, unmatched]);
 
 const distinct = (all: Candidates): Candidates => [
-  ...new Map(all.map((one) => [keyOf(one), one])).values(),
+  ...new Map(all.map((state) => [keyOf(state), state])).values(),
 ];

@@ -4,7 +4,7 @@
 export const LINE_END = /\r*\n|\r/;
 
 /** The text of one entry of a log: a line, or a JSON value that may span several. */
-export interface Entry {
+export interface RawEntry {
   readonly text: string;
   /** The number of the line in which it begins. */
   readonly line: number;
@@ -15,44 +15,48 @@ export interface Entry {
 }
 
 /** The first line of an array of objects, or of a pretty-printed value. */
-const OPENS = /^\s*(\[\s*(\{|$)|\{\s*$)/;
+const DOCUMENT_START = /^\s*(\[\s*(\{|$)|\{\s*$)/;
 
 /**
  * Yields the entries of a file. They are streamed, unless the file is one JSON array or is pretty-printed.
  * @param isJson whether to look for these two formats
  */
-export function* entriesOf(lines: Iterable<string>, isJson: boolean): Generator<Entry> {
-  let held: string[] = [];
+export function* splitEntries(lines: Iterable<string>, isJson: boolean): Generator<RawEntry> {
+  let buffered: string[] = [];
   let line = 1;
-  let form: 'lines' | 'document' | undefined = isJson ? undefined : 'lines';
+  let format: 'lines' | 'document' | undefined = isJson ? undefined : 'lines';
   for (const text of lines) {
-    if (form !== 'document' && held.length > 0) {
-      yield { text: held[0]!, line: line++, isLast: false };
-      held = [];
+    if (format !== 'document' && buffered.length > 0) {
+      yield { text: buffered[0]!, line: line++, isLast: false };
+      buffered = [];
     }
-    if (/^\s*[[{]/.test(text)) form ??= OPENS.test(text) ? 'document' : 'lines';
-    held.push(text);
+    if (/^\s*[[{]/.test(text)) format ??= DOCUMENT_START.test(text) ? 'document' : 'lines';
+    buffered.push(text);
   }
   // Each line may also be an array of its own.
-  if (form === 'document' && held.filter((text) => /^\[.*\]\s*$/.test(text)).length < 2)
-    return yield* valuesIn(held, line);
-  yield* held.map((text, at) => ({ text, line: line + at, isLast: at === held.length - 1 }));
+  if (format === 'document' && buffered.filter((text) => /^\[.*\]\s*$/.test(text)).length < 2)
+    return yield* splitJsonValues(buffered, line);
+  yield* buffered.map((text, position) => ({
+    text,
+    line: line + position,
+    isLast: position === buffered.length - 1,
+  }));
 }
 
 /** A string, a bracket, a comma, a line end, or a part of another value. */
 const TOKEN = /"(?:[^"\\\n]|\\.)*"|[[\]{},\n]|[^\s"[\]{},]+|"/g;
 
 /** The elements of a JSON array, or the values that follow each other. They are not parsed, so that an error can name its entry. */
-function valuesIn(lines: readonly string[], first: number): readonly Entry[] {
-  const all = lines.join('\n').replace(/^\s*\[/, '');
-  const found: Entry[] = [];
+function splitJsonValues(lines: readonly string[], first: number): readonly RawEntry[] {
+  const source = lines.join('\n').replace(/^\s*\[/, '');
+  const found: RawEntry[] = [];
   let [line, depth] = [first, 0];
   let start: { readonly offset: number; readonly line: number } | undefined;
-  const end = (at: number, isLast = false) => {
-    if (start) found.push({ text: all.slice(start.offset, at), line: start.line, isLast });
+  const end = (offset: number, isLast = false) => {
+    if (start) found.push({ text: source.slice(start.offset, offset), line: start.line, isLast });
     start = undefined;
   };
-  for (const { 0: token, index } of all.matchAll(TOKEN)) {
+  for (const { 0: token, index } of source.matchAll(TOKEN)) {
     const isBetween = depth === 0 && /^[,\n\]]$/.test(token);
     if (token === '\n') line++;
     if (isBetween) {
@@ -63,8 +67,10 @@ function valuesIn(lines: readonly string[], first: number): readonly Entry[] {
     if (token === '[' || token === '{') depth++;
     else if ((token === ']' || token === '}') && --depth === 0) end(index + 1);
   }
-  end(all.length, !/[\n\]]$/.test(all));
-  return found.map((one, at) =>
-    [found[at - 1]?.line, found[at + 1]?.line].includes(one.line) ? { ...one, index: at + 1 } : one,
+  end(source.length, !/[\n\]]$/.test(source));
+  return found.map((entry, at) =>
+    [found[at - 1]?.line, found[at + 1]?.line].includes(entry.line)
+      ? { ...entry, index: at + 1 }
+      : entry,
   );
 }

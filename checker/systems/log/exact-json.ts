@@ -1,13 +1,13 @@
 /** Parses the JSON in logs and histories without rounding large integers, such as 64-bit ids. */
 
 /** Parses a number. An integer that JavaScript would round stays a string. */
-export const exactNumber = (text: string): number | string =>
+export const parseExactNumber = (text: string): number | string =>
   /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? text : Number(text);
 
-/** Parses JSON. A number for which `staysNumber` is false becomes a string. By default, numbers are as `exactNumber` reads them. */
-export function exactJson(
+/** Parses JSON. A number for which `staysNumber` is false becomes a string. By default, numbers are as `parseExactNumber` reads them. */
+export function parseExactJson(
   text: string,
-  staysNumber = (token: string) => typeof exactNumber(token) === 'number',
+  staysNumber = (token: string) => typeof parseExactNumber(token) === 'number',
 ): unknown {
   let isQuoted = false;
   const exact = text.replace(/\\.|"|-?\d[\d.eE+-]*/g, (token) => {
@@ -21,10 +21,13 @@ export function exactJson(
  * Parses a line of JSON. Also accepts one that a spreadsheet saved as a cell, `"{""node"":""a""}"`, and an element of an array,
  * `{"node":"a"},`.
  */
-export function jsonLine(text: string): unknown {
+export function parseJsonLine(text: string): unknown {
   const [, cell] = /^\s*"(\{"".*\})"[\s,;]*$/.exec(text) ?? [];
-  if (cell !== undefined) return exactJson(cell.replaceAll('""', '"'));
-  const own = text.trim();
-  if (own.endsWith(',')) return exactJson(own.slice(own.startsWith('[') ? 1 : 0, -1));
-  return exactJson(own.startsWith('{') && own.endsWith(']') ? own.slice(0, -1) : own);
+  if (cell !== undefined) return parseExactJson(cell.replaceAll('""', '"'));
+  const trimmed = text.trim();
+  if (trimmed.endsWith(','))
+    return parseExactJson(trimmed.slice(trimmed.startsWith('[') ? 1 : 0, -1));
+  return parseExactJson(
+    trimmed.startsWith('{') && trimmed.endsWith(']') ? trimmed.slice(0, -1) : trimmed,
+  );
 }

@@ -7,96 +7,96 @@ import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { isStep, type Mismatch } from './comparison.ts';
-import type { Sent } from './flights.ts';
-import { type Background, Follower, type Instead } from './follower.ts';
-import type { LogMapping, Shown } from './mapping.ts';
-import { type LogStep, nameOfStep, ProcessSteps } from './process-steps.ts';
+import { isStep, type LineMismatch } from './comparison.ts';
+import type { SentMessage } from './flights.ts';
+import { type DifferenceContext, type Discrepancy, ProcessTracker } from './follower.ts';
+import type { LogEvent, LogMapping } from './mapping.ts';
+import { type LocalStep, ProcessSteps, stepKindName } from './process-steps.ts';
 import { Projection } from './projection.ts';
-import { hintOn, readingsIn } from './readings.ts';
-import { type Finding, Score, type Tally } from './score.ts';
+import { mappingErrorHint, normalizeEvents } from './readings.ts';
+import { type DifferenceGroup, MatchStatistics, type StepTally } from './score.ts';
 
 /** A line that matches no step of the model. */
-export interface Difference extends Instead, Background {
+export interface LogDifference extends Discrepancy, DifferenceContext {
   readonly line: number;
   /** The line as it was read. */
   readonly text: unknown;
-  readonly at: number;
-  readonly part: Mismatch['part'];
+  readonly processIndex: number;
+  readonly part: LineMismatch['part'];
 }
 
 /** The result of validating a log against the model. */
-export interface Explanation {
+export interface ValidationResult {
   readonly lines: number;
-  readonly explained: number;
+  readonly matched: number;
   readonly skipped: number;
   /** The number of lines that were not compared, because the state of their process was unknown after a difference. */
-  readonly left: number;
+  readonly notCompared: number;
   /** The first mismatching line of each process. Those that may only be consequences of others come last. */
-  readonly differences: readonly Difference[];
+  readonly differences: readonly LogDifference[];
   /** How often each kind of step matches. */
-  readonly tallies: readonly Tally[];
+  readonly tallies: readonly StepTally[];
   /** All differences, including later ones, grouped by what differs. */
-  readonly findings: readonly Finding<Difference>[];
+  readonly findings: readonly DifferenceGroup<LogDifference>[];
   /** How many messages were sent and never received. */
-  readonly lost: number;
+  readonly neverReceived: number;
   /** Whether several states of a process match the same lines. */
   readonly isUnclear: boolean;
   /** The names in the log of the processes that have no line. */
-  readonly silent: readonly string[];
+  readonly silentProcesses: readonly string[];
   /** The state fields that no line logs, such as `field term of server`. */
-  readonly neverShown: readonly string[];
+  readonly unloggedFields: readonly string[];
 }
 
 interface Line {
   readonly number: number;
   readonly text: unknown;
-  readonly readings: readonly Shown[];
+  readonly readings: readonly LogEvent[];
   next: Line | undefined;
   /** Whether it was compared again after a difference. */
-  isAgain: boolean;
+  isRetry: boolean;
 }
 
 /** A process, with the queue of its lines that are not matched yet. */
-interface Writer {
-  readonly at: number;
+interface ProcessLog {
+  readonly processIndex: number;
   readonly id: ProcessId;
-  readonly follower: Follower;
+  readonly follower: ProcessTracker;
   hasLines: boolean;
   first: Line | undefined;
   last: Line | undefined;
   /** Why each interpretation of the first line does not match; empty if one does. */
-  mismatches: readonly Mismatch[];
+  mismatches: readonly LineMismatch[];
   /** Whether the state of the process is unknown after a difference. */
-  isLost: boolean;
+  isStateUnknown: boolean;
 }
 
 /** Whether the first line may still match, once another process has sent a message. */
-const isWaiting = ({ mismatches }: Writer): boolean =>
+const isWaiting = ({ mismatches }: ProcessLog): boolean =>
   mismatches.some(({ part }) => part === 'unsent');
 
 /**
  * Matches a log with steps of a protocol. Each process is tracked separately, and waits when it receives a message that has not been sent
  * yet. The messages thus order the processes, and no clock is needed.
  */
-export class Replay {
+export class TraceValidator {
   readonly #mapping: LogMapping;
   readonly #projection: Projection;
-  readonly #writers: readonly Writer[];
-  readonly #byId: ReadonlyMap<unknown, Writer>;
-  readonly #byName: ReadonlyMap<string, Writer>;
-  readonly #woken: Writer[] = [];
-  readonly #score = new Score<Difference>();
+  readonly #logs: readonly ProcessLog[];
+  readonly #byId: ReadonlyMap<unknown, ProcessLog>;
+  readonly #byName: ReadonlyMap<string, ProcessLog>;
+  readonly #woken: ProcessLog[] = [];
+  readonly #statistics = new MatchStatistics<LogDifference>();
   /** The keys of logged messages that the model sends differently or not at all. */
   readonly #replaced = new Set<string>();
-  readonly #placeOf: (line: number) => string;
-  readonly #onStep: (step: LogStep) => void;
+  readonly #locationOf: (line: number) => string;
+  readonly #onStep: (step: LocalStep) => void;
   #isPastDifferences = false;
   #lines = 0;
-  #explained = 0;
+  #matched = 0;
   #differing = 0;
   #skipped = 0;
-  #isUnclear: boolean;
+  #isAmbiguous: boolean;
 
   /**
    * @param mayDuplicate whether a message may arrive more than once
@@ -106,140 +106,149 @@ export class Replay {
   constructor(
     protocol: ProtocolInstance,
     mapping: LogMapping,
-    mayRepeat: boolean,
-    onStep: (step: LogStep) => void,
-    placeOf: (line: number) => string,
+    mayDuplicate: boolean,
+    onStep: (step: LocalStep) => void,
+    locationOf: (line: number) => string,
   ) {
     this.#mapping = mapping;
     this.#onStep = onStep;
-    this.#placeOf = placeOf;
+    this.#locationOf = locationOf;
     this.#projection = new Projection(protocol, mapping);
     const steps = new ProcessSteps(protocol);
-    const starts = protocol.processes.map((_, at) => steps.starts(at));
-    this.#isUnclear = starts.some(({ length }) => length > 1);
-    this.#writers = protocol.processes.map(({ id }, at) => ({
-      at,
+    const starts = protocol.processes.map((_, processIndex) => steps.starts(processIndex));
+    this.#isAmbiguous = starts.some(({ length }) => length > 1);
+    this.#logs = protocol.processes.map(({ id }, processIndex) => ({
+      at: processIndex,
       id,
-      follower: new Follower(at, steps, this.#projection, mayRepeat),
+      follower: new ProcessTracker(processIndex, steps, this.#projection, mayDuplicate),
       hasLines: false,
       first: undefined,
       last: undefined,
       mismatches: [],
       isLost: false,
     }));
-    this.#byId = new Map(this.#writers.map((one) => [one.id, one]));
+    this.#byId = new Map(this.#logs.map((log) => [log.id, log]));
     this.#byName = new Map(
-      this.#writers.map((one) => [String(this.#projection.nameOf(one.at)), one]),
+      this.#logs.map((log) => [String(this.#projection.nameOf(log.processIndex)), log]),
     );
     for (const { sent } of starts.flat()) for (const message of sent) this.#send({ message });
   }
 
   add(number: number, text: unknown): void {
     this.#lines++;
-    const hint = hintOn(text);
-    const readings = readingsIn(this.#at(number, () => this.#mapping.line(text), hint));
-    if (readings[0] === undefined) {
+    const hint = mappingErrorHint(text);
+    const events = normalizeEvents(
+      this.#withLocation(number, () => this.#mapping.line(text), hint),
+    );
+    if (events[0] === undefined) {
       this.#skipped++;
       return;
     }
-    if (readings[0].process === undefined)
+    if (events[0].process === undefined)
       throw new ModelError(
-        `${this.#placeOf(number)}: this line does not name a process. To skip it, return undefined from the mapping's \`line\` function.${hint}`,
+        `${this.#locationOf(number)}: this line does not name a process. To skip it, return undefined from the mapping's \`line\` function.${hint}`,
       );
-    const name = String(readings[0].process);
-    const writer = this.#byName.get(name);
-    if (writer === undefined)
+    const name = String(events[0].process);
+    const log = this.#byName.get(name);
+    if (log === undefined)
       throw new ModelError(
-        `${this.#placeOf(number)}: ${unknownName('process', name, [...this.#byName.keys()])} If the log uses different names from the model, map them with names: { … }.`,
+        `${this.#locationOf(number)}: ${unknownName('process', name, [...this.#byName.keys()])} If the log uses different names from the model, map them with names: { … }.`,
       );
-    writer.hasLines = true;
-    const line = { number, text, readings, next: undefined, isAgain: false };
-    if (writer.first === undefined) writer.first = line;
-    else writer.last!.next = line;
-    writer.last = line;
-    if (writer.mismatches.length === 0) this.#wake(writer);
+    log.hasLines = true;
+    const line = { number, text, readings: events, next: undefined, isAgain: false };
+    if (log.first === undefined) log.first = line;
+    else log.last!.next = line;
+    log.last = line;
+    if (log.mismatches.length === 0) this.#wake(log);
   }
 
   /**
    * The result for the lines so far. If a process still waits for a message, then either no process sent it, or its sender was tracked only
    * up to an earlier difference.
    */
-  end(): Explanation {
-    const differences = this.#stuck().map((one) => this.#differenceOf(one));
+  end(): ValidationResult {
+    const differences = this.#blockedLogs().map((log) => this.#differenceOf(log));
     const found = {
       lines: this.#lines,
       skipped: this.#skipped,
       differences,
-      isUnclear: this.#isUnclear,
+      isUnclear: this.#isAmbiguous,
       silent: [...this.#byName].flatMap(([name, { hasLines }]) => (hasLines ? [] : [name])),
-      neverShown: [...new Set(this.#writers.flatMap(({ follower }) => follower.neverShown))],
-      lost: this.#writers.reduce((sum, { follower }) => sum + follower.arriving.count, 0),
+      neverShown: [
+        ...new Set(this.#logs.flatMap(({ follower: tracker }) => tracker.unloggedFields)),
+      ],
+      lost: this.#logs.reduce((sum, { follower: tracker }) => sum + tracker.arriving.count, 0),
     };
-    this.#goOn();
+    this.#continuePastDifferences();
     return {
       ...found,
-      explained: this.#explained,
-      left: this.#lines - this.#skipped - this.#explained - this.#differing,
-      tallies: this.#score.tallies,
-      findings: this.#score.findings,
+      matched: this.#matched,
+      notCompared: this.#lines - this.#skipped - this.#matched - this.#differing,
+      tallies: this.#statistics.tallies,
+      findings: this.#statistics.findings,
     };
   }
 
   /** The processes whose first line does not match. Those that may only be waiting for another come last. */
-  #stuck(): readonly Writer[] {
-    return this.#writers
-      .filter(({ mismatches, isLost }) => mismatches.length > 0 && !isLost)
+  #blockedLogs(): readonly ProcessLog[] {
+    return this.#logs
+      .filter(({ mismatches, isStateUnknown }) => mismatches.length > 0 && !isStateUnknown)
       .sort(
-        (one, other) =>
-          Number(isWaiting(one)) - Number(isWaiting(other)) ||
-          one.first!.number - other.first!.number,
+        (a, b) => Number(isWaiting(a)) - Number(isWaiting(b)) || a.first!.number - b.first!.number,
       );
   }
 
-  #wake(writer: Writer): void {
-    this.#woken.push(writer);
-    for (let one = this.#woken.pop(); one !== undefined; one = this.#woken.pop()) {
+  #wake(log: ProcessLog): void {
+    this.#woken.push(log);
+    for (let woken = this.#woken.pop(); woken !== undefined; woken = this.#woken.pop()) {
       try {
-        if (!one.isLost) this.#run(one);
+        if (!woken.isStateUnknown) this.#drain(woken);
       } catch (error) {
         // After a difference a process may be in a state that the model never reaches, and in which its functions fail.
         if (!this.#isPastDifferences) throw error;
-        one.isLost = true;
+        woken.isStateUnknown = true;
       }
     }
   }
 
   /** Matches the queued lines of a process until one does not match. */
-  #run(writer: Writer): void {
-    for (; writer.first !== undefined; writer.first = writer.first.next) {
-      writer.mismatches = [];
-      const mismatches = this.#mismatches(writer, writer.first);
-      if (mismatches.length === writer.first.readings.length) {
-        writer.mismatches = mismatches;
+  #drain(log: ProcessLog): void {
+    for (; log.first !== undefined; log.first = log.first.next) {
+      log.mismatches = [];
+      const mismatches = this.#matchLine(log, log.first);
+      if (mismatches.length === log.first.readings.length) {
+        log.mismatches = mismatches;
         return;
       }
-      if (writer.first.isAgain) this.#differing++;
-      else this.#explained++;
+      if (log.first.isRetry) this.#differing++;
+      else this.#matched++;
     }
   }
 
   /** Accepts the first interpretation of a line that matches. Returns why the earlier ones do not. */
-  #mismatches({ at, follower }: Writer, { number, readings }: Line): readonly Mismatch[] {
-    const mismatches: Mismatch[] = [];
-    for (const reading of readings) {
-      const compared = this.#at(number, () => follower.compare(reading, number));
+  #matchLine(
+    { processIndex, follower: tracker }: ProcessLog,
+    { number, readings: events }: Line,
+  ): readonly LineMismatch[] {
+    const mismatches: LineMismatch[] = [];
+    for (const event of events) {
+      const compared = this.#withLocation(number, () => tracker.compare(event, number));
       if ('part' in compared) {
         mismatches.push(compared);
         continue;
       }
-      const { steps, sent } = follower.accept(reading, compared);
-      if (isStep(reading))
-        this.#score.begin(at, nameOfStep(steps.at(-1)!), this.#isDoubtful(reading));
-      this.#isUnclear ||= compared.length > 1;
+      const { steps, sent } = tracker.accept(event, compared);
+      if (isStep(event))
+        this.#statistics.begin(
+          processIndex,
+          stepKindName(steps.at(-1)!),
+          this.#mayBeConsequence(event),
+        );
+      this.#isAmbiguous ||= compared.length > 1;
       // Properties are evaluated only up to the first differences.
-      if (!this.#isUnclear && !this.#isPastDifferences)
+      if (!this.#isAmbiguous && !this.#isPastDifferences)
         for (const step of steps) this.#onStep(step);
-      for (const one of sent) this.#send(one);
+      for (const outgoing of sent) this.#send(outgoing);
       break;
     }
     return mismatches;
@@ -249,7 +258,7 @@ export class Replay {
    * Puts a message in flight, and wakes its receiver if that is waiting.
    * @param key the message's key in the log, if that differs from the model's
    */
-  #send(sent: Sent, key?: string): void {
+  #send(sent: SentMessage, key?: string): void {
     const receiver = this.#byId.get(sent.message.to);
     if (receiver === undefined) return;
     receiver.follower.arriving.add(sent, key);
@@ -257,58 +266,64 @@ export class Replay {
   }
 
   /** Also compares the lines after the first differences, as long as the state of their process can be recovered. */
-  #goOn(): void {
+  #continuePastDifferences(): void {
     this.#isPastDifferences = true;
-    for (let [one] = this.#stuck(); one !== undefined; [one] = this.#stuck()) {
-      this.#passOver(one);
-      this.#wake(one);
+    for (let [log] = this.#blockedLogs(); log !== undefined; [log] = this.#blockedLogs()) {
+      this.#recover(log);
+      this.#wake(log);
     }
   }
 
   /** Records the difference of a process and recovers its state, so that the same line or the next can be compared. */
-  #passOver(writer: Writer): void {
-    const { at, follower, mismatches } = writer;
-    const line = writer.first!;
-    const [reading, mismatch] = furthestOf(line, mismatches);
+  #recover(log: ProcessLog): void {
+    const { processIndex, follower: tracker, mismatches } = log;
+    const line = log.first!;
+    const [event, mismatch] = furthestMatch(line, mismatches);
     const { part } = mismatch;
     const isBefore = part === 'unmatched' || part === 'before';
-    if (!isBefore && isStep(reading))
-      this.#score.begin(at, follower.nameOf(reading, mismatch), this.#isDoubtful(reading, part));
-    this.#score.differ(at, part, follower.insteadOf(mismatch), () => this.#differenceOf(writer));
+    if (!isBefore && isStep(event))
+      this.#statistics.begin(
+        processIndex,
+        tracker.stepName(event, mismatch),
+        this.#mayBeConsequence(event, part),
+      );
+    this.#statistics.recordDifference(processIndex, part, tracker.discrepancy(mismatch), () =>
+      this.#differenceOf(log),
+    );
     const { resume } = this.#mapping;
-    const look = isBefore ? reading.before : reading.after;
-    const next = this.#at(line.number, () =>
-      follower.statesLike(look, mismatch, line.number, (local) =>
-        resume?.(local, line.text, writer.id),
+    const loggedState = isBefore ? event.before : event.after;
+    const next = this.#withLocation(line.number, () =>
+      tracker.recoverStates(loggedState, mismatch, line.number, (local) =>
+        resume?.(local, line.text, log.id),
       ),
     );
     if (next.length === 0) {
-      writer.isLost = true;
+      log.isStateUnknown = true;
       this.#differing++;
       return;
     }
-    writer.mismatches = [];
-    const { sent, replaced } = follower.goOn(reading, next, isBefore);
-    for (const one of sent) this.#send(one);
+    log.mismatches = [];
+    const { sent, replaced } = tracker.resumeFrom(event, next, isBefore);
+    for (const outgoing of sent) this.#send(outgoing);
     for (const [key, message] of replaced) {
       if (message === undefined || this.#projection.keyOf(message) !== key) this.#replaced.add(key);
       if (message !== undefined) this.#send({ message }, key);
     }
-    line.isAgain = true;
+    line.isRetry = true;
     if (isBefore) return;
     this.#differing++;
-    writer.first = line.next;
+    log.first = line.next;
   }
 
   /** Runs user code for a line, and adds the line's location to any error. */
-  #at<Result>(line: number, run: () => Result, hint = ''): Result {
+  #withLocation<Result>(line: number, run: () => Result, hint = ''): Result {
     try {
       return run();
     } catch (error) {
-      const place = this.#placeOf(line);
+      const location = this.#locationOf(line);
       throw error instanceof ModelError
-        ? new ModelError(`${place}: ${error.message}`)
-        : wrapFailure(`${place}: the mapping`, error, hint && `.${hint}`);
+        ? new ModelError(`${location}: ${error.message}`)
+        : wrapFailure(`${location}: the mapping`, error, hint && `.${hint}`);
     }
   }
 
@@ -316,22 +331,22 @@ export class Replay {
    * Whether a difference in this line may only be a consequence of an earlier one: it receives a message that the model sends differently,
    * or that a process with an unknown state may have sent.
    */
-  #isDoubtful({ receives }: Shown, part?: Mismatch['part']): boolean {
+  #mayBeConsequence({ receives }: LogEvent, part?: LineMismatch['part']): boolean {
     if (receives === undefined) return false;
-    if (part === 'unsent' && this.#writers.some(({ isLost }) => isLost)) return true;
+    if (part === 'unsent' && this.#logs.some(({ isStateUnknown }) => isStateUnknown)) return true;
     return this.#replaced.size > 0 && this.#replaced.has(this.#projection.keyOfFields(receives));
   }
 
   /** The difference of a process, for the interpretation that matches furthest. */
-  #differenceOf({ at, follower, first, mismatches }: Writer): Difference {
+  #differenceOf({ processIndex, follower: tracker, first, mismatches }: ProcessLog): LogDifference {
     const { number: line, text } = first!;
-    const [, furthest] = furthestOf(first!, mismatches);
-    const what = { ...follower.insteadOf(furthest), ...follower.backgroundOf(furthest) };
-    return { line, text, at, part: furthest.part, ...what };
+    const [, furthest] = furthestMatch(first!, mismatches);
+    const details = { ...tracker.discrepancy(furthest), ...tracker.differenceContext(furthest) };
+    return { line, text, processIndex, part: furthest.part, ...details };
   }
 }
 
-const furthestOf = ({ readings }: Line, mismatches: readonly Mismatch[]) =>
+const furthestMatch = ({ readings: events }: Line, mismatches: readonly LineMismatch[]) =>
   mismatches
-    .map((one, at) => [readings[at]!, one] as const)
-    .reduce((one, other) => (other[1].fitting > one[1].fitting ? other : one));
+    .map((one, index) => [events[index]!, one] as const)
+    .reduce((one, other) => (other[1].matchedParts > one[1].matchedParts ? other : one));

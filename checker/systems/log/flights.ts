@@ -2,56 +2,56 @@
 
 import type { Envelope } from '../../language/model/subject.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
-import type { LogStep } from './process-steps.ts';
+import type { LocalStep } from './process-steps.ts';
 import type { Projection } from './projection.ts';
 
 /** A message and the step that sent it, which initial messages lack. */
-export interface Sent {
+export interface SentMessage {
   readonly message: Envelope;
-  readonly by?: LogStep;
+  readonly sentIn?: LocalStep;
 }
 
 /** Messages in flight that are indistinguishable in the log. */
-interface Flight {
+interface MessageGroup {
   /** The distinct messages of the model among them. */
-  contents: readonly Sent[];
+  contents: readonly SentMessage[];
   count: number;
 }
 
-export class Flights {
+export class InFlightMessages {
   readonly #projection: Projection;
-  readonly #mayRepeat: boolean;
-  readonly #flights = new Map<string, Flight>();
+  readonly #mayDuplicate: boolean;
+  readonly #groups = new Map<string, MessageGroup>();
 
   /** @param mayDuplicate whether a message may arrive more than once */
-  constructor(projection: Projection, mayRepeat: boolean) {
+  constructor(projection: Projection, mayDuplicate: boolean) {
     this.#projection = projection;
-    this.#mayRepeat = mayRepeat;
+    this.#mayDuplicate = mayDuplicate;
   }
 
   get count(): number {
-    return [...this.#flights.values()].reduce((sum, { count }) => sum + count, 0);
+    return [...this.#groups.values()].reduce((sum, { count }) => sum + count, 0);
   }
 
-  get all(): readonly Sent[] {
-    return [...this.#flights.values()].flatMap(({ contents }) => contents);
+  get all(): readonly SentMessage[] {
+    return [...this.#groups.values()].flatMap(({ contents }) => contents);
   }
 
   /** @param key the message's key in the log */
-  add(sent: Sent, key = this.#projection.keyOf(sent.message)): void {
-    const { contents, count } = this.#flights.get(key) ?? { contents: [], count: 0 };
-    const others = contents.filter((one) => !isSame(one.message, sent.message));
-    if (key !== '') this.#flights.set(key, { contents: [...others, sent], count: count + 1 });
+  add(sent: SentMessage, key = this.#projection.keyOf(sent.message)): void {
+    const { contents, count } = this.#groups.get(key) ?? { contents: [], count: 0 };
+    const others = contents.filter((known) => !isSame(known.message, sent.message));
+    if (key !== '') this.#groups.set(key, { contents: [...others, sent], count: count + 1 });
   }
 
   /** The distinct messages that a logged key may stand for. */
-  like(key: string): readonly Sent[] {
-    return this.#flights.get(key)?.contents ?? [];
+  matching(key: string): readonly SentMessage[] {
+    return this.#groups.get(key)?.contents ?? [];
   }
 
   /** Records that one message with this key has arrived. */
   arrive(key: string): void {
-    const flight = this.#flights.get(key);
-    if (flight !== undefined && !this.#mayRepeat && --flight.count === 0) this.#flights.delete(key);
+    const group = this.#groups.get(key);
+    if (group !== undefined && !this.#mayDuplicate && --group.count === 0) this.#groups.delete(key);
   }
 }

@@ -12,7 +12,7 @@ import { type PredicateInput, reasonOf } from '../../search/semantics/evaluate-p
 import { historyAfter, initialStepsOfProcess } from '../../search/semantics/process-step.ts';
 import { type ProtocolState, viewOfProtocolState } from '../../search/semantics/protocol-state.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
-import { type LogStep, nameOfStep } from './process-steps.ts';
+import { type LocalStep, stepKindName } from './process-steps.ts';
 
 type AnyProperty = Configuration['properties'][number];
 
@@ -21,11 +21,11 @@ type AnyProperty = Configuration['properties'][number];
  * parts of a state in pairs, so a state costs the square of its serialized length plus `BASE_LENGTH`. The limit suffices for 100,000 small
  * states.
  */
-const MOST_WORK = 3e13;
-const SHORT = 17_000;
+const MAX_WORK = 3e13;
+const BASE_LENGTH = 17_000;
 
 /** The result for a property: the line where it is violated or reached, or why it cannot be checked. */
-export type Finding =
+export type PropertyFinding =
   | { readonly line: number; readonly reason: string }
   | { readonly unchecked: string };
 
@@ -35,75 +35,81 @@ const RUNNING = { condition: 'up', timers: {}, ahead: 0, inbox: [] } as const;
 class NotInLog extends Error {}
 
 /** Follows the matching execution step by step, evaluates the properties in every state, and records which kinds of steps occur. */
-export class Judged {
-  readonly findings = new Map<string, Finding>();
+export class PropertyMonitor {
+  readonly findings = new Map<string, PropertyFinding>();
   /** The kinds of steps that have happened, by the names of `actionNames`. */
   readonly seen = new Set<string>();
   /** The number of changes of the state. */
   changes = 0;
   /** How many of them were checked, counting from the first. */
-  judged = 0;
+  checkedChanges = 0;
   #work = 0;
   readonly #protocol: ProtocolInstance;
-  readonly #open: Set<AnyProperty>;
+  readonly #undecided: Set<AnyProperty>;
   #state: ProtocolState;
   #view: StateView;
 
   constructor({ properties }: Configuration, protocol: ProtocolInstance) {
     this.#protocol = protocol;
-    const isJudged = ({ kind }: AnyProperty) => !isLiveness(kind) && kind !== 'deadlock-free';
-    this.#open = new Set(properties.filter(isJudged));
-    for (const { name } of properties.filter((one) => !isJudged(one)))
+    const isCheckable = ({ kind }: AnyProperty) => !isLiveness(kind) && kind !== 'deadlock-free';
+    this.#undecided = new Set(properties.filter(isCheckable));
+    for (const { name } of properties.filter((property) => !isCheckable(property)))
       this.findings.set(name, { unchecked: 'a finite log cannot decide it' });
-    const locals = protocol.processes.map((_, at) => initialStepsOfProcess(protocol, at)[0]!.next);
+    const locals = protocol.processes.map(
+      (_, processIndex) => initialStepsOfProcess(protocol, processIndex)[0]!.next,
+    );
     this.#state = {
       processes: locals.map((local) => ({ local, ...RUNNING })),
       faults: NO_FAULTS,
       partition: null,
       history: protocol.history?.initial(locals),
     };
-    this.#view = this.#viewed();
-    this.#judge(0, { state: this.#view, isStart: true });
+    this.#view = this.#createView();
+    this.#evaluate(0, { state: this.#view, isStart: true });
   }
 
-  follow(one: LogStep): void {
-    this.seen.add(nameOfStep(one));
-    const { kind, at, line, before, after } = one;
+  follow(localStep: LocalStep): void {
+    this.seen.add(stepKindName(localStep));
+    const { kind, processIndex, line, before, after } = localStep;
     const condition = kind === 'crash' ? 'down' : 'up';
-    const isSwitched = condition !== this.#state.processes[at]!.condition;
+    const isSwitched = condition !== this.#state.processes[processIndex]!.condition;
     if (before === after && !isSwitched) return;
     this.changes++;
-    if (this.#work > MOST_WORK) return;
-    this.judged++;
-    if (this.#open.size === 0) return;
-    const { id: self, roleName: role } = this.#protocol.processes[at]!;
+    if (this.#work > MAX_WORK) return;
+    this.checkedChanges++;
+    if (this.#undecided.size === 0) return;
+    const { id: self, roleName: role } = this.#protocol.processes[processIndex]!;
     const step = { self, role, kind, before, after };
-    const { processes, history: noted } = this.#state;
-    const history = historyAfter(this.#protocol, noted, step);
-    const changed = processes.with(at, { ...processes[at]!, local: after, condition });
+    const { processes, history: previousHistory } = this.#state;
+    const history = historyAfter(this.#protocol, previousHistory, step);
+    const changed = processes.with(processIndex, {
+      ...processes[processIndex]!,
+      local: after,
+      condition,
+    });
     this.#state = { ...this.#state, processes: changed, history };
-    this.#work += lengthOf(this.#state) ** 2;
+    this.#work += weightedLength(this.#state) ** 2;
     const old = this.#view;
-    this.#view = this.#viewed();
-    this.#judge(line, { state: this.#view, before: old, step });
+    this.#view = this.#createView();
+    this.#evaluate(line, { state: this.#view, before: old, step });
   }
 
-  #judge(line: number, moment: PredicateInput): void {
-    for (const property of this.#open) {
-      const finding = findingOf(property, line, moment);
+  #evaluate(line: number, moment: PredicateInput): void {
+    for (const property of this.#undecided) {
+      const finding = evaluateProperty(property, line, moment);
       if (finding === undefined) continue;
       this.findings.set(property.name, finding);
-      this.#open.delete(property);
+      this.#undecided.delete(property);
     }
   }
 
   /**
    * The state as properties see it. Of the world around the processes, a log reveals only the history variable and which processes are up.
    */
-  #viewed(): StateView {
+  #createView(): StateView {
     const { history } = this.#state;
-    const get = (shown: object, name: string | symbol): unknown => {
-      if (typeof name === 'symbol' || name in shown) return Reflect.get(shown, name);
+    const get = (available: object, name: string | symbol): unknown => {
+      if (typeof name === 'symbol' || name in available) return Reflect.get(available, name);
       throw new NotInLog(`a log does not show ${name}`);
     };
     const view = viewOfProtocolState(this.#protocol, this.#state);
@@ -112,17 +118,17 @@ export class Judged {
   }
 }
 
-const lengthOf = ({ processes, history }: ProtocolState): number =>
+const weightedLength = ({ processes, history }: ProtocolState): number =>
   [...processes.map(({ local }) => local), history].reduce<number>(
-    (sum, one) => sum + canonicalKey(one).length,
-    SHORT,
+    (sum, part) => sum + canonicalKey(part).length,
+    BASE_LENGTH,
   );
 
-function findingOf(
+function evaluateProperty(
   property: AnyProperty,
   line: number,
   moment: PredicateInput,
-): Finding | undefined {
+): PropertyFinding | undefined {
   try {
     const reason = reasonOf(property, moment);
     return reason === undefined ? undefined : { line, reason };

@@ -1,6 +1,6 @@
 import { ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
-import { type Entry, entriesOf } from './entries.ts';
-import { jsonLine } from './exact-json.ts';
+import { type RawEntry, splitEntries } from './entries.ts';
+import { parseJsonLine } from './exact-json.ts';
 import type { LogMapping } from './mapping.ts';
 
 /**
@@ -11,10 +11,10 @@ export class LogLines implements Iterable<unknown> {
   readonly #parse: LogMapping['parse'];
   readonly #files: Readonly<Record<string, Iterable<string>>>;
   /** The files opened so far, the number of entries before each, and the locations of entries that are not simply one per line. */
-  readonly #begun: { file: string; before: number; locations: Map<number, string> }[] = [];
-  readonly #cut: string[] = [];
+  readonly #opened: { file: string; before: number; locations: Map<number, string> }[] = [];
+  readonly #truncationNotes: string[] = [];
   /** The locations of lines that are not JSON or part of it, such as a title. */
-  readonly #others: string[] = [];
+  readonly #nonJsonLines: string[] = [];
 
   constructor({ parse }: LogMapping, files: Readonly<Record<string, Iterable<string>>>) {
     this.#parse = parse;
@@ -25,8 +25,8 @@ export class LogLines implements Iterable<unknown> {
     let number = 0;
     for (const [file, lines] of Object.entries(this.#files)) {
       const [before, locations] = [number, new Map<number, string>()];
-      this.#begun.push({ file, before, locations });
-      for (const entry of entriesOf(lines, this.#parse === jsonLine)) {
+      this.#opened.push({ file, before, locations });
+      for (const entry of splitEntries(lines, this.#parse === parseJsonLine)) {
         const { line, index } = entry;
         number++;
         if (index !== undefined) locations.set(number, `${line} (entry ${index})`);
@@ -38,14 +38,14 @@ export class LogLines implements Iterable<unknown> {
 
   /** Notes for the report about lines that were skipped or may be truncated. */
   get notes(): readonly string[] {
-    const [first] = this.#others;
+    const [first] = this.#nonJsonLines;
     return [
       ...(first === undefined
         ? []
         : [
-            `Lines skipped because they are not JSON: ${this.#others.length}, starting at ${first}.`,
+            `Lines skipped because they are not JSON: ${this.#nonJsonLines.length}, starting at ${first}.`,
           ]),
-      ...this.#cut,
+      ...this.#truncationNotes,
     ];
   }
 
@@ -55,28 +55,28 @@ export class LogLines implements Iterable<unknown> {
       file = '',
       before = 0,
       locations,
-    } = this.#begun.findLast((one) => one.before < number) ?? {};
+    } = this.#opened.findLast((opened) => opened.before < number) ?? {};
     return `${file}:${locations?.get(number) ?? number - before}`;
   }
 
-  #read({ text, isLast }: Entry, number: number): unknown {
+  #read({ text, isLast }: RawEntry, number: number): unknown {
     if (text.trim() === '') return undefined;
     try {
       const line = this.#parse(text);
       if (isLast && !/[\])}"]\s*$/.test(text))
-        this.#cut.push(
+        this.#truncationNotes.push(
           `${this.placeOf(number)} is not terminated. If the file was truncated there, the verdict may be wrong.`,
         );
       return line;
     } catch (error) {
       if (error instanceof ModelError) throw error;
-      if (this.#parse === jsonLine && !/[{}]/.test(text)) {
+      if (this.#parse === parseJsonLine && !/[{}]/.test(text)) {
         // The brackets of an array are not worth a note.
-        if (!/^\s*[[\]]\s*$/.test(text)) this.#others.push(this.placeOf(number));
+        if (!/^\s*[[\]]\s*$/.test(text)) this.#nonJsonLines.push(this.placeOf(number));
         return undefined;
       }
       if (isLast) {
-        this.#cut.push(
+        this.#truncationNotes.push(
           `${this.placeOf(number)} is incomplete and was skipped. The complete line might change the verdict.`,
         );
         return undefined;

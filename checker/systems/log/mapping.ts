@@ -24,13 +24,13 @@ import {
   validateArguments,
 } from '../../language/validators.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { jsonLine } from './exact-json.ts';
+import { parseJsonLine } from './exact-json.ts';
 
 /**
  * The information in one log line about one process, in the order of these fields. Logs are rarely complete, so every field except the
  * process is optional.
  */
-export interface Shown {
+export interface LogEvent {
   /** The name of the process in the log. */
   readonly process: string | number;
   /** Fields of its state before the step. */
@@ -50,7 +50,7 @@ export interface Shown {
 }
 
 /** A complete step of the model, as passed to `LogDefinition.write`. */
-export interface Written extends Shown {
+export interface CompleteLogEvent extends LogEvent {
   readonly before: object;
   readonly sends: readonly object[];
   readonly after: object;
@@ -75,14 +75,14 @@ export interface LogDefinition<Locals, M extends Message, Line> {
    * Interprets a line. It may return several interpretations, of which the first that matches counts, or undefined to skip the line.
    * Default: the lines are such objects themselves.
    */
-  readonly line?: (line: Line) => Shown | readonly Shown[] | undefined;
+  readonly line?: (line: Line) => LogEvent | readonly LogEvent[] | undefined;
   /** Parses the text of a line. Default: JSON, in which integers beyond 2^53 become strings. */
   readonly parse?: (text: string) => Line;
   /**
    * The line or lines that the system would log for a step, so that the mapping can be tested with logs generated from the model.
    * Generating requires it if `line` is set.
    */
-  readonly write?: (step: Written) => unknown;
+  readonly write?: (step: CompleteLogEvent) => unknown;
   /**
    * A number by which the lines are sorted, if those of one process are not in order. All lines are then kept in memory. The clocks of
    * different processes need not agree.
@@ -169,7 +169,7 @@ export function logOf<
         };
   const defaults = { set: {}, names: {}, unlogged: [], line: itself, write };
   // Each function is only called with states and messages of this model, and with lines of this log.
-  return { ...defaults, parse: jsonLine, ...definition, spec } as unknown as LogMapping;
+  return { ...defaults, parse: parseJsonLine, ...definition, spec } as unknown as LogMapping;
 }
 
 /** Whether a value was made by `logOf`. */

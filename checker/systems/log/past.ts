@@ -4,36 +4,38 @@ import { messageTransition } from '../../search/semantics/process-transitions.ts
 import { formOfMessage } from '../../search/semantics/protocol-state.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { Compared } from './compare.ts';
-import type { Difference } from './explain.ts';
-import type { LogStep } from './process-steps.ts';
+import type { ValidatedLog } from './compare.ts';
+import type { LogDifference } from './explain.ts';
+import type { LocalStep } from './process-steps.ts';
 
 /**
  * Builds the trace that a report shows for a mismatching log line: the last steps of its process, and the steps that sent the messages
  * which these received. Other steps are omitted, and so are messages that no included step receives, except those of the last step.
  * @param reason a description of the difference
  */
-export function pastOf(
-  { configuration, protocol }: Compared,
-  { at, past }: Difference,
+export function traceToDifference(
+  { configuration, protocol }: ValidatedLog,
+  { processIndex, recentSteps }: LogDifference,
   reason: string,
 ): Trace {
   const { spec, parameters } = configuration;
   const name = (process: number) => String(protocol.processes[process]!.id);
-  const involved = [...new Set([at, ...past.map((one) => one.at)])].sort(
-    (one, other) => one - other,
+  const involved = [
+    ...new Set([processIndex, ...recentSteps.map((step) => step.processIndex)]),
+  ].sort((step, b) => step - b);
+  const firstSteps = involved.flatMap(
+    (process) => recentSteps.find((step) => step.processIndex === process) ?? [],
   );
-  const firsts = involved.flatMap((process) => past.find((one) => one.at === process) ?? []);
-  const states = new Map(firsts.map((first) => [first.at, first.before]));
-  const changesOf = ({ at, before, after }: LogStep) => {
-    const known = states.get(at);
-    states.set(at, after);
+  const states = new Map(firstSteps.map((first) => [first.processIndex, first.before]));
+  const changesOf = ({ processIndex, before, after }: LocalStep) => {
+    const known = states.get(processIndex);
+    states.set(processIndex, after);
     return {
-      changed: before === after ? {} : { [name(at)]: canonicalForm(after) },
-      ...(known !== before && { meanwhile: { [name(at)]: canonicalForm(before) } }),
+      changed: before === after ? {} : { [name(processIndex)]: canonicalForm(after) },
+      ...(known !== before && { meanwhile: { [name(processIndex)]: canonicalForm(before) } }),
     };
   };
-  const isReceived = (sent: Envelope) => past.some(({ received }) => received === sent);
+  const isReceived = (sent: Envelope) => recentSteps.some(({ received }) => received === sent);
   return {
     format: 'holds-trace/1',
     spec,
@@ -47,18 +49,20 @@ export function pastOf(
     },
     processes: involved.map(name),
     initial: Object.fromEntries(
-      firsts.map((first) => [name(first.at), canonicalForm(first.before)]),
+      firstSteps.map((first) => [name(first.processIndex), canonicalForm(first.before)]),
     ),
     // Only a process that has not taken a step yet is in its initial state.
-    starts: firsts.filter(({ number }) => number > 1).map(({ at }) => name(at)),
-    steps: past.map((step) => {
+    starts: firstSteps
+      .filter(({ number }) => number > 1)
+      .map(({ processIndex }) => name(processIndex)),
+    steps: recentSteps.map((step) => {
       const { received } = step;
-      const sentAt = 1 + past.findIndex(({ sent }) => received && sent.includes(received));
+      const sentAt = 1 + recentSteps.findIndex(({ sent }) => received && sent.includes(received));
       return {
-        transition: transitionOf(step, name(step.at)),
+        transition: transitionOf(step, name(step.processIndex)),
         ...changesOf(step),
         sent: step.sent
-          .filter((one) => step === past.at(-1) || isReceived(one))
+          .filter((one) => step === recentSteps.at(-1) || isReceived(one))
           .map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
         ...(sentAt > 0 && { sentAt }),
       };
@@ -67,18 +71,18 @@ export function pastOf(
 }
 
 /** How many steps the processes took between those in the trace, which omits them. */
-export function leftOutOf({ past }: Difference): number {
+export function countOmittedSteps({ recentSteps }: LogDifference): number {
   const last = new Map<number, number>();
-  let leftOut = 0;
-  for (const { at, number } of past) {
+  let omitted = 0;
+  for (const { processIndex, number } of recentSteps) {
     // If several states match, the steps to two of them may have the same number.
-    leftOut += Math.max(0, number - 1 - (last.get(at) ?? number - 1));
-    last.set(at, number);
+    omitted += Math.max(0, number - 1 - (last.get(processIndex) ?? number - 1));
+    last.set(processIndex, number);
   }
-  return leftOut;
+  return omitted;
 }
 
-function transitionOf({ kind, action = '', received }: LogStep, process: string): Transition {
+function transitionOf({ kind, action = '', received }: LocalStep, process: string): Transition {
   if (received !== undefined) return messageTransition('deliver', received);
   if (kind === 'timer') return { kind, process, timer: action };
   return kind === 'crash' || kind === 'restart'

@@ -27,9 +27,9 @@ import { initialTimers } from '../../search/semantics/protocol-system.ts';
 import { nameOfAction } from '../../search/semantics/transition-text.ts';
 
 /** A step of one process, with its cause and effects. */
-export interface LogStep {
+export interface LocalStep {
   readonly kind: StepKind;
-  readonly at: number;
+  readonly processIndex: number;
   /** The number of the log line that contains it. */
   readonly line: number;
   /** A logical time, greater than that of all steps on which it depends. */
@@ -40,7 +40,7 @@ export interface LogStep {
   readonly action?: string | undefined;
   readonly received?: Envelope | undefined;
   /** The step that sent the received message, without its own cause; undefined for an initial message. */
-  readonly cause?: LogStep | undefined;
+  readonly cause?: LocalStep | undefined;
   readonly before: unknown;
   readonly after: unknown;
   readonly sent: readonly Envelope[];
@@ -48,26 +48,26 @@ export interface LogStep {
 }
 
 /** The name under which steps of this kind are counted, see `actionNames`. */
-export function nameOfStep({ kind, action, received }: LogStep): string {
+export function stepKindName({ kind, action, received }: LocalStep): string {
   if (received !== undefined) return `receive ${received.message.kind}`;
   if (action === undefined) return kind;
   return kind === 'timer' ? `timer ${action}` : nameOfAction(action);
 }
 
-type Cause = Pick<LogStep, 'kind' | 'line' | 'action' | 'received' | 'cause'>;
+type Cause = Pick<LocalStep, 'kind' | 'line' | 'action' | 'received' | 'cause'>;
 
 /** A state in which a process may be, and the steps to it since its last line. */
-export interface Reached {
-  readonly at: number;
+export interface ReachedState {
+  readonly processIndex: number;
   readonly local: unknown;
   readonly timers: RunningTimers;
-  readonly steps: readonly LogStep[];
+  readonly steps: readonly LocalStep[];
   /** The total number of steps that lead to it. */
-  readonly taken: number;
+  readonly stepCount: number;
 }
 
 /** Runs a speculative step. A function of the model may throw for a state and a message that never meet in an execution. */
-export function stepsOrNone(step: () => readonly Reached[]): readonly Reached[] {
+export function stepsOrNone(step: () => readonly ReachedState[]): readonly ReachedState[] {
   try {
     return step();
   } catch {
@@ -79,7 +79,7 @@ export function stepsOrNone(step: () => readonly Reached[]): readonly Reached[] 
 export class ProcessSteps {
   readonly #protocol: ProtocolInstance;
   readonly #ids: ReadonlyMap<string, ProcessId>;
-  #turn = 0;
+  #logicalTime = 0;
 
   /** @throws ModelError if a process can read a clock */
   constructor(protocol: ProtocolInstance) {
@@ -101,10 +101,10 @@ export class ProcessSteps {
   };
 
   /** The initial states of a process, with the messages that each sends. */
-  starts(at: number): readonly (Reached & { readonly sent: readonly Envelope[] })[] {
-    const process = this.#protocol.processes[at]!;
-    return initialStepsOfProcess(this.#protocol, at).map((start) => ({
-      at,
+  starts(processIndex: number): readonly (ReachedState & { readonly sent: readonly Envelope[] })[] {
+    const process = this.#protocol.processes[processIndex]!;
+    return initialStepsOfProcess(this.#protocol, processIndex).map((start) => ({
+      at: processIndex,
       local: start.next,
       timers: afterTimerChanges(initialTimers(process.role.initialTimers), start.timers),
       steps: [],
@@ -114,13 +114,13 @@ export class ProcessSteps {
   }
 
   /** The names of the actions of a process, without its timers. */
-  actionsOf(at: number): readonly string[] {
-    return Object.keys(this.#protocol.processes[at]!.role.actions ?? {});
+  actionsOf(processIndex: number): readonly string[] {
+    return Object.keys(this.#protocol.processes[processIndex]!.role.actions ?? {});
   }
 
   /** The names of its actions and timers. */
-  namesOf(at: number): readonly string[] {
-    const { actions, timers } = this.#protocol.processes[at]!.role;
+  namesOf(processIndex: number): readonly string[] {
+    const { actions, timers } = this.#protocol.processes[processIndex]!.role;
     return Object.keys({ ...actions, ...timers });
   }
 
@@ -129,12 +129,17 @@ export class ProcessSteps {
    * @param getInput the action's external input, with processes as `{ '#id': 'node-2' }`. Default: any of the values in the model
    * @throws ModelError if the role has no such action or timer
    */
-  act(from: Reached, name: string, line: number, given?: InputProvider): readonly Reached[] {
-    const { role, roleName } = this.#protocol.processes[from.at]!;
+  act(
+    from: ReachedState,
+    name: string,
+    line: number,
+    getInput?: InputProvider,
+  ): readonly ReachedState[] {
+    const { role, roleName } = this.#protocol.processes[from.processIndex]!;
     const { actions = {}, timers = {} } = role;
     if (Object.hasOwn(actions, name))
       return this.#run(from, { kind: 'act', line, action: name }, (context) =>
-        withInput(given && (() => this.#withIds(given())), () =>
+        withInput(getInput && (() => this.#importInput(getInput())), () =>
           actions[name]?.(from.local, context),
         ),
       );
@@ -142,8 +147,8 @@ export class ProcessSteps {
       throw new ModelError(
         unknownName(`action of ${roleName}`, name, Object.keys({ ...actions, ...timers })),
       );
-    const { [name]: left, ...others } = from.timers;
-    if (left === undefined) return [];
+    const { [name]: remaining, ...others } = from.timers;
+    if (remaining === undefined) return [];
     const cause: Cause = { kind: 'timer', line, action: name };
     return this.#runOrStay({ ...from, timers: others }, cause, (context) =>
       timers[name]?.(from.local, context),
@@ -151,26 +156,26 @@ export class ProcessSteps {
   }
 
   /** @param sentIn the step that sent the message */
-  receive(from: Reached, received: Envelope, by: LogStep | undefined, line: number) {
-    const { on = {} } = this.#protocol.processes[from.at]!.role;
+  receive(from: ReachedState, received: Envelope, sentIn: LocalStep | undefined, line: number) {
+    const { on = {} } = this.#protocol.processes[from.processIndex]!.role;
     const message = { ...received.message, from: received.from };
-    const cause = by && { ...by, cause: undefined };
+    const cause = sentIn && { ...sentIn, cause: undefined };
     return this.#runOrStay(from, { kind: 'deliver', line, received, cause }, (context) =>
       on[message.kind]?.(from.local, message, context),
     );
   }
 
   /** The states after a restart. The log does not contain the crash, which happened at some time since the last line of the process. */
-  restart(from: Reached, line: number): readonly Reached[] {
-    const role = this.#protocol.processes[from.at]!.role;
+  restart(from: ReachedState, line: number): readonly ReachedState[] {
+    const role = this.#protocol.processes[from.processIndex]!.role;
     const { durable = [], durableTimers = [], timers = {}, recover } = role;
     // This includes timers that are not known to be running.
     const stopped = Object.keys(timers)
       .filter((timer) => !durableTimers.includes(timer))
       .map((timer) => ({ timer, ticks: null }));
-    return initialStepsOfProcess(this.#protocol, from.at).flatMap(({ next }) => {
+    return initialStepsOfProcess(this.#protocol, from.processIndex).flatMap(({ next }) => {
       const local = afterCrash(from.local, next, durable);
-      const down = this.#after(from, { kind: 'crash', line }, new Step(local, [], stopped));
+      const down = this.#applyStep(from, { kind: 'crash', line }, new Step(local, [], stopped));
       return this.#runOrStay(down, { kind: 'restart', line }, (context) =>
         recover?.(local, context),
       );
@@ -178,59 +183,63 @@ export class ProcessSteps {
   }
 
   /** Copies external input, since states freeze their contents, and resolves the ids in it. */
-  readonly #withIds = (given: unknown): unknown => {
-    const isData = isObject(given) && (Array.isArray(given) || isPlain(given));
-    if (!isData) return structuredClone(given);
-    const id: unknown = Reflect.get(given, '#id');
-    return id === undefined ? mapParts(given, this.#withIds) : this.idOf(String(id));
+  readonly #importInput = (input: unknown): unknown => {
+    const isData = isObject(input) && (Array.isArray(input) || isPlain(input));
+    if (!isData) return structuredClone(input);
+    const id: unknown = Reflect.get(input, '#id');
+    return id === undefined ? mapParts(input, this.#importInput) : this.idOf(String(id));
   };
 
   /** The states after a function of the process has run. */
-  #run(from: Reached, cause: Cause, run: (context: AnyContext) => unknown): readonly Reached[] {
-    const process = this.#protocol.processes[from.at]!;
+  #run(
+    from: ReachedState,
+    cause: Cause,
+    run: (context: AnyContext) => unknown,
+  ): readonly ReachedState[] {
+    const process = this.#protocol.processes[from.processIndex]!;
     const returned = callNamed(
       () => `${process.id}: ${cause.action ?? cause.received?.message.kind ?? cause.kind}`,
-      () => run(contextOf(this.#protocol, from.at, from)),
+      () => run(contextOf(this.#protocol, from.processIndex, from)),
     );
     return stepsOf({ protocol: this.#protocol, process }, returned).map((step) =>
-      this.#after(from, cause, step),
+      this.#applyStep(from, cause, step),
     );
   }
 
   /** Like `#run`, but if the function returns no step, the process stays as it is. */
-  #runOrStay(from: Reached, cause: Cause, run: (context: AnyContext) => unknown) {
+  #runOrStay(from: ReachedState, cause: Cause, run: (context: AnyContext) => unknown) {
     const next = this.#run(from, cause, run);
-    return next.length > 0 ? next : [this.#after(from, cause, new Step(from.local, []))];
+    return next.length > 0 ? next : [this.#applyStep(from, cause, new Step(from.local, []))];
   }
 
-  #after(from: Reached, cause: Cause, step: Step<unknown>): Reached {
-    const { at, local, timers, steps } = from;
-    const { kind, line, action, received, cause: by } = cause;
-    const sent = sentBy(this.#protocol, this.#protocol.processes[at]!, step);
-    const [turn, number] = [++this.#turn, from.taken + 1];
+  #applyStep(from: ReachedState, cause: Cause, step: Step<unknown>): ReachedState {
+    const { processIndex, local, timers, steps } = from;
+    const { kind, line, action, received, cause: causeStep } = cause;
+    const sent = sentBy(this.#protocol, this.#protocol.processes[processIndex]!, step);
+    const [logicalTime, number] = [++this.#logicalTime, from.stepCount + 1];
     const [before, after] = [local, step.next];
     return {
-      at,
+      processIndex,
       local: after,
       timers: step.timers.length > 0 ? afterTimerChanges(timers, step.timers) : timers,
       steps: [
         ...steps,
         {
           kind,
-          at,
+          processIndex,
           line,
-          turn,
+          turn: logicalTime,
           number,
           action,
           received,
-          cause: by,
+          cause: causeStep,
           before,
           after,
           sent,
           timers: step.timers,
         },
       ],
-      taken: number,
+      stepCount: number,
     };
   }
 }

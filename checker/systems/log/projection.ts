@@ -5,10 +5,10 @@ import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { JsonObject } from '../../language/values/shape.ts';
 import type { LogMapping } from './mapping.ts';
-import { fits, keyOfFields, type Names, shownForm } from './shown-form.ts';
+import { keyOfFields, type LogNames, matchesLogValue, toLogValue } from './shown-form.ts';
 
-interface Local {
-  readonly at: number;
+interface ProcessLocal {
+  readonly processIndex: number;
   readonly local: unknown;
 }
 
@@ -18,44 +18,44 @@ interface Local {
  */
 export class Projection {
   readonly unlogged: readonly string[];
-  readonly #names: Names;
+  readonly #names: LogNames;
   readonly #processes: ProtocolInstance['processes'];
   readonly #mapping: LogMapping;
   /** The state fields that some line has logged, by role. */
-  readonly #shown = new Map<string, Set<string>>();
+  readonly #loggedFields = new Map<string, Set<string>>();
 
   /** @throws ModelError if the names in the mapping do not match the processes */
   constructor(protocol: ProtocolInstance, mapping: LogMapping) {
-    this.#names = namesOf(protocol, mapping);
+    this.#names = resolveNames(protocol, mapping);
     this.unlogged = mapping.unlogged;
     this.#processes = protocol.processes;
     this.#mapping = mapping;
   }
 
   /** The name of a process in the log. */
-  nameOf(at: number): string | number {
-    return this.#names.get(this.#processes[at]!.id)!;
+  nameOf(processIndex: number): string | number {
+    return this.#names.get(this.#processes[processIndex]!.id)!;
   }
 
   /** Converts a value to its form in the log. */
-  form(value: unknown): Json {
-    return shownForm(value, this.#names);
+  toLogValue(value: unknown): Json {
+    return toLogValue(value, this.#names);
   }
 
   /** The fields of a local state. */
-  state(one: Local): JsonObject {
-    return Object(this.form(this.#fieldsOf(one)));
+  state(process: ProcessLocal): JsonObject {
+    return Object(this.toLogValue(this.#fieldsOf(process)));
   }
 
   /** The fields of a message; undefined if it is never logged. */
-  message(one: Envelope): JsonObject | undefined {
-    const fields = this.#mapping.message(one.message, one);
-    return fields && Object(this.form(fields));
+  message(envelope: Envelope): JsonObject | undefined {
+    const fields = this.#mapping.message(envelope.message, envelope);
+    return fields && Object(this.toLogValue(fields));
   }
 
   /** A key for the logged fields of a message; empty if it is never logged. */
-  keyOf(one: Envelope): string {
-    return this.keyOfFields(this.#mapping.message(one.message, one) ?? {});
+  keyOf(envelope: Envelope): string {
+    return this.keyOfFields(this.#mapping.message(envelope.message, envelope) ?? {});
   }
 
   /** The same key, for the fields of a message in a line. */
@@ -64,28 +64,28 @@ export class Projection {
   }
 
   /** Whether a local state matches the fields in a line. */
-  fits(shown: object, one: Local): boolean {
-    this.#note(shown, this.#processes[one.at]!.roleName);
-    return fits(shown, this.#fieldsOf(one), this.#names);
+  matches(logged: object, process: ProcessLocal): boolean {
+    this.#recordLoggedFields(logged, this.#processes[process.processIndex]!.roleName);
+    return matchesLogValue(logged, this.#fieldsOf(process), this.#names);
   }
 
   /** The fields of a local state that no line has logged for any process of its role, such as `field term of server`. */
-  neverShown(one: Local): readonly string[] {
-    const { roleName } = this.#processes[one.at]!;
-    const shown = this.#shown.get(roleName);
-    return Object.keys(this.state(one)).flatMap((name) =>
-      shown?.has(name) ? [] : [`field ${name} of ${roleName}`],
+  unloggedFields(process: ProcessLocal): readonly string[] {
+    const { roleName } = this.#processes[process.processIndex]!;
+    const logged = this.#loggedFields.get(roleName);
+    return Object.keys(this.state(process)).flatMap((name) =>
+      logged?.has(name) ? [] : [`field ${name} of ${roleName}`],
     );
   }
 
-  #note(shown: object, roleName: string): void {
-    const names = this.#shown.get(roleName) ?? new Set();
-    this.#shown.set(roleName, names);
-    for (const [name, value] of Object.entries(shown)) if (value !== undefined) names.add(name);
+  #recordLoggedFields(logged: object, roleName: string): void {
+    const names = this.#loggedFields.get(roleName) ?? new Set();
+    this.#loggedFields.set(roleName, names);
+    for (const [name, value] of Object.entries(logged)) if (value !== undefined) names.add(name);
   }
 
-  #fieldsOf({ at, local }: Local): object {
-    const { id, roleName } = this.#processes[at]!;
+  #fieldsOf({ processIndex, local }: ProcessLocal): object {
+    const { id, roleName } = this.#processes[processIndex]!;
     return this.#mapping.state[roleName]?.(local, id) ?? {};
   }
 }
@@ -94,21 +94,25 @@ export class Projection {
  * The names of all processes in a log.
  * @throws ModelError if there are more or fewer names than processes, or two processes have the same name
  */
-function namesOf({ processes, roles }: ProtocolInstance, { names, spec }: LogMapping): Names {
+function resolveNames(
+  { processes, roles }: ProtocolInstance,
+  { names, spec }: LogMapping,
+): LogNames {
   const all = Object.keys(roles).flatMap((role) => {
     const ids = processes.filter(({ roleName }) => roleName === role).map(({ id }) => id);
-    const given = names[role] ?? ids.map(String);
-    if (given.length !== ids.length)
+    const roleNames = names[role] ?? ids.map(String);
+    if (roleNames.length !== ids.length)
       throw new ModelError(
-        `names.${role} lists ${given.length} names, but ${spec.name} has ${ids.length} processes of that role. Adjust the count with set: { … }.`,
+        `names.${role} lists ${roleNames.length} names, but ${spec.name} has ${ids.length} processes of that role. Adjust the count with set: { … }.`,
       );
-    return ids.map((id, at) => [id, given[at]!] as const);
+    return ids.map((id, index) => [id, roleNames[index]!] as const);
   });
-  const stray = Object.keys(names).find((role) => !Object.hasOwn(roles, role));
-  if (stray !== undefined) throw new ModelError(unknownName('role', stray, Object.keys(roles)));
-  const texts = all.map(([, name]) => String(name));
-  const twice = texts.find((text, at) => texts.indexOf(text) < at);
-  if (twice !== undefined)
-    throw new ModelError(`two processes share the name ${twice} in the log.`);
+  const unknownRole = Object.keys(names).find((role) => !Object.hasOwn(roles, role));
+  if (unknownRole !== undefined)
+    throw new ModelError(unknownName('role', unknownRole, Object.keys(roles)));
+  const strings = all.map(([, name]) => String(name));
+  const duplicate = strings.find((text, index) => strings.indexOf(text) < index);
+  if (duplicate !== undefined)
+    throw new ModelError(`two processes share the name ${duplicate} in the log.`);
   return new Map(all);
 }

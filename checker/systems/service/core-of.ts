@@ -20,9 +20,9 @@ import { isHiddenField } from '../../language/values/shape.ts';
 import { markAsWrapper } from '../../language/values/wrappers.ts';
 import { StoredForm } from '../../search/engine/stored-form.ts';
 import type { LogMapping } from '../log/mapping.ts';
-import { type LogStep, ProcessSteps, type Reached } from '../log/process-steps.ts';
+import { type LocalStep, ProcessSteps, type ReachedState } from '../log/process-steps.ts';
 import { Projection } from '../log/projection.ts';
-import { linesOf } from '../log/write.ts';
+import { logLinesForStep } from '../log/write.ts';
 import { createEventHandler, type Event, findProcessIndex, type Sendable } from './events.ts';
 import { rejectMinifiedNames } from './minified-names.ts';
 import { ObservedTypes } from './observed-types.ts';
@@ -133,19 +133,19 @@ export function coreOf<
   } = learnSchema(protocol, role, processSteps, records);
   const projection = log && new Projection(protocol, log);
 
-  const serializeSent = (sent: LogStep['sent']) =>
+  const serializeSent = (sent: LocalStep['sent']) =>
     sent.map(({ from, to, message }) => ({
       from: String(from),
       to: String(to),
       // A serialized message has the same fields; see `Sendable`.
       message: form.write(message) as Sendable<M>,
     }));
-  const toPublicStep = ({ local, steps }: Reached, input?: unknown): Step<Local, M> => ({
+  const toPublicStep = ({ local, steps }: ReachedState, input?: unknown): Step<Local, M> => ({
     // The functions of this role return states of this role.
     next: local as Local,
     sent: steps.flatMap(({ sent }) => serializeSent(sent)),
     timers: steps.flatMap((step) => step.timers),
-    lines: projection && log ? linesOf(steps, projection, log, input) : [],
+    lines: projection && log ? logLinesForStep(steps, projection, log, input) : [],
   });
   const react = createEventHandler(protocol, at, processSteps, form, types);
 
@@ -159,7 +159,7 @@ export function coreOf<
     },
     steps: (local, event, timers = {}) => {
       const from = { at, local, timers, steps: [], taken: 0 };
-      const hasEffect = ({ local: next, steps }: Reached) =>
+      const hasEffect = ({ local: next, steps }: ReachedState) =>
         next !== local || steps.some(({ sent, timers }) => sent.length + timers.length > 0);
       return react(from, event)
         .filter(hasEffect)

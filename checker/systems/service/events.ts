@@ -6,7 +6,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { StoredForm } from '../../search/engine/stored-form.ts';
-import type { ProcessSteps, Reached } from '../log/process-steps.ts';
+import type { ProcessSteps, ReachedState } from '../log/process-steps.ts';
 import type { ObservedTypes } from './observed-types.ts';
 
 /** A message as JSON, outside the process. Ids and collections are serialized as by `write`. */
@@ -64,7 +64,7 @@ export function createEventHandler(
     // Its kind was checked above.
     return message as Message;
   };
-  return (from: Reached, event: Event<Message>): readonly Reached[] => {
+  return (from: ReachedState, event: Event<Message>): readonly ReachedState[] => {
     if ('restarts' in event) return processSteps.restart(from, 0);
     if ('receives' in event) {
       const message = parseMessage(event.receives);

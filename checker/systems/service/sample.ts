@@ -9,7 +9,7 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
-import { ProcessSteps, type Reached, stepsOrNone } from '../log/process-steps.ts';
+import { ProcessSteps, type ReachedState, stepsOrNone } from '../log/process-steps.ts';
 import { typesByPath } from './observed-types.ts';
 
 /** How many functions of the model are called for the sample. */
@@ -32,12 +32,12 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
   const { processes } = protocol;
   const processSteps = new ProcessSteps(protocol);
   const random = randomNumbers(1);
-  const states = processes.map(() => new Map<string, Reached>());
+  const states = processes.map(() => new Map<string, ReachedState>());
   const inboxes = processes.map((): Envelope[] => []);
   const countByShape = new Map<string, number>();
   const envelopes: Envelope[] = [];
-  const pending: (() => readonly Reached[])[] = [];
-  const receive = (state: Reached, envelope: Envelope) =>
+  const pending: (() => readonly ReachedState[])[] = [];
+  const receive = (state: ReachedState, envelope: Envelope) =>
     pending.push(() => processSteps.receive(state, envelope, undefined, 0));
 
   const send = (envelope: Envelope) => {
@@ -51,8 +51,8 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
     inboxes[at]!.push(envelope);
     for (const state of states[at]!.values()) receive(state, envelope);
   };
-  const reach = (state: Reached) => {
-    const { at, local } = state;
+  const reach = (state: ReachedState) => {
+    const { processIndex: at, local } = state;
     if (states[at]!.has(canonicalKey(local))) return;
     states[at]!.set(canonicalKey(local), state);
     const { actions, timers = {} } = processes[at]!.role;

@@ -105,7 +105,7 @@ function addWriteDependencies(
   /** Adds an edge from the last position before `length` that another transaction appended. */
   const addFrom = (length: number, transaction: number, append?: Append) => {
     let position = length - 1;
-    while (order[position]?.by === transaction) position--;
+    while (order[position]?.transaction === transaction) position--;
     if (position < 0) return;
     // No read shows the order, but the first transaction had read the list without the other's append.
     const reason = order[position]?.reader === undefined ? 'appended without' : 'appended before';
@@ -116,12 +116,12 @@ function addWriteDependencies(
     );
   };
   for (const [position, append] of order.entries()) {
-    edges.add(appendNode(append.by), first + position, { append });
+    edges.add(appendNode(append.transaction), first + position, { append });
     if (position > 0) edges.add(first + position - 1, first + position);
-    addFrom(position, append.by, append);
+    addFrom(position, append.transaction, append);
   }
-  for (const append of unread) addFrom(order.length, append.by, append);
-  for (const { values, by: transaction } of reads) addFrom(values.length, transaction);
+  for (const append of unread) addFrom(order.length, append.transaction, append);
+  for (const { values, transaction } of reads) addFrom(values.length, transaction);
 }
 
 /**
@@ -135,15 +135,15 @@ function addAntiDependencies(
 ): void {
   const { order, unread, reads } = list;
   const addTo = (append: Append, position: number) =>
-    edges.add(first + position, appendNode(append.by), { reason: 'did not see', append });
+    edges.add(first + position, appendNode(append.transaction), { reason: 'did not see', append });
   for (const [position, append] of order.entries()) {
     addTo(append, position);
     edges.add(first + position, first + position + 1);
   }
   for (const append of unread) addTo(append, order.length);
-  for (const { values, by: transaction } of reads) {
+  for (const { values, transaction } of reads) {
     let position = values.length;
-    while (order[position]?.by === transaction) position++;
+    while (order[position]?.transaction === transaction) position++;
     edges.add(readNode(transaction), first + position);
   }
 }

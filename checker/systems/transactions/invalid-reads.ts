@@ -41,7 +41,7 @@ function checkElements(
     const append = appends.get(value);
     if (append === undefined) {
       const why = `T1 read ${value} in ${key}, but no transaction appended it.`;
-      return wrong('unknown value', [read.by], why);
+      return wrong('unknown value', [read.transaction], why);
     }
     const found = checkWriter(history, append, read) ?? checkPosition(append, previous, read, next);
     if (found !== undefined) return found;
@@ -52,8 +52,8 @@ function checkElements(
 
 function checkWriter(
   history: readonly RecordedTransaction[],
-  { key, value, by: writer, at: appended }: Append,
-  { by: transaction, at: operationIndex }: ListRead,
+  { key, value, transaction: writer, operationIndex: appended }: Append,
+  { transaction, operationIndex }: ListRead,
 ): Anomaly | undefined {
   if (writer === transaction && appended > operationIndex)
     return wrong('early append', [transaction], `T1 read ${value} in ${key} before appending it.`);
@@ -69,7 +69,7 @@ function checkPosition(
   read: ListRead,
   next: Map<ListPosition, Append>,
 ): Anomaly | undefined {
-  const { by: transaction } = read;
+  const { transaction } = read;
   append.previous ??= previous;
   append.reader ??= transaction;
   if (append.previous !== previous) return conflictingPositions(append, previous, read);
@@ -87,7 +87,7 @@ function checkPosition(
 function conflictingPositions(
   { key, value, ...known }: Append,
   previous: ListPosition,
-  { by: transaction, values }: ListRead,
+  { transaction, values }: ListRead,
 ) {
   if (values.indexOf(value) < values.lastIndexOf(value))
     return wrong(
@@ -110,7 +110,7 @@ function conflictingSuccessors(
   { key, value }: Append,
   other: Append,
   previous: ListPosition,
-  { by: transaction }: ListRead,
+  { transaction }: ListRead,
 ): Anomaly {
   const where = previous === START ? 'first' : `after ${previous.value}`;
   return wrong(
@@ -121,7 +121,7 @@ function conflictingSuccessors(
 }
 
 function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
-  const { by: transaction, values, ownAppend } = read;
+  const { transaction, values, ownAppend } = read;
   if (ownAppend !== undefined && !values.includes(ownAppend.value))
     return wrong(
       'forgotten append',
@@ -129,16 +129,16 @@ function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
       `T1 appended ${ownAppend.value} to ${list.key}, but its next read did not contain that value.`,
     );
   const end = endPosition(list, read);
-  return end !== START && end.by !== transaction && end.later
+  return end !== START && end.transaction !== transaction && end.later
     ? intermediateRead(transaction, end, end.later)
     : undefined;
 }
 
 function intermediateRead(transaction: number, first: Append, second: Append): Anomaly {
-  const who = first.by === transaction ? 'T1' : 'T2';
+  const who = first.transaction === transaction ? 'T1' : 'T2';
   return wrong(
     'half a transaction',
-    [transaction, first.by],
+    [transaction, first.transaction],
     `${who} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`,
   );
 }

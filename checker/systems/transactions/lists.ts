@@ -8,9 +8,9 @@ export interface Append {
   readonly key: string;
   readonly value: number;
   /** Its transaction, as an index of the history. */
-  readonly by: number;
+  readonly transaction: number;
   /** Its index in the operations of the transaction. */
-  readonly at: number;
+  readonly operationIndex: number;
   /** The same transaction's previous append to the list, and its latest read of the list. */
   readonly earlier: Append | undefined;
   readonly read: ListRead | undefined;
@@ -30,9 +30,9 @@ export type ListPosition = Append | typeof START;
 
 /** A list that a transaction read. */
 export interface ListRead {
-  readonly by: number;
+  readonly transaction: number;
   /** The index of the operation. */
-  readonly at: number;
+  readonly operationIndex: number;
   readonly values: readonly number[];
   /** The transaction's own latest append to the list. */
   readonly ownAppend: Append | undefined;
@@ -67,8 +67,8 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
         const append: Append = {
           key,
           value,
-          by: transaction,
-          at: operationIndex,
+          transaction,
+          operationIndex,
           earlier: ownAppend,
           read: read.get(key),
         };
@@ -91,9 +91,7 @@ function addAppend(
 ): void {
   const other = appends.get(append.value);
   if (other !== undefined) {
-    const [first, second] = [other, append].map(
-      ({ by: transaction }) => history[transaction]!.client,
-    );
+    const [first, second] = [other, append].map(({ transaction }) => history[transaction]!.client);
     throw new UsageError(
       `${append.value} is appended to ${key} twice, by ${first} and ${second}. Append each value only once, because values identify the transaction that wrote them.`,
     );

@@ -26,14 +26,14 @@ export function readTransactions(
 ): readonly RecordedTransaction[] {
   const guard = createLineGuard(file, lines);
   const history = pairEntries(withLogicalTimes(parseEntries(file, lines).entries), guard).map(
-    ({ begun: invocation, completion }): RecordedTransaction => {
-      const { process, line, at: from } = invocation;
+    ({ invocation, completion }): RecordedTransaction => {
+      const { process, line, logicalTime: from } = invocation;
       const client = typeof process === 'number' ? `process ${process}` : process;
       const operations = guard(line, () => microOperations(invocation).map(parseOperation));
       // A call of type info may have taken effect at any time after it began, or not at all.
       if (completion === undefined || completion.type === 'info')
         return { client, operations, from };
-      const { type, at: to } = completion;
+      const { type, logicalTime: to } = completion;
       if (type === 'fail') return { client, operations, from, to };
       const answers = guard(completion.line, () => microOperations(completion).map(parseResponse));
       return { client, operations, from, to, answers };

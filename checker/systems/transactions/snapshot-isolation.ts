@@ -36,7 +36,7 @@ export function findSnapshotAnomaly(
     if (!next) return [];
     const other = unread
       .flat()
-      .find(({ by: transaction, key }) => transaction === next.from && key === next.append?.key);
+      .find(({ transaction, key }) => transaction === next.from && key === next.append?.key);
     const proof: Dependency[] = [];
     for (const dependency of [next, writeDependency(next.to, other)]) {
       const conflict = findConflict([...assumed, dependency]);
@@ -53,7 +53,7 @@ export function findSnapshotAnomaly(
 
 const writeDependency = (from: number, append: Append | undefined): Dependency => ({
   from,
-  to: append?.by ?? from,
+  to: append?.transaction ?? from,
   reason: 'appended before',
   append,
 });
@@ -75,10 +75,10 @@ function likelyOrders(
   const rest = [...appends];
   const dependencies: Dependency[] = [];
   const isFree = (append: Append) =>
-    !rest.some(({ by: transaction }) => isAmong(assumed, writeDependency(transaction, append)));
+    !rest.some(({ transaction }) => isAmong(assumed, writeDependency(transaction, append)));
   for (let last: Append | undefined; rest.length > 0; ) {
     const [next] = rest.splice(Math.max(0, rest.findIndex(isFree)), 1);
-    if (last !== undefined) dependencies.push(writeDependency(last.by, next));
+    if (last !== undefined) dependencies.push(writeDependency(last.transaction, next));
     last = next;
   }
   return dependencies;

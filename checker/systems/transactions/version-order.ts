@@ -45,11 +45,11 @@ export function inferVersionOrders(
 ): readonly OrderedList[] {
   const seen = new Set<number>();
   for (const { appends } of lists)
-    for (const { by: transaction, reader } of appends.values())
+    for (const { transaction, reader } of appends.values())
       if (reader !== undefined) seen.add(transaction);
-  const completionTime = ({ by: transaction }: Append) =>
+  const completionTime = ({ transaction }: Append) =>
     history[transaction]!.to ?? Number.POSITIVE_INFINITY;
-  const isUnread = ({ by: transaction, reader }: Append) =>
+  const isUnread = ({ transaction, reader }: Append) =>
     reader === undefined && (history[transaction]!.answers !== undefined || seen.has(transaction));
   return lists.map(({ key, appends, reads }) => {
     const longest = reads.reduce<readonly number[]>(
@@ -67,12 +67,12 @@ export function findReadPastOwnAppend(
   lists: readonly OrderedList[],
 ): readonly Dependency[] | undefined {
   for (const { order, reads } of lists)
-    for (const { by: transaction, ownAppend, values } of reads) {
+    for (const { transaction, ownAppend, values } of reads) {
       const last = order[values.length - 1];
-      if (ownAppend !== undefined && last !== undefined && last.by !== transaction)
+      if (ownAppend !== undefined && last !== undefined && last.transaction !== transaction)
         return [
-          { from: transaction, to: last.by, reason: 'appended before', append: last },
-          { from: last.by, to: transaction, reason: 'read by', append: last },
+          { from: transaction, to: last.transaction, reason: 'appended before', append: last },
+          { from: last.transaction, to: transaction, reason: 'read by', append: last },
         ];
     }
   return undefined;
@@ -90,11 +90,11 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
     const next = updates.find(({ seen }) => seen === order.length)?.append;
     for (const { append, seen } of updates) {
       const unseen = order[seen] ?? next;
-      if (unseen === undefined || unseen.by === append.by) continue;
+      if (unseen === undefined || unseen.transaction === append.transaction) continue;
       const reason = seen < order.length ? 'appended before' : 'did not see';
       return [
-        { from: append.by, to: unseen.by, reason: 'did not see', append: unseen },
-        { from: unseen.by, to: append.by, reason, append },
+        { from: append.transaction, to: unseen.transaction, reason: 'did not see', append: unseen },
+        { from: unseen.transaction, to: append.transaction, reason, append },
       ];
     }
   }
@@ -107,9 +107,14 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
  */
 export const extendVersionOrders = (lists: readonly OrderedList[]): readonly OrderedList[] =>
   lists.map((list) => {
-    const next = list.unread.find(({ earlier, read }) => earlier === undefined && read)?.by;
-    const isNext = ({ by: transaction }: Append) =>
-      transaction === next || transaction === list.order.at(-1)?.by;
-    const order = [...list.order, ...list.unread.filter(isNext).sort((a, b) => a.at - b.at)];
+    const next = list.unread.find(
+      ({ earlier, read }) => earlier === undefined && read,
+    )?.transaction;
+    const isNext = ({ transaction }: Append) =>
+      transaction === next || transaction === list.order.at(-1)?.transaction;
+    const order = [
+      ...list.order,
+      ...list.unread.filter(isNext).sort((a, b) => a.operationIndex - b.operationIndex),
+    ];
     return { ...list, order, unread: list.unread.filter((append) => !isNext(append)) };
   });

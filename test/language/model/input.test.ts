@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import { input, logOf, reachable, spec, vocabulary } from '../../../checker/index.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
-import type { Shown } from '../../../checker/systems/log/mapping.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
+import type { LogEvent } from '../../../checker/systems/log/mapping.ts';
 
 const { role, protocol, step } = vocabulary<never, 'shelf'>();
 
@@ -30,7 +30,7 @@ const shelfLog = logOf(shelf, shelfSpec, {
   message: () => undefined,
 });
 
-const explained = (lines: readonly Shown[]) => compareLog(shelfLog, lines).explanation.explained;
+const explained = (lines: readonly LogEvent[]) => validateLog(shelfLog, lines).result.matched;
 
 test('a search tries each value of `input`', async () => {
   expect(await check(shelfSpec)).toMatchObject({ outcome: 'holds', states: 3, unreached: [] });

@@ -1,10 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { exactJson } from '../../../checker/systems/log/exact-json.ts';
+import { parseExactJson } from '../../../checker/systems/log/exact-json.ts';
 
 test('whole numbers that JavaScript would round become texts', () => {
   expect(
-    exactJson('{"id": 9007199254740993, "ids": [-9007199254740993,9007199254740991], "at": 1e30}'),
+    parseExactJson(
+      '{"id": 9007199254740993, "ids": [-9007199254740993,9007199254740991], "at": 1e30}',
+    ),
   ).toEqual({ id: '9007199254740993', ids: ['-9007199254740993', 9007199254740991], at: 1e30 });
 });
 
@@ -14,17 +16,17 @@ const isRounded = (value: unknown) =>
 test('all else is as JSON.parse reads it, also digits and quotes in texts', () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
-      expect(exactJson(text)).toEqual(
+      expect(parseExactJson(text)).toEqual(
         JSON.parse(text, (_, value) => (isRounded(value) ? String(value) : value)),
       );
     }),
   );
   const text = JSON.stringify({ '"1234567890123456789"': '\\"1234567890123456789\\' });
-  expect(exactJson(text)).toEqual(JSON.parse(text));
-  expect(() => exactJson('{"a": 1')).toThrow(SyntaxError);
+  expect(parseExactJson(text)).toEqual(JSON.parse(text));
+  expect(() => parseExactJson('{"a": 1')).toThrow(SyntaxError);
 });
 
 test('a text of 30 MB is read', () => {
   const text = '"'.repeat(1e6) + 'x'.repeat(28e6);
-  expect(exactJson(JSON.stringify(text))).toBe(text);
+  expect(parseExactJson(JSON.stringify(text))).toBe(text);
 });

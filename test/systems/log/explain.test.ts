@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import { each, eachPair, logOf, reachable, spec } from '../../../checker/index.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { createColours } from '../../../checker/output/report/colours.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
-import type { Shown } from '../../../checker/systems/log/mapping.ts';
-import { differenceTrace, logReport } from '../../../checker/systems/log/report/report.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
+import type { LogEvent } from '../../../checker/systems/log/mapping.ts';
+import { differenceTrace, formatLogReport } from '../../../checker/systems/log/report/report.ts';
 import { writeLog } from '../../../checker/systems/log/write.ts';
 import { lockServer } from '../../../models/lock-server.ts';
 import { etcdRaftLog } from '../../../specs/logs/etcd-raft.ts';
 import { type Line, lockServerLog, RUN } from './lock-server-log.ts';
 
-const explained = (lines: readonly unknown[]) => compareLog(lockServerLog, lines).explanation;
+const explained = (lines: readonly unknown[]) => validateLog(lockServerLog, lines).result;
 
 /** The run with some fields of a line replaced. @param number from 1 */
 const changed = (number: number, fields: Partial<Line>): readonly Line[] =>
@@ -19,9 +19,9 @@ const changed = (number: number, fields: Partial<Line>): readonly Line[] =>
 
 /** The report of a log that differs. */
 function report(lines: readonly unknown[]): string {
-  const compared = compareLog(lockServerLog, lines);
+  const compared = validateLog(lockServerLog, lines);
   const trace = differenceTrace(compared);
-  return logReport(compared, createColours(false), trace && traceToText(trace));
+  return formatLogReport(compared, createColours(false), trace && traceToText(trace));
 }
 
 test('a run of the system is explained, whatever the order of its hosts', () => {
@@ -87,7 +87,7 @@ test('the report names first the processes that have no lines, if their messages
 test('steps that are left out still change their process, and are counted', () => {
   // The server has not heard that client-2 got the lock.
   const wrong = changed(7, { queue: [] });
-  const trace = differenceTrace(compareLog(lockServerLog, wrong));
+  const trace = differenceTrace(validateLog(lockServerLog, wrong));
   const leave = trace?.steps.find(({ meanwhile }) => meanwhile !== undefined);
   expect(leave).toMatchObject({
     meanwhile: { 'client-2': 'inside' },
@@ -125,7 +125,7 @@ test('a message that arrives twice is explained only if the network may duplicat
   const twice = [...RUN.slice(0, 5), { ...RUN[4]! }];
   expect(report(twice)).toContain('has already been received');
   const set = { clients: 2, duplication: 1 };
-  expect(compareLog({ ...lockServerLog, set }, twice).explanation.differences).toEqual([]);
+  expect(validateLog({ ...lockServerLog, set }, twice).result.differences).toEqual([]);
 });
 
 test('a log may leave out who sends a message, and some actions', () => {
@@ -134,10 +134,10 @@ test('a log may leave out who sends a message, and some actions', () => {
     state: { server: (queue: unknown) => ({ queue }), client: (at: unknown) => ({ at }) },
     message: ({ kind }: { readonly kind: string }) => ({ kind }),
   };
-  const explanationOf = (log: readonly Shown[], unlogged: readonly string[] = []) =>
-    compareLog(logOf(lockServer, lockServerLog.spec, { ...brief, unlogged }), log).explanation;
+  const explanationOf = (log: readonly LogEvent[], unlogged: readonly string[] = []) =>
+    validateLog(logOf(lockServer, lockServerLog.spec, { ...brief, unlogged }), log).result;
   const [acquire, granted] = [{ kind: 'acquire' }, { kind: 'granted' }];
-  const server: readonly Shown[] = [
+  const server: readonly LogEvent[] = [
     { process: 'server', receives: acquire, sends: granted, after: { queue: ['client-1'] } },
     { process: 'server', receives: acquire, after: { queue: ['client-1', 'client-2'] } },
   ];
@@ -165,7 +165,7 @@ test('every log that the model writes is explained, in any order of the hosts', 
 test("etcd's raft writes logs that its mapping explains", () => {
   for (const seed of [1, 2, 3]) {
     const log = [...writeLog(etcdRaftLog, 500, seed)];
-    const { explained, differences } = compareLog(etcdRaftLog, log).explanation;
+    const { matched: explained, differences } = validateLog(etcdRaftLog, log).result;
     expect([explained, differences]).toEqual([log.length, []]);
   }
 });
@@ -181,7 +181,7 @@ test('a node of etcd may ask first whether it would win an election', () => {
       : [line];
   });
   expect(asked.length).toBeGreaterThan(log.length);
-  expect(compareLog(etcdRaftLog, asked).explanation).toMatchObject({
+  expect(validateLog(etcdRaftLog, asked).result).toMatchObject({
     explained: asked.length,
     differences: [],
   });
@@ -216,7 +216,7 @@ test('witnesses are reached only where the log has them', () => {
       ),
     ],
   });
-  const { findings } = compareLog({ ...lockServerLog, spec: witnesses }, RUN).judged;
+  const { findings } = validateLog({ ...lockServerLog, spec: witnesses }, RUN).monitor;
   expect([...findings].map(([name, finding]) => [name, 'line' in finding && finding.line])).toEqual(
     [
       ['both wait', 2],

@@ -9,8 +9,8 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { createColours } from '../../../checker/output/report/colours.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
-import { logReport } from '../../../checker/systems/log/report/report.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
+import { formatLogReport } from '../../../checker/systems/log/report/report.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'shop'>();
 
@@ -54,10 +54,10 @@ test('a process is down between its crash and its restart', () => {
     ],
   });
   const mapping = logOf(shops, shopsSpec, { state: {}, message: () => undefined });
-  const { findings } = compareLog(mapping, [
+  const { findings } = validateLog(mapping, [
     { process: 'shop-1', act: 'order' },
     { process: 'shop-1', restarts: true },
-  ]).judged;
+  ]).monitor;
   expect([...findings]).toEqual([
     ['only one shop is down', { line: 2, reason: expect.any(String) }],
   ]);
@@ -95,7 +95,7 @@ test('long states are judged up to a fixed amount of work, and the report says h
   });
   const mapping = logOf(pages, pagesSpec, { state: {}, message: () => undefined });
   const log = ['write', 'fill', 'write', 'write'].map((act) => ({ process: 'shop', act }));
-  const report = logReport(compareLog(mapping, log), createColours(false));
+  const report = formatLogReport(validateLog(mapping, log), createColours(false));
   expect(report).toContain(
     'Properties, checked in the first 2 of 4 states of the log\n  ✓ holds       a page has at most 6 million letters\n',
   );

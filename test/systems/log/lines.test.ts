@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { logOf } from '../../../checker/index.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
 import { LogLines } from '../../../checker/systems/log/lines.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 import { lockServer } from '../../../models/lock-server.ts';
@@ -9,7 +9,7 @@ import { lockServerLog, RUN } from './lock-server-log.ts';
 /** What is explained of the text of a log, and what the report says of its lines. */
 function read(text: string, mapping: LogMapping = lockServerLog) {
   const lines = new LogLines(mapping, { 'a.log': text.split('\n') });
-  const { explained, differences } = compareLog(mapping, lines, lines).explanation;
+  const { matched: explained, differences } = validateLog(mapping, lines, lines).result;
   return { explained, differences: differences.length, notes: lines.notes };
 }
 

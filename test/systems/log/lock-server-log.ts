@@ -1,5 +1,5 @@
 import { logOf } from '../../../checker/index.ts';
-import type { Written } from '../../../checker/systems/log/mapping.ts';
+import type { CompleteLogEvent } from '../../../checker/systems/log/mapping.ts';
 import { lockServer } from '../../../models/lock-server.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';
 
@@ -37,7 +37,7 @@ export const lockServerLog = logOf(lockServer, lockServerSpec, {
       ? { process, receives: { word, from, to: process }, sends, after }
       : { process, act: what, sends, after };
   },
-  write({ process, act, receives, sends, after }: Written): Line {
+  write({ process, act, receives, sends, after }: CompleteLogEvent): Line {
     const [sent] = sends;
     const to = sends.flatMap((one) => String(Reflect.get(one, 'to')));
     const event =

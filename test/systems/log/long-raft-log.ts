@@ -1,8 +1,8 @@
 import { logOf } from '../../../checker/index.ts';
 import type { ProtocolInstance } from '../../../checker/language/model/instance.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import type { Shown } from '../../../checker/systems/log/mapping.ts';
-import { ProcessSteps, type Reached } from '../../../checker/systems/log/process-steps.ts';
+import type { LogEvent } from '../../../checker/systems/log/mapping.ts';
+import { ProcessSteps, type ReachedState } from '../../../checker/systems/log/process-steps.ts';
 import { Projection } from '../../../checker/systems/log/projection.ts';
 import { type Message, raft } from '../../../models/raft.ts';
 import { raftSpec } from '../../../specs/raft.ts';
@@ -29,20 +29,20 @@ const REIGN = 500;
  * The log of a cluster that works as real ones do: one leader replicates one command after the other, and elections and crashes are rare.
  * @param lines the least number of lines
  */
-export function longRaftLog(lines: number): readonly Shown[] {
+export function longRaftLog(lines: number): readonly LogEvent[] {
   const protocol = configure(raftSpec).model as ProtocolInstance;
   const steps = new ProcessSteps(protocol);
   const projection = new Projection(protocol, raftLog);
-  const states: Reached[] = protocol.processes.map((_, at) => steps.starts(at)[0]!);
-  const log: Shown[] = [];
+  const states: ReachedState[] = protocol.processes.map((_, at) => steps.starts(at)[0]!);
+  const log: LogEvent[] = [];
   /** Takes a step, and all that follow from its messages. */
-  const take = (next: Reached | undefined): void => {
+  const take = (next: ReachedState | undefined): void => {
     const step = next?.steps.at(-1);
     if (next === undefined || step === undefined) return;
-    states[next.at] = { ...next, steps: [] };
+    states[next.processIndex] = { ...next, steps: [] };
     const { action, received, kind, sent } = step;
     log.push({
-      process: projection.nameOf(next.at),
+      process: projection.nameOf(next.processIndex),
       ...(action !== undefined && { act: action }),
       ...(received && { receives: projection.message(received) }),
       ...(kind === 'restart' && { restarts: true }),

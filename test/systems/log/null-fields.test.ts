@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import '../../../checker/commands/library/vitest.ts';
 import { logOf, spec, vocabulary } from '../../../checker/index.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
 
 type Ping = { readonly kind: 'ping'; readonly reason?: string };
 const { role, protocol, step, send } = vocabulary<Ping, 'lamp'>();
@@ -37,15 +37,15 @@ const LOG = [
 ];
 
 test('a field of a line or of a message that is null is absent', () => {
-  expect(compareLog(asWritten, LOG).explanation).toMatchObject({ explained: 4, differences: [] });
+  expect(validateLog(asWritten, LOG).result).toMatchObject({ explained: 4, differences: [] });
 });
 
 test('a line that is mapped to null is skipped', () => {
-  expect(compareLog(asWritten, [null, ...LOG]).explanation).toMatchObject({ skipped: 1 });
+  expect(validateLog(asWritten, [null, ...LOG]).result).toMatchObject({ skipped: 1 });
 });
 
 test('null in a state is a value, so a field that was lost is a difference', () => {
-  const { differences } = compareLog(asWritten, [{ ...LOG[0], after: { on: null } }]).explanation;
+  const { differences } = validateLog(asWritten, [{ ...LOG[0], after: { on: null } }]).result;
   expect(differences).toMatchObject([{ line: 1, part: 'after' }]);
 });
 
@@ -54,7 +54,7 @@ test('if the mapping itself fails, the error names the fields that are null', ()
     ...parts,
     line: ({ sent = [] }: { sent?: Ping[] }) => ({ process: 'lamp', sends: [...sent] }),
   });
-  expect(() => compareLog(mapping, [{ sent: null }])).toThrow('This line has null in sent.');
+  expect(() => validateLog(mapping, [{ sent: null }])).toThrow('This line has null in sent.');
 });
 
 test('a mapping may pass on the null fields of a line', () => {

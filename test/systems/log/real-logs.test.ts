@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
 import { etcdRaftLog } from '../../../specs/logs/etcd-raft.ts';
 import { terminationLog } from './termination-log.ts';
 import { sendingOthers } from './wrong-model.ts';
@@ -28,7 +28,7 @@ const linesOf = (name: string): readonly Line[] =>
     .map((line) => JSON.parse(line));
 
 describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real systems', () => {
-  const explained = (log: readonly Line[]) => compareLog(etcdRaftLog, log).explanation;
+  const explained = (log: readonly Line[]) => validateLog(etcdRaftLog, log).result;
 
   test('the log of etcd is a run of its model, in any order of the nodes', () => {
     const log = linesOf('etcd-raft.ndjson');
@@ -62,7 +62,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
           return message;
       }
     });
-    const { findings } = compareLog(wrong, linesOf('etcd-raft.ndjson')).explanation;
+    const { findings } = validateLog(wrong, linesOf('etcd-raft.ndjson')).result;
     expect(findings.map(({ name, count }) => [name, count])).toMatchInlineSnapshot(`
       [
         [
@@ -82,7 +82,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
   });
 
   test('the log of a termination detection is a run of its model', () => {
-    const { explanation } = compareLog(terminationLog, linesOf('ewd998.ndjson'));
+    const { result: explanation } = validateLog(terminationLog, linesOf('ewd998.ndjson'));
     expect(explanation).toMatchObject({ explained: 654, skipped: 1, differences: [] });
   });
 });

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { createColours } from '../../../checker/output/report/colours.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
-import { logReport } from '../../../checker/systems/log/report/report.ts';
+import { formatLogReport } from '../../../checker/systems/log/report/report.ts';
 import { type Line, lockServerLog, RUN } from './lock-server-log.ts';
 import { longRaftLog, raftLog } from './long-raft-log.ts';
 import { sendingOthers } from './wrong-model.ts';
 
 const report = (mapping: LogMapping, lines: readonly unknown[]) =>
-  logReport(compareLog(mapping, lines), createColours(false));
+  formatLogReport(validateLog(mapping, lines), createColours(false));
 
 test('mistakes of a model are findings, the most frequent first', () => {
   const resume = (server: unknown, line: unknown) =>
@@ -42,10 +42,10 @@ test('mistakes of a model are findings, the most frequent first', () => {
 /** The run, in which the server gives the lock to both clients. */
 const BOTH: readonly Line[] = RUN.with(3, { ...RUN[3]!, to: ['a'], queue: ['b'] });
 const explained = (mapping: LogMapping, lines: readonly Line[]) =>
-  compareLog(mapping, lines).explanation;
+  validateLog(mapping, lines).result;
 
 test('after a difference a process goes on from a state that looks like the line', () => {
-  const { differences, tallies, left } = explained(lockServerLog, BOTH);
+  const { differences, tallies, notCompared: left } = explained(lockServerLog, BOTH);
   expect(differences[0]?.line).toBe(4);
   expect({ left, tallies }).toMatchInlineSnapshot(`
     {

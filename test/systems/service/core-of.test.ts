@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
 import { coreOf } from '../../../checker/systems/service/core-of.ts';
 import { Entry, raft } from '../../../models/raft.ts';
 import { sagaOrchestration } from '../../../models/saga-orchestration.ts';
@@ -15,7 +15,7 @@ test.each([
 ])('services that run %s do what the model does', (name) => {
   const spec = allSpecs.find((one) => one.name === name)!;
   const { log, lines } = runServices(spec, 400, { records: [Entry] });
-  const { explanation } = compareLog(
+  const { result: explanation } = validateLog(
     log,
     lines.map((line) => JSON.parse(line)),
   );

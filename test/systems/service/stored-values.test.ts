@@ -1,7 +1,7 @@
 import { List, Map, Record, Set } from 'immutable';
 import { afterEach, expect, test, vi } from 'vitest';
 import { input, logOf, reachable, spec, vocabulary } from '../../../checker/index.ts';
-import { compareLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/compare.ts';
 import { type CoreOptions, coreOf } from '../../../checker/systems/service/core-of.ts';
 
 type Message = { readonly kind: 'hello'; readonly to?: string };
@@ -130,7 +130,7 @@ test('what comes from outside may be a process, also in the log', () => {
   const node = coreOf(leases, specOf({}), 'node', { log });
   const [taken] = node.steps('idle', { act: 'take', input: { '#id': 'node-3' } });
   expect(taken?.sent).toMatchObject([{ to: 'node-3' }]);
-  const { explanation } = compareLog(log, stored(taken?.lines));
+  const { result: explanation } = validateLog(log, stored(taken?.lines));
   expect(explanation).toMatchObject({ explained: 1, differences: [] });
   expect(() =>
     node.steps('idle', { act: 'take', input: { '#id': 'node-9' } }),

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
-import { exactJson } from '../../../systems/log/exact-json.ts';
+import { parseExactJson } from '../../../systems/log/exact-json.ts';
 import { withDetails } from '../views.ts';
 import { nameOf, type Table, visibleTablesOf } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
@@ -38,8 +38,8 @@ export async function readView(
     Object.fromEntries(tables.map((table, index) => [nameOf(table), Object(rows)[index]]));
   // A double has room for any 15 digits.
   if (!/[\d.]{16}/.test(text)) return withDetails(viewOf(JSON.parse(text)), { tables });
-  const exact = viewOf(exactJson(text, isExact));
-  return withDetails(viewOf(exactJson(text, suitsProperties)), { exact, tables });
+  const exact = viewOf(parseExactJson(text, isExact));
+  return withDetails(viewOf(parseExactJson(text, suitsProperties)), { exact, tables });
 }
 
 const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks

@@ -1,63 +1,84 @@
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { closestTo } from '../../log/closest.ts';
-import type { Compared } from '../../log/compare.ts';
-import type { Difference } from '../../log/explain.ts';
-import type { Finding } from '../../log/score.ts';
-import { comparison, TITLES } from './difference.ts';
-import { isRun, missing } from './report.ts';
+import { findClosestMatch } from '../../log/closest.ts';
+import type { ValidatedLog } from '../../log/compare.ts';
+import type { LogDifference } from '../../log/explain.ts';
+import type { DifferenceGroup } from '../../log/score.ts';
+import { describeDifference, TITLES } from './difference.ts';
+import { isValidLog, notExercised } from './report.ts';
 
 /** The result of trace validation as the object that `holds log --format json` prints, with all differences. */
-export function logJson(compared: Compared): object {
-  const { configuration, explanation, judged, source } = compared;
-  const { lines, explained, skipped, left, lost, isUnclear, tallies, findings } = explanation;
-  const [first] = explanation.differences;
+export function logResultToJson(validated: ValidatedLog): object {
+  const { configuration, result, monitor, source } = validated;
+  const {
+    lines,
+    matched: explained,
+    skipped,
+    notCompared,
+    neverReceived,
+    isUnclear,
+    tallies,
+    findings: differenceGroups,
+  } = result;
+  const [first] = result.differences;
   return {
     spec: configuration.spec,
     parameters: configuration.parameters,
-    outcome: first ? 'differs' : isRun(compared) ? 'explained' : 'violated',
+    outcome: first ? 'differs' : isValidLog(validated) ? 'explained' : 'violated',
     lines,
     explained,
     skipped,
-    notCompared: left,
-    neverReceived: lost,
+    notCompared,
+    neverReceived,
     isUnclear,
-    first: first && differenceForm(compared, first),
+    first: first && serializeDifference(validated, first),
     steps: tallies,
-    differences: findings.map((one) => findingForm(compared, one)),
+    differences: differenceGroups.map((group) => serializeGroup(validated, group)),
     properties: configuration.properties.map(({ name, kind }) => {
-      const found = judged.findings.get(name);
+      const found = monitor.findings.get(name);
       const status = isWitness(kind) ? ['reached', 'not reached'] : ['violated', 'holds'];
       if (found === undefined) return { name, kind, status: status[1] };
       return 'line' in found
-        ? { name, kind, status: status[0], place: source.placeOf(found.line), reason: found.reason }
+        ? {
+            name,
+            kind,
+            status: status[0],
+            place: source.locationOf(found.line),
+            reason: found.reason,
+          }
         : { name, kind, status: 'not judged', reason: found.unchecked };
     }),
-    judgedStates: judged.judged,
+    judgedStates: monitor.checkedChanges,
     // After a difference, they may be in the lines that were not checked.
-    notInThisLog: first ? undefined : missing(compared),
+    notInThisLog: first ? undefined : notExercised(validated),
     notes: source.notes,
   };
 }
 
-const findingForm = (compared: Compared, { name, count, first }: Finding<Difference>) => ({
+const serializeGroup = (
+  validated: ValidatedLog,
+  { name, count, first }: DifferenceGroup<LogDifference>,
+) => ({
   step: name,
   count,
-  ...differenceForm(compared, first),
+  ...serializeDifference(validated, first),
 });
 
-function differenceForm({ protocol, source }: Compared, difference: Difference): object {
-  const { at, line, part, text, possible } = difference;
+function serializeDifference(
+  { protocol, source }: ValidatedLog,
+  difference: LogDifference,
+): object {
+  const { processIndex, line, part, text, enabledActions } = difference;
   return {
-    place: source.placeOf(line),
-    process: String(protocol.processes[at]!.id),
+    place: source.locationOf(line),
+    process: String(protocol.processes[processIndex]!.id),
     what: TITLES[part],
-    fields: closestTo(difference, part).places?.map(({ path: place, trace, model }) => ({
+    fields: findClosestMatch(difference, part).fields?.map(({ path: place, trace, model }) => ({
       field: place,
       log: trace,
       model,
     })),
-    text: comparison(difference),
-    possibleActions: possible,
+    text: describeDifference(difference),
+    possibleActions: enabledActions,
     line: text,
   };
 }

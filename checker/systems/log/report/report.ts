@@ -11,105 +11,119 @@ import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import type { Compared } from '../../log/compare.ts';
-import type { Difference, Explanation } from '../../log/explain.ts';
-import { leftOutOf, pastOf } from '../../log/past.ts';
-import { comparison, LONGEST, TITLES } from './difference.ts';
-import { score } from './score.ts';
+import type { ValidatedLog } from '../../log/compare.ts';
+import type { LogDifference, ValidationResult } from '../../log/explain.ts';
+import { countOmittedSteps, traceToDifference } from '../../log/past.ts';
+import { describeDifference, MAX_QUOTE_LENGTH, TITLES } from './difference.ts';
+import { formatStatistics } from './score.ts';
 
 /** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */
-export function differenceTrace(compared: Compared): Trace | undefined {
-  const [first] = compared.explanation.differences;
+export function differenceTrace(validated: ValidatedLog): Trace | undefined {
+  const [first] = validated.result.differences;
   if (first === undefined) return undefined;
-  const { possible, line } = first;
-  const leftOut = leftOutOf(first);
-  const silent = missingSenders(compared);
+  const { enabledActions, line } = first;
+  const omitted = countOmittedSteps(first);
+  const missingNote = missingSenders(validated);
   const lines = [
-    ...(silent === undefined ? [] : [`${silent[0]!.toUpperCase()}${silent.slice(1)}.`]),
-    ...comparison(first),
-    ...(possible.length === 0 ? [] : [`Actions possible in this state: ${possible.join(', ')}.`]),
-    ...(leftOut === 0 ? [] : [`${counted(leftOut, 'step')} omitted from the trace.`]),
+    ...(missingNote === undefined
+      ? []
+      : [`${missingNote[0]!.toUpperCase()}${missingNote.slice(1)}.`]),
+    ...describeDifference(first),
+    ...(enabledActions.length === 0
+      ? []
+      : [`Actions possible in this state: ${enabledActions.join(', ')}.`]),
+    ...(omitted === 0 ? [] : [`${counted(omitted, 'step')} omitted from the trace.`]),
   ];
-  return pastOf(compared, first, [`${compared.source.placeOf(line)}:`, ...lines].join('\n'));
+  return traceToDifference(
+    validated,
+    first,
+    [`${validated.source.locationOf(line)}:`, ...lines].join('\n'),
+  );
 }
 
 /** A note that some processes have no lines, if the first difference is a message that one of them may have sent. */
-function missingSenders({ explanation }: Compared): string | undefined {
-  const { differences, silent } = explanation;
-  return differences[0]?.part === 'unsent' && silent.length > 0
-    ? `the log has no lines from ${joinNames(silent)}`
+function missingSenders({ result }: ValidatedLog): string | undefined {
+  const { differences, silentProcesses } = result;
+  return differences[0]?.part === 'unsent' && silentProcesses.length > 0
+    ? `the log has no lines from ${joinNames(silentProcesses)}`
     : undefined;
 }
 
 /** @param traceText the formatted steps that led to the first difference */
-export function logReport(compared: Compared, paint: Colours, past?: string): string {
-  const { explanation, protocol, source, configuration } = compared;
-  const [first] = explanation.differences;
-  const titled = ({ line, at, part }: Difference) =>
-    `${source.placeOf(line)}: ${protocol.processes[at]!.id} ${TITLES[part]}`;
-  const isViolated = violated(compared).length > 0;
-  const silent = missingSenders(compared);
+export function formatLogReport(
+  validated: ValidatedLog,
+  paint: Colours,
+  traceText?: string,
+): string {
+  const { result, protocol, source, configuration } = validated;
+  const [first] = result.differences;
+  const describeLine = ({ line, processIndex, part }: LogDifference) =>
+    `${source.locationOf(line)}: ${protocol.processes[processIndex]!.id} ${TITLES[part]}`;
+  const isViolated = violatedProperties(validated).length > 0;
+  const missingNote = missingSenders(validated);
   const headline =
     first !== undefined
-      ? `  ${paint.bold(paint.red('DIFFERS'))}  ${paint.bold(silent ?? titled(first))}`
+      ? `  ${paint.bold(paint.red('DIFFERS'))}  ${paint.bold(missingNote ?? describeLine(first))}`
       : `  ${paint.bold(isViolated ? paint.red('VIOLATED') : paint.green('EXPLAINED'))}  ${paint.bold(`the log matches ${configuration.spec}`)}`;
   return [
     '',
     headline,
-    ...(first === undefined || silent === undefined ? [] : [`  ${titled(first)}`]),
-    ...(first === undefined ? [] : [`    ${clip(JSON.stringify(first.text) ?? '', LONGEST)}`]),
-    ...(past === undefined ? [] : ['', past.trimEnd()]),
+    ...(first === undefined || missingNote === undefined ? [] : [`  ${describeLine(first)}`]),
+    ...(first === undefined
+      ? []
+      : [`    ${clip(JSON.stringify(first.text) ?? '', MAX_QUOTE_LENGTH)}`]),
+    ...(traceText === undefined ? [] : ['', traceText.trimEnd()]),
     '',
-    ...[figures(explanation), ...source.notes].flatMap((text) => hanging('  ', text)),
-    ...score(compared, paint),
+    ...[formatCounts(result), ...source.notes].flatMap((text) => hanging('  ', text)),
+    ...formatStatistics(validated, paint),
     ...section(
-      `Properties, checked in ${statesJudged(compared)} of the log`,
-      properties(compared, paint),
+      `Properties, checked in ${describeCheckedStates(validated)} of the log`,
+      formatProperties(validated, paint),
       paint,
     ),
     // After a difference, they may be in the lines that were not compared.
     ...(first === undefined
-      ? section('Not in this log', hanging('  ', missing(compared).join(', ')), paint)
+      ? section('Not in this log', hanging('  ', notExercised(validated).join(', ')), paint)
       : []),
     '',
     '',
   ].join('\n');
 }
 
-function figures(explanation: Explanation): string {
-  const { lines, explained, skipped, left, isUnclear, lost } = explanation;
+function formatCounts(result: ValidationResult): string {
+  const { lines, matched, skipped, notCompared, isUnclear: isAmbiguous, neverReceived } = result;
   const parts = [
-    `${count(explained)} of ${counted(lines, 'line')} matched`,
+    `${count(matched)} of ${counted(lines, 'line')} matched`,
     ...(skipped > 0 ? [`${count(skipped)} skipped`] : []),
-    ...(lost > 0 ? [`${counted(lost, 'message')} never received`] : []),
-    ...(left > 0 ? [`${count(left)} not compared`] : []),
+    ...(neverReceived > 0 ? [`${counted(neverReceived, 'message')} never received`] : []),
+    ...(notCompared > 0 ? [`${count(notCompared)} not compared`] : []),
   ];
-  const doubt = isUnclear
+  const ambiguityNote = isAmbiguous
     ? ' The log matches several model states at once, so a bug may go unnoticed, and properties are checked only up to that point.'
     : '';
-  const unknown =
-    left > 0
+  const resumeNote =
+    notCompared > 0
       ? ' After a mismatch, the state of the process is unknown. To keep comparing, add a resume function to the mapping.'
       : '';
-  return `${parts.join(', ')}.${unknown}${doubt}`;
+  return `${parts.join(', ')}.${resumeNote}${ambiguityNote}`;
 }
 
 /** Whether every line matches, and no property is violated. */
-export const isRun = (compared: Compared): boolean =>
-  compared.explanation.differences.length === 0 && violated(compared).length === 0;
+export const isValidLog = (validated: ValidatedLog): boolean =>
+  validated.result.differences.length === 0 && violatedProperties(validated).length === 0;
 
 /** The properties that are violated in a state of the matching execution. */
-const violated = ({ configuration, judged }: Compared): readonly string[] =>
+const violatedProperties = ({ configuration, monitor }: ValidatedLog): readonly string[] =>
   configuration.properties.flatMap(({ name, kind }) => {
-    const found = judged.findings.get(name);
+    const found = monitor.findings.get(name);
     return !isWitness(kind) && found !== undefined && 'line' in found ? [name] : [];
   });
 
-function properties(
-  { configuration, judged, source }: Compared,
+function formatProperties(
+  { configuration, monitor, source }: ValidatedLog,
   paint: Colours,
 ): readonly string[] {
-  const { findings } = judged;
+  const { findings } = monitor;
   return configuration.properties.flatMap(({ name, kind }) => {
     const found = findings.get(name);
     if (found !== undefined && 'unchecked' in found)
@@ -120,29 +134,32 @@ function properties(
       ? [`  ${paint.green('✓ holds')}       ${name}`]
       : [
           `  ${paint.red('✗ violated')}    ${name}`,
-          ...`${source.placeOf(found.line)}: ${found.reason}`
+          ...`${source.locationOf(found.line)}: ${found.reason}`
             .split('\n')
             .flatMap((line) => hanging('      ', line)),
         ];
   });
 }
 
-const statesJudged = ({ judged: { judged, changes } }: Compared): string =>
+const describeCheckedStates = ({
+  monitor: { checkedChanges: judged, changes },
+}: ValidatedLog): string =>
   judged === changes ? 'every state' : `the first ${count(judged)} of ${count(changes)} states`;
 
 /** The witnesses, actions, messages, faults and state fields of the spec that never occur in the log. */
-export function missing({ configuration, judged, explanation }: Compared): readonly string[] {
-  const seen = (name: string) => judged.seen.has(name) || (name === 'loss' && explanation.lost > 0);
+export function notExercised({ configuration, monitor, result }: ValidatedLog): readonly string[] {
+  const seen = (name: string) =>
+    monitor.seen.has(name) || (name === 'loss' && result.neverReceived > 0);
   const witnesses = configuration.properties.flatMap(({ name, kind }) =>
-    isWitness(kind) && !judged.findings.has(name) && judged.judged === judged.changes
+    isWitness(kind) && !monitor.findings.has(name) && monitor.checkedChanges === monitor.changes
       ? [`"${name}"`]
       : [],
   );
   return [
     ...actionNames(configuration).filter((name) => !seen(name) && isLogged(name)),
     ...witnesses,
-    ...explanation.silent.map((name) => `lines from ${name}`),
-    ...explanation.neverShown,
+    ...result.silentProcesses.map((name) => `lines from ${name}`),
+    ...result.unloggedFields,
   ];
 }
 
