@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { validateLog } from '../../checker/systems/log/compare.ts';
+import { validateLog } from '../../checker/systems/log/validate-log.ts';
 import { longRaftLog, raftLog } from '../systems/log/long-raft-log.ts';
 
 test('a long log of Raft is explained to its end, and judged as far as the work lasts', {

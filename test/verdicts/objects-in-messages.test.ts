@@ -4,7 +4,7 @@ import * as api from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import type { EngineName } from '../../checker/search/engine/result.ts';
-import { toLogValue } from '../../checker/systems/log/shown-form.ts';
+import { toLogValue } from '../../checker/systems/log/log-values.ts';
 import { searching } from '../reference/agreement.ts';
 
 /** The API as models in JavaScript see it. */

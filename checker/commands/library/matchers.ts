@@ -26,11 +26,11 @@ import {
   type HistoryOptions,
 } from '../../systems/histories/check-history.ts';
 import type { RecordedCall } from '../../systems/histories/recorded-call.ts';
-import { validateLog } from '../../systems/log/compare.ts';
 import { LINE_END } from '../../systems/log/entries.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping, type LogMapping } from '../../systems/log/mapping.ts';
 import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/report/report.ts';
+import { validateLog } from '../../systems/log/validate-log.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import type { Level } from '../../systems/transactions/levels.ts';
 import type { RecordedTransaction } from '../../systems/transactions/transaction.ts';

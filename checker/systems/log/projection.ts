@@ -4,8 +4,8 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { JsonObject } from '../../language/values/shape.ts';
+import { keyOfFields, type LogNames, matchesLogValue, toLogValue } from './log-values.ts';
 import type { LogMapping } from './mapping.ts';
-import { keyOfFields, type LogNames, matchesLogValue, toLogValue } from './shown-form.ts';
 
 interface ProcessLocal {
   readonly processIndex: number;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import { input, logOf, reachable, spec, vocabulary } from '../../../checker/index.ts';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
 import type { LogEvent } from '../../../checker/systems/log/mapping.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 
 const { role, protocol, step } = vocabulary<never, 'shelf'>();
 

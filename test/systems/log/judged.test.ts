@@ -9,8 +9,8 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { createColours } from '../../../checker/output/report/colours.ts';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
 import { formatLogReport } from '../../../checker/systems/log/report/report.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'shop'>();
 

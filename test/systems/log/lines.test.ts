@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { logOf } from '../../../checker/index.ts';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
 import { LogLines } from '../../../checker/systems/log/lines.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 import { lockServer } from '../../../models/lock-server.ts';
 import { lockServerLog, RUN } from './lock-server-log.ts';
 

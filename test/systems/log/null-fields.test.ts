@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import '../../../checker/commands/library/vitest.ts';
 import { logOf, spec, vocabulary } from '../../../checker/index.ts';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 
 type Ping = { readonly kind: 'ping'; readonly reason?: string };
 const { role, protocol, step, send } = vocabulary<Ping, 'lamp'>();

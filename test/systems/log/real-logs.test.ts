@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 import { etcdRaftLog } from '../../../specs/logs/etcd-raft.ts';
 import { terminationLog } from './termination-log.ts';
 import { sendingOthers } from './wrong-model.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createColours } from '../../../checker/output/report/colours.ts';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 import { formatLogReport } from '../../../checker/systems/log/report/report.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 import { type Line, lockServerLog, RUN } from './lock-server-log.ts';
 import { longRaftLog, raftLog } from './long-raft-log.ts';
 import { sendingOthers } from './wrong-model.ts';

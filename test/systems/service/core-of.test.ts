@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 import { coreOf } from '../../../checker/systems/service/core-of.ts';
 import { Entry, raft } from '../../../models/raft.ts';
 import { sagaOrchestration } from '../../../models/saga-orchestration.ts';

@@ -1,7 +1,7 @@
 import { List, Map, Record, Set } from 'immutable';
 import { afterEach, expect, test, vi } from 'vitest';
 import { input, logOf, reachable, spec, vocabulary } from '../../../checker/index.ts';
-import { validateLog } from '../../../checker/systems/log/compare.ts';
+import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 import { type CoreOptions, coreOf } from '../../../checker/systems/service/core-of.ts';
 
 type Message = { readonly kind: 'hello'; readonly to?: string };

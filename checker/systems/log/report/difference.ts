@@ -2,9 +2,9 @@
 
 import { formatForm } from '../../../language/values/format.ts';
 import { clip } from '../../../output/report/layout.ts';
-import { findClosestMatch } from '../../log/closest.ts';
-import type { LinePart } from '../../log/comparison.ts';
-import type { LogDifference } from '../../log/explain.ts';
+import { findClosestMatch } from '../closest-match.ts';
+import type { LinePart } from '../line-matcher.ts';
+import type { LogDifference } from '../trace-validator.ts';
 
 /** The headline for each kind of mismatch, with the process as its subject. */
 export const TITLES: Readonly<Record<LinePart, string>> = {

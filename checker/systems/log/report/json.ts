@@ -1,8 +1,8 @@
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
-import { findClosestMatch } from '../../log/closest.ts';
-import type { ValidatedLog } from '../../log/compare.ts';
-import type { LogDifference } from '../../log/explain.ts';
-import type { DifferenceGroup } from '../../log/score.ts';
+import { findClosestMatch } from '../closest-match.ts';
+import type { DifferenceGroup } from '../statistics.ts';
+import type { LogDifference } from '../trace-validator.ts';
+import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, TITLES } from './difference.ts';
 import { isValidLog, notExercised } from './report.ts';
 

@@ -11,11 +11,11 @@ import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import type { ValidatedLog } from '../../log/compare.ts';
-import type { LogDifference, ValidationResult } from '../../log/explain.ts';
-import { countOmittedSteps, traceToDifference } from '../../log/past.ts';
+import { countOmittedSteps, traceToDifference } from '../difference-trace.ts';
+import type { LogDifference, ValidationResult } from '../trace-validator.ts';
+import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, MAX_QUOTE_LENGTH, TITLES } from './difference.ts';
-import { formatStatistics } from './score.ts';
+import { formatStatistics } from './statistics.ts';
 
 /** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */
 export function differenceTrace(validated: ValidatedLog): Trace | undefined {

@@ -9,8 +9,8 @@ import {
   findMismatches,
   type TraceMismatch,
 } from '../../search/trace/mismatch.ts';
-import type { LinePart } from './comparison.ts';
-import type { Discrepancy } from './follower.ts';
+import type { LinePart } from './line-matcher.ts';
+import type { Discrepancy } from './process-tracker.ts';
 
 export interface ClosestMatch {
   /** The fields that differ; undefined if the model has nothing to compare with. */

@@ -7,9 +7,9 @@ import { List } from 'immutable';
 import { ModelError, UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { type Configuration, configure, withoutRanges } from '../../language/spec/configuration.ts';
-import { TraceValidator, type ValidationResult } from './explain.ts';
-import { PropertyMonitor } from './judged.ts';
 import type { LogMapping } from './mapping.ts';
+import { PropertyMonitor } from './property-monitor.ts';
+import { TraceValidator, type ValidationResult } from './trace-validator.ts';
 
 /** The result of validating a log against a spec. */
 export interface ValidatedLog {

@@ -7,14 +7,14 @@ import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { isStep, type LineMismatch } from './comparison.ts';
-import type { SentMessage } from './flights.ts';
-import { type DifferenceContext, type Discrepancy, ProcessTracker } from './follower.ts';
+import type { SentMessage } from './in-flight-messages.ts';
+import { isStep, type LineMismatch } from './line-matcher.ts';
 import type { LogEvent, LogMapping } from './mapping.ts';
+import { mappingErrorHint, normalizeEvents } from './null-fields.ts';
 import { type LocalStep, ProcessSteps, stepKindName } from './process-steps.ts';
+import { type DifferenceContext, type Discrepancy, ProcessTracker } from './process-tracker.ts';
 import { Projection } from './projection.ts';
-import { mappingErrorHint, normalizeEvents } from './readings.ts';
-import { type DifferenceGroup, MatchStatistics, type StepTally } from './score.ts';
+import { type DifferenceGroup, MatchStatistics, type StepTally } from './statistics.ts';
 
 /** A line that matches no step of the model. */
 export interface LogDifference extends Discrepancy, DifferenceContext {

@@ -2,7 +2,7 @@ import type { Colours } from '../../../output/report/colours.ts';
 import { alignColumns } from '../../../output/report/details.ts';
 import { clip, hanging, section, WIDTH } from '../../../output/report/layout.ts';
 import { count } from '../../../output/report/numbers.ts';
-import type { ValidatedLog } from '../../log/compare.ts';
+import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, TITLES } from './difference.ts';
 
 /** How many kinds of differences the report lists, and how many fields of each. */

@@ -6,7 +6,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import type { InFlightMessages } from './flights.ts';
+import type { InFlightMessages } from './in-flight-messages.ts';
 import type { LogEvent } from './mapping.ts';
 import { type ProcessSteps, type ReachedState, stepsOrNone } from './process-steps.ts';
 import type { Projection } from './projection.ts';

@@ -4,9 +4,9 @@ import { messageTransition } from '../../search/semantics/process-transitions.ts
 import { formOfMessage } from '../../search/semantics/protocol-state.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { ValidatedLog } from './compare.ts';
-import type { LogDifference } from './explain.ts';
 import type { LocalStep } from './process-steps.ts';
+import type { LogDifference } from './trace-validator.ts';
+import type { ValidatedLog } from './validate-log.ts';
 
 /**
  * Builds the trace that a report shows for a mismatching log line: the last steps of its process, and the steps that sent the messages

@@ -1,8 +1,8 @@
 /** The statistics of trace validation: how often each kind of step matches the model, and which differences are frequent. */
 
-import { findClosestMatch } from './closest.ts';
-import type { LinePart } from './comparison.ts';
-import type { Discrepancy } from './follower.ts';
+import { findClosestMatch } from './closest-match.ts';
+import type { LinePart } from './line-matcher.ts';
+import type { Discrepancy } from './process-tracker.ts';
 
 /** How many steps of one kind the log has, and how many of them match the model completely. `--format json` prints these fields. */
 export interface StepTally {
