@@ -1,3 +1,5 @@
+/** Bundles a program in which some of the user's modules do not compile, so that one broken spec does not prevent checking the others. */
+
 import { readFileSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,14 +11,13 @@ import { scriptFrom } from './script-text.mjs';
 const CHECKER = fileURLToPath(new URL('../', import.meta.url));
 
 /**
- * Bundles a program, also if it has faulty modules. Each is replaced by one that throws its error when it is loaded, so that the program can
- * go on without it.
- * @param known errors of modules, in the form of a BuildFailure
- * @returns the script, and the files that it is made of; errors in place of the script if the program itself is faulty, or Holds
+ * Bundles a program, replacing each broken module by one that throws its error when it is loaded.
+ * @param known errors that are already known, in the form of a BuildFailure's
+ * @returns the script and its source files; or errors instead of the script, if the main module or Holds itself is broken
  */
 export async function bundleDespiteFaults(program, known = []) {
   const file = realpathSync(program);
-  /** The errors of the modules by their paths. */
+  /** The error message of each broken module, by path. */
   const faults = new Map();
   const leaveOut = (error) => {
     const module = moduleOf(error, file);
@@ -46,7 +47,7 @@ async function bundleWithout(faults, file) {
   }
 }
 
-/** The path of the module that has an error; where the program imports what cannot be read, the path in the import. */
+/** The path of the module that an error belongs to. If the main module imports a file that cannot be read, this is the imported path. */
 function moduleOf({ location }, program) {
   if (!location) return undefined;
   const path = resolve(location.file);
@@ -75,12 +76,12 @@ function flawOf(module) {
   }
 }
 
-/** Faulty modules are in a namespace of their own, where `"type": "module"` of a package.json does not hold. */
+/** Broken modules get their own namespace, where `"type": "module"` in a package.json does not apply. */
 const FAULTY = 'faulty';
 
 function replace(build, faults) {
   const faulty = (path) => ({
-    // Another ending, since in modules that end with .mjs the bundler allows no CommonJS.
+    // The colon changes the extension, since the bundler allows no CommonJS in a file that ends with .mjs.
     path: `${relative('.', path).replaceAll(sep, '/')}:`,
     namespace: FAULTY,
     pluginData: faults.get(path),
@@ -94,7 +95,7 @@ function replace(build, faults) {
     return faults.has(found.path) ? faulty(found.path) : undefined;
   });
   build.onLoad({ filter: /./, namespace: FAULTY }, ({ pluginData }) => {
-    // CommonJS, of which the bundler does not know the exports.
+    // The stub is CommonJS, so that the bundler does not check its exports.
     const contents = `module.exports = {}; throw new Error(${JSON.stringify(pluginData)});`;
     return { contents, loader: 'js' };
   });

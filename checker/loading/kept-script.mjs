@@ -1,3 +1,5 @@
+/** Caches bundled programs on disk, so that a command starts quickly when no source file has changed. */
+
 import { createHash } from 'node:crypto';
 import {
   lstatSync,
@@ -10,13 +12,10 @@ import {
 } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 
-/** The least age of the last change of a source file, in milliseconds. Some file systems record times in seconds. */
+/** The minimum age of a source file's last change, in milliseconds. Some file systems record times in whole seconds. */
 const SETTLED = 1000;
 
-/**
- * A cache of bundled programs on disk. An entry is valid as long as no file that it was made of has changed. If the
- * folder cannot be written, nothing is cached.
- */
+/** An entry is valid as long as none of its source files has changed. If the folder cannot be written, nothing is cached. */
 export class KeptScripts {
   #folder;
 
@@ -25,10 +24,7 @@ export class KeptScripts {
     this.#folder = folder;
   }
 
-  /**
-   * @param name the name under which the text was kept
-   * @returns the text; undefined if there is none, or a file that it was made of has changed
-   */
+  /** Returns the script that is cached under a name; undefined if there is none, or if one of its source files has changed. */
   find(name) {
     try {
       const kept = readFileSync(this.#fileOf(name));
@@ -42,10 +38,10 @@ export class KeptScripts {
   }
 
   /**
-   * Keeps a text, unless a file that it was made of changed during the bundling or just before.
-   * @param files the paths of these files
-   * @param begun the time before the first of them was read, in milliseconds since 1970
-   * @param places further paths, which may be missing or be links to folders
+   * Caches a script, unless one of its source files changed during the bundling or just before.
+   * @param files the paths of the source files
+   * @param startedAt the time before the first of them was read, in milliseconds since 1970
+   * @param lookupPaths further paths that affect the bundle, which may be missing or be links to folders
    */
   keep(name, text, files, begun, places = []) {
     const file = this.#fileOf(name);
@@ -73,14 +69,14 @@ export class KeptScripts {
   }
 }
 
-/** The places of a module's `package.json`, up to the one that exists. */
+/** The candidate paths of a module's `package.json`, up to the first that exists. */
 function manifestsOf(path) {
   const folder = dirname(path);
   const manifest = join(folder, 'package.json');
   return folder === path ? [] : [manifest, ...(statOf(manifest) ? [] : manifestsOf(folder))];
 }
 
-/** The places of the compiler's settings for a module, up to those that exist. The bundler ignores them for a package. */
+/** The candidate paths of a module's compiler settings, up to the first that exist. The bundler ignores them for a package. */
 function tsconfigsOf(path) {
   const folder = dirname(path);
   if (folder === path || path.includes(`${sep}node_modules${sep}`)) return [];
@@ -88,7 +84,7 @@ function tsconfigsOf(path) {
   return places.some(statOf) ? places : [...places, ...tsconfigsOf(folder)];
 }
 
-/** A digest of a text and of the contents of some paths; of a folder only its real path counts. */
+/** A digest of a script and of the contents of some paths. For a folder, only its real path counts. */
 function digestOf(paths, text) {
   const hash = createHash('sha256');
   for (const path of paths) {

@@ -1,17 +1,19 @@
+/** Runs the jobs that a program's worker thread cannot run itself: rendering a graph with Graphviz, and bundling the explorer's page. */
+
 /**
- * Does what the thread of a program cannot, and sends the result to its port, or the error.
+ * Handles a request from the worker thread, and posts the result or the error to `port`.
  * @param dot a graph to draw
- * @param modules modules of models and specs for the page of the explorer
+ * @param modules the paths of the models and specs for the explorer's page
  */
 export async function answerTask({ dot, modules, port }) {
   const result = dot === undefined ? bundle(modules) : draw(dot);
   port.postMessage(await result.catch((error) => error));
 }
 
-/** Settles with the last drawing. */
+/** Settles when the last drawing has finished. */
 let drawn = Promise.resolve();
 
-/** Draws a graph for the program, whose thread cannot run Graphviz. One at a time: Graphviz fails if it is loaded twice at once. */
+/** Draws one graph at a time, because Graphviz fails if it is loaded twice at once. */
 function draw(input) {
   const drawing = drawn.then(async () => {
     const { renderGraphFromSource } = await import('graphviz-cli');

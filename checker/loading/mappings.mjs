@@ -1,3 +1,5 @@
+/** A decoder for the VLQ `mappings` of a source map, with which locations in the bundle are traced back to the user's files. */
+
 const DIGITS = new Int8Array(128);
 for (const [value, digit] of [
   ...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/',
@@ -17,7 +19,7 @@ export class MappingReader {
   /** The column, source, source line, source column and name of the last segment, to which the next one is relative. */
   #fields;
 
-  /** @param state the `state` of the reader that stood where these mappings begin */
+  /** @param state the `state` of a reader at the position where these mappings begin */
   constructor(mappings, state = [0, 0, 0]) {
     this.#mappings = mappings;
     this.#fields = Int32Array.of(0, ...state, 0);
@@ -29,7 +31,7 @@ export class MappingReader {
 
   /**
    * Reads some rows.
-   * @param visit receives the row among these, the column, source, source line and source column of each segment, all counted from 0
+   * @param visit receives the relative row, and the column, source, source line and source column of each segment, all counted from 0
    */
   read(rows, visit) {
     for (let row = 0; row < rows; row++) {

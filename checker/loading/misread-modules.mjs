@@ -1,3 +1,7 @@
+/**
+ * Rejects user modules that bundle without errors, but would not do what their source says, so that they cannot pass a check by accident.
+ */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { encodingFlaw } from './encoding.mjs';
@@ -7,9 +11,9 @@ import { isInPackage } from './modules/fallbacks.mjs';
 const NEW_OBJECT = 'equals-new-object';
 
 /**
- * Refuses modules that mean something else than their text says.
- * @param result what the bundler returned, with a metafile
- * @param known the paths of modules that are not in the bundle as they are on disk
+ * Checks a bundle for files that are not UTF-8, and for comparisons that are always false.
+ * @param result esbuild's result, with a metafile
+ * @param known the paths of modules that were replaced in the bundle
  * @throws an error in the form of a BuildFailure
  */
 export function refuseMisread({ metafile, warnings }, known = new Map()) {
@@ -17,7 +21,7 @@ export function refuseMisread({ metafile, warnings }, known = new Map()) {
   if (errors.length > 0) throw Object.assign(new Error(errors[0].text), { errors });
 }
 
-/** The bundler replaces what is not UTF-8, so that two different texts may become one. */
+/** The bundler replaces invalid UTF-8, so two different strings may become equal. */
 const misreadTexts = ({ inputs }, known) =>
   Object.keys(inputs).flatMap((file) => {
     // Some inputs are made by the bundler itself. The user cannot fix a package, and Node.js reads it in the same way.
@@ -26,7 +30,7 @@ const misreadTexts = ({ inputs }, known) =>
     return text === undefined ? [] : [{ text, location: { file } }];
   });
 
-/** Of packages the bundler gives no warnings. */
+/** The bundler reports no warnings for packages, so these are all in the user's code. */
 const vainComparisons = (warnings) =>
   warnings
     .filter(({ id }) => id === NEW_OBJECT)

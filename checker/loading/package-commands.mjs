@@ -1,6 +1,8 @@
+/** Adapts the commands in help and error messages to the user's package manager: npm, pnpm, Yarn or Bun. */
+
 /**
- * The commands of the package manager that has started a program: `run` is the word before `holds`, `add` those before new packages.
- * Yarn makes no folder `node_modules`, where npx would find Holds: it would ask the registry for a package of this name.
+ * The commands of the package manager that started this process: `run` precedes `holds`, and `add` precedes new packages. npx is not always
+ * usable: Yarn creates no `node_modules`, so npx would ask the registry for a package named `holds`.
  * @param userAgent the variable `npm_config_user_agent`, which all of them set
  */
 export function managerOf(userAgent = '') {
@@ -13,7 +15,7 @@ export function managerOf(userAgent = '') {
 const COMMAND =
   /npm run (check|replay|explore|worker|log|history|runs)\b(?:((?: "[^"]+"| [^\s-]\S*)?) --(?=\s))?/g;
 
-/** Replaces the commands and paths of the repository in a text by those of a project that has installed Holds. */
+/** Replaces this repository's commands and paths in a message by those of a project that has installed Holds. */
 export const withPackageCommands = (text, runner) =>
   text
     .replaceAll(COMMAND, (_, command, name = '') => `npx holds ${command}${name}`)

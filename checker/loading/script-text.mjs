@@ -1,3 +1,8 @@
+/**
+ * Post-processes esbuild's output into the script that Holds runs: inserts branch coverage probes into the user's modules, and appends
+ * tables of their source maps and top-level variables, which diagnostics use.
+ */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -5,16 +10,19 @@ import { Probes, probeFunction } from './coverage/probes.mjs';
 import { commonJsModules, relocated } from './modules/relocation.mjs';
 import { withSourceMaps } from './source-maps.mjs';
 
-/** The modules of Holds. */
+/** The folder of Holds's own modules. */
 const OWN = fileURLToPath(new URL('../', import.meta.url));
 
-/** Where esbuild imports Immutable.js, which is no ES module: each use of an import would call a getter, which takes a tenth of the time of a search. */
+/**
+ * Matches esbuild's import of Immutable.js, which is CommonJS. Each use of the import would call a getter, which takes a tenth of a
+ * search's time.
+ */
 const GETTERS = /\b__toESM\(require_immutable\d*\(\), 1\)/g;
 
 /** The lines in which esbuild names the module that follows, and each call that gives a function its name. */
 const MODULES_AND_NAMES = /^ *\/\/ (.+)$|\b__name\b(?=\()/gm;
 
-/** The script that `buildProgram` has made, with probes for branch coverage in the user's modules. */
+/** Builds the script from the result of `buildProgram`. */
 export function scriptFrom({ outputFiles, metafile: { inputs } }) {
   const [bundled, map] = ['.js', '.map'].map(
     (type) => outputFiles.find(({ path }) => path.endsWith(type)).text,
@@ -94,7 +102,7 @@ const ownUrl = (file) =>
     ? `(urlOfHolds + ${JSON.stringify(relative(OWN, file).replaceAll(sep, '/'))})`
     : undefined;
 
-/** The modules of Holds get no names for the closures that they make: these would cost a twentieth of the time of a search. */
+/** Stops the bundle from naming the closures that Holds's own modules create, which would cost a twentieth of a search's time. */
 function withNames(code, inputs) {
   let naming = 'nameClass';
   return code.replaceAll(GETTERS, '{ ...$& }').replaceAll(MODULES_AND_NAMES, (found, path) => {
@@ -109,12 +117,12 @@ function withNames(code, inputs) {
 const MODULES_AND_VARIABLES =
   /^\/\/ (.+)$|^(?:var|let|const|(?:async )?function\*?) ([^=;({[]+)(?= = |;$|\()/gm;
 
-/** The names that esbuild makes up for modules. */
+/** The names that esbuild generates for modules. */
 const MADE_UP = /^(import|init|require)_|_exports$/;
 
 /**
- * The line of a script that gives `runs.variables` the variables of models and specs: each value, with its name for the author. Where two
- * modules have the same name, esbuild adds a number.
+ * Generates the function behind `runs.variables`, which returns the top-level variables of models and specs, each with its name in the
+ * source. If two modules declare the same name, esbuild appends a number.
  */
 function givingVariables(text, inputs) {
   const variables = [];
@@ -124,7 +132,7 @@ function givingVariables(text, inputs) {
     if (module === undefined) continue;
     for (const name of names.split(', ').filter((one) => one !== '' && !MADE_UP.test(one))) {
       const own = module.source.includes(name) ? name : name.replace(/\d+$/, '');
-      // A line in a text can look like a variable.
+      // A line in a template literal can look like a declaration.
       const value = `typeof ${name} === 'undefined' ? undefined : ${name}`;
       const { stringify } = JSON;
       variables.push(`${stringify(name)}: [${value}, ${stringify(`${own} in ${module.path}`)}]`);

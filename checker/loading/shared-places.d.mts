@@ -1,3 +1,5 @@
+/** The types of `shared-status.mjs`, which lays out the memory that a program's worker thread shares with its supervisor. */
+
 export const CALLS: 0;
 export const PLACE: 1;
 export const ON_SIGNAL: 2;

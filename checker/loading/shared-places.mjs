@@ -1,16 +1,20 @@
-// The places in the array that a program shares with the thread that supervises it.
+// The layout of the shared memory through which a program's worker thread reports its progress to the supervising main thread. The
+// supervisor can read it even while the worker is stuck in a loop.
 
-/** The number of calls that have begun. */
+/** The number of calls of the user's functions that have started. */
 export const CALLS = 0;
-/** The number of the running function, which is 0 if none runs. */
+/** The id of the running function, or 0 if none is running. */
 export const PLACE = 1;
-/** What a signal does: 0 ends the program, `STOPS_SEARCH` stops a search, `ENDS_LAST_WORK` ends what follows a stopped search. */
+/**
+ * The effect of a signal: 0 ends the program, `STOPS_SEARCH` stops a search, and `CANCELS_FINAL_CHECKS` cancels the work after a stopped
+ * search.
+ */
 export const ON_SIGNAL = 2;
 export const STOPS_SEARCH = 1;
 export const ENDS_LAST_WORK = 2;
-/** The number of the present activity of the checker, which is 0 if it only waits. */
+/** The id of the checker's current activity, or 0 if it is only waiting. */
 export const ACTIVITY = 3;
-/** The number of signs of life: each new activity, and each progress of a search. */
+/** The number of heartbeats. Each new activity and each progress report of a search is one. */
 export const SIGNS = 4;
 /** 1 if a signal has asked the current search to stop. */
 export const INTERRUPTED = 5;

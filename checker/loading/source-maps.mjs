@@ -4,7 +4,8 @@ import { MappingReader } from './mappings.mjs';
 import { sourceAt } from './user-module.mjs';
 
 /**
- * Gives each module its part of the bundle's source map, still encoded, so that a process without the sources can map a stack.
+ * Attaches to each module its part of the bundle's source map, still encoded, so that even a process without the sources can map a stack
+ * trace to the user's files.
  * @param modules in ascending order, each with its first `row` in the bundle and its number of `rows`
  */
 export function withSourceMaps(modules, map) {

@@ -1,13 +1,15 @@
+/** The interface through which diagnostics and coverage reports query the user's code in the running bundle. */
+
 import type { SourceLocation } from '../language/findings/source-location.ts';
 
-/** The source of some code. */
+/** A range of lines in a source file. */
 export interface Span extends SourceLocation {
   readonly lastLine: number;
   /** Whether no other code precedes it in its first line. */
   readonly isFirstInLine: boolean;
 }
 
-/** What decides whether a branch runs. */
+/** The construct that decides whether a branch runs. */
 export interface Guard {
   /**
    * The branch needs a condition to be `true` or `false`, is a `case` of a switch, the body of a `loop` over a collection, a `callback`, or the

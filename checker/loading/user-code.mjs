@@ -3,7 +3,10 @@ import { Probes } from './coverage/probes.mjs';
 import { Syntax } from './coverage/syntax.mjs';
 import { UserModule } from './user-module.mjs';
 
-/** Answers questions about the user's code from inside the running bundle: see `user-code.d.mts`. */
+/**
+ * Maps positions in the running bundle back to the user's source files, and describes their coverage probes, for warnings and coverage
+ * reports. The methods are documented in `user-code.d.mts`.
+ */
 export class UserCode {
   #script;
   #readTable;
@@ -42,7 +45,7 @@ export class UserCode {
       return all[at].all.map((probe) => ({
         id: probe.id,
         module: path,
-        kind: probe.run === undefined ? 'branch' : probe.guard ? 'callback' : 'function',
+        kind: probe.fn === undefined ? 'branch' : probe.guard ? 'callback' : 'function',
         within: probe.within?.id ?? -1,
         after: probe.after?.id ?? -1,
         span: () => spanOf(probe.code),

@@ -1,3 +1,5 @@
+/** Maps positions in one bundled module back to the user's source file, so that warnings can quote the code and name its line. */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { columnWithoutProbes, withoutProbes } from './coverage/probes.mjs';
@@ -14,7 +16,7 @@ export function sourceAt(path) {
   }
 }
 
-/** A module of the user in the running bundle, with the way back to its source. Nothing is decoded or read before it is needed. */
+/** A user's module in the running bundle. Its source map and source file are read lazily. */
 export class UserModule {
   #entry;
   #instrumented;
@@ -22,7 +24,7 @@ export class UserModule {
   #segments;
   #sources = new Map();
 
-  /** @param entry what `script-text.mjs` has recorded about it */
+  /** @param entry the module's entry in the table that `finish-script.mjs` appends */
   constructor(script, entry) {
     this.#entry = entry;
     this.#instrumented = script.slice(entry.start, entry.end);

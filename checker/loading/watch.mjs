@@ -1,3 +1,5 @@
+/** Implements `--watch`, and the reloading of the explorer: rebundles and restarts the program whenever one of its files changes. */
+
 import { fork } from 'node:child_process';
 import { watchFile } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
@@ -7,10 +9,10 @@ import { bundleDespiteFaults } from './faulty-modules.mjs';
 import { tsconfigPlaces } from './modules/decorators.mjs';
 import { BUILT_IN } from './modules/program-bundle.mjs';
 
-/** The time between two looks at a file, in milliseconds. */
+/** The polling interval for files, in milliseconds. */
 const INTERVAL = 200;
 
-/** Editors save a file in several steps, which count as one change, in milliseconds. */
+/** Changes within this many milliseconds count as one, because editors save a file in several steps. */
 const SAVING = 20;
 
 const INTERRUPTED = 130;
@@ -19,10 +21,10 @@ const INTERRUPTED = 130;
 const HOLDS = fileURLToPath(new URL('../', import.meta.url));
 
 /**
- * Runs a program in TypeScript, and again whenever one of its files has changed. A run that has not ended is stopped.
- * @param programOf writes the program, and returns its path. Another path stands for another list of modules
- * @param places returns the paths of other files and folders on which the program depends, such as those where new modules may appear
- * @param isServer whether the program is the explorer. If it fails before it has a port, the watching ends with its exit code
+ * Runs a TypeScript program, and runs it again whenever one of its files changes. An unfinished run is stopped first.
+ * @param programOf writes the main module, and returns its path, which changes with the list of modules
+ * @param extraPaths returns other files and folders on which the program depends, such as those where new modules may appear
+ * @param isServer whether the program is the explorer. If it fails before it has a port, the watcher exits with its exit code
  */
 export async function watch(programOf, args, places, isServer) {
   /** The script of the last run, or the errors that were shown. */
@@ -79,11 +81,11 @@ export async function watch(programOf, args, places, isServer) {
 /** The process of the program; undefined if none runs. */
 let running;
 
-/** The further arguments of a server that has already had a port. */
+/** The extra arguments for restarting a server on the port that it had. */
 let restartArgs = [];
 
 function begin(program, isServer) {
-  // Only on a terminal.
+  // This has an effect only on a terminal.
   if (!isServer) console.clear();
   const child = fork(fileURLToPath(new URL('child.mjs', import.meta.url)), { stdio: 'inherit' });
   child.send(program);
@@ -99,10 +101,10 @@ function begin(program, isServer) {
   running = child;
 }
 
-/** Ends the watching, when a search has reported what it found so far. */
+/** Stops watching, once a running search has reported what it found so far. */
 function end(signal) {
   if (running === undefined) process.exit(INTERRUPTED);
   running.prependOnceListener('exit', () => process.exit(INTERRUPTED));
-  // The callback takes the error of a run that is just ending.
+  // The callback swallows the error that occurs if the child is just exiting.
   running.send(signal, () => {});
 }

@@ -1,9 +1,11 @@
+/** Describes the condition that guards a branch which never ran, for branch coverage warnings, and filters out harmless cases. */
+
 import { inputsOf } from './inputs.mjs';
 import { isFunction, isNaming } from './nodes.mjs';
 import { doesNothing, isConstant, isDefault, onlyFails, testsSomething } from './outcomes.mjs';
 import { needsOtherRule } from './rules.mjs';
 
-/** The `Guard` of a probe, as `user-code.d.mts` declares it; undefined if it is no surprise that the probe's code never runs. */
+/** The `Guard` of a probe, as `user-code.d.mts` declares it; undefined if the probe's code is not expected to run. */
 export function guardOf({ code, guard }, context) {
   const { kind, node, needs, label } = guard;
   const { syntax, idOf, api, spanOf } = context;

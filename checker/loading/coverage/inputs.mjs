@@ -1,3 +1,7 @@
+/**
+ * A data-flow analysis for branch coverage warnings: a branch that never ran is reported only if its guard depends on the model's state.
+ */
+
 import { childrenOf, isFunction } from './nodes.mjs';
 
 /** Values that may be filled later, so that their first contents say nothing. */

@@ -1,4 +1,4 @@
-// Questions about a syntax tree that need no scopes.
+// Helpers for the ESTree syntax trees that branch coverage instruments. None of them needs scope analysis.
 
 export const isFunction = ({ type }) =>
   type === 'ArrowFunctionExpression' ||

@@ -1,4 +1,5 @@
-// What a branch does, as far as its syntax shows. A branch is an expression, a statement, or an array of statements.
+// Classifies a branch by its syntax, so that coverage warnings skip code that is not meant to run, such as error handling and defaults. A
+// branch is an expression, a statement, or an array of statements.
 import { childrenOf, isFunction, isStatement, JUMPS, statementsOf } from './nodes.mjs';
 
 /** The nodes of a branch, without those of nested functions. */

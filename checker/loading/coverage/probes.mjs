@@ -1,3 +1,7 @@
+/**
+ * Instruments the user's modules for branch coverage, by inserting a probe (a call with an id) at the start of each function and branch.
+ */
+
 import { parse } from 'acorn';
 import {
   alwaysExits,
@@ -28,11 +32,11 @@ export const probeFunction = (count) =>
   `const ${RAN} = ((probes) => (id) => { if (probes.hits[id] === 0) probes.onFirstHit(id); })(runs.probes = { hits: new Uint8Array(${count}), onFirstHit(id) { this.hits[id] = 1; } });`;
 
 /**
- * Finds the places in a module where a probe records that code has run: the start of each function and of each branch.
+ * Finds the positions of the probes in a module.
  *
  * A probe has an `id`, the `code` that follows it, the probe `within` whose code it lies, and the probe `after` which alone it can run. Its
- * `guard` says what decides whether it runs: the `kind` of branch, the deciding `node`, and for a condition the value that it `needs`. Functions that
- * are not callbacks have no guard, nor do defaults and exception handlers.
+ * `guard` describes what decides whether it runs: the `kind` of branch, the deciding `node`, and for a condition the value that it `needs`.
+ * Defaults, exception handlers, and functions other than callbacks have no guard.
  */
 export class Probes {
   statements;
@@ -112,7 +116,7 @@ export class Probes {
 
   #visitFunction(node, within, guard, after) {
     for (const parameter of node.params) this.#visit(parameter, within);
-    const probe = Object.assign(this.#add(node.body, within, guard, after), { run: node });
+    const probe = Object.assign(this.#add(node.body, within, guard, after), { fn: node });
     this.#byNode.set(node, probe);
     this.#enter(probe);
   }

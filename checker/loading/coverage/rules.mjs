@@ -1,8 +1,10 @@
+/** Exempts from coverage warnings the branches that only a buggy variant of the model can reach, by replacing one of its rules. */
+
 import { isFunction, isNaming } from './nodes.mjs';
 import { resultsOf } from './outcomes.mjs';
 
 /**
- * Whether a guard asks for a result that a rule, as it is written, cannot return. Such a branch exists for the variants that replace the rule.
+ * Whether a guard requires a result that a rule, as written, cannot return.
  * @param rulebook the name that Holds's function `rulebook` has in the bundle
  */
 export function needsOtherRule({ node, needs, label }, syntax, rulebook) {

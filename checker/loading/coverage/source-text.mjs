@@ -1,3 +1,5 @@
+/** Extracts the source of a guard from the user's file, so that a coverage warning can quote it. */
+
 import { tokenizer } from 'acorn';
 
 const OPENING = new Set(['(', '[', '{', '${']);

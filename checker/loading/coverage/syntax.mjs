@@ -1,7 +1,10 @@
 import { analyze } from 'eslint-scope';
 import { childrenOf, isFunction, isNaming } from './nodes.mjs';
 
-/** The statements of the user's modules as one program, with its variables resolved. The bundler has made their top-level names unique. */
+/**
+ * Scope analysis of the user's modules, with which branch coverage traces a guard back to its inputs. The modules are analysed as one
+ * program, since the bundler has made their top-level names unique.
+ */
 export class Syntax {
   #parents = new Map();
   #references = new Map();

@@ -1,3 +1,5 @@
+/** The one entry point to esbuild, shared by the bundles for commands, for the explorer's page and for `freshModules`. */
+
 import { createRequire } from 'node:module';
 import { Decorators } from './decorators.mjs';
 import { Fallbacks } from './fallbacks.mjs';
@@ -9,17 +11,17 @@ export const esbuild = createRequire(import.meta.url)('esbuild');
  * Bundles an application so that it behaves as under Node.js or a test runner. Each file is compiled by its nearest `tsconfig.json`. Most
  * programs take one build. If a build shows something that esbuild cannot handle, the next one has a plugin for it.
  * @param settings those of esbuild, with `metafile: true` and `write: false`
- * @returns the result of esbuild, and in `isPlain` whether one build was enough
- * @throws BuildFailure with the place of each error
+ * @returns the result of esbuild, and in `isSingleBuild` whether one build was enough
+ * @throws BuildFailure with the location of each error
  */
 export async function buildModules(settings) {
   const fallbacks = new Fallbacks(esbuild, settings.platform);
   const decorators = new Decorators();
-  for (let isPlain = true; ; isPlain = false) {
+  for (let isSingleBuild = true; ; isSingleBuild = false) {
     const plugins = [...(settings.plugins ?? []), fallbacks.plugin, decorators.plugin];
     try {
       const result = await esbuild.build({ ...settings, plugins });
-      if (!decorators.compileFor(result)) return { ...result, isPlain };
+      if (!decorators.compileFor(result)) return { ...result, isSingleBuild };
     } catch (error) {
       if (!Array.isArray(error.errors) || !fallbacks.addFor(error.errors)) throw error;
     }

@@ -1,3 +1,5 @@
+/** Supports `emitDecoratorMetadata` in the user's application, by compiling decorated files with TypeScript instead of esbuild. */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -80,7 +82,7 @@ function decoratedFiles({ outputFiles, metafile: { inputs } }) {
   return [...files];
 }
 
-/** The places where the `tsconfig.json` of a file may be, the nearest first. */
+/** The candidate paths of a file's `tsconfig.json`, nearest first. */
 export function tsconfigPlaces(file) {
   const folder = dirname(file);
   return folder === file ? [] : [join(folder, 'tsconfig.json'), ...tsconfigPlaces(folder)];

@@ -1,3 +1,7 @@
+/**
+ * An esbuild plugin that lets real applications bundle: it handles path aliases, optional imports and native add-ons after a failed build.
+ */
+
 import { resolve, sep } from 'node:path';
 
 /** Vite and Nx keep `paths` outside `tsconfig.json`. A file that does not exist has no effect. */

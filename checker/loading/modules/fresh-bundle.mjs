@@ -7,7 +7,7 @@ import { commonJsModules, REPLACED, relocated } from './relocation.mjs';
 
 const [entry, ...names] = process.argv.slice(2);
 
-/** What an import refers to, without resolving it. It may omit a file's extension, or use a different one. */
+/** Identifies the target of an import without resolving it. The import may omit a file's extension, or use a different one. */
 const keyOf = (path, folder) =>
   /^\.\.?\//.test(path) ? resolve(folder, path).replace(/\.[cm]?[jt]sx?$/, '') : path;
 

@@ -1,10 +1,14 @@
+/**
+ * Lists the paths that module resolution tries for an import. The bundle cache watches them, because a new file there changes the bundle.
+ */
+
 import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isInPackage } from './fallbacks.mjs';
 import { OWN_PACKAGES } from './program-bundle.mjs';
 
-/** The endings that the bundler tries for an import that names no existing file. */
+/** The extensions that the bundler tries for an import that names no existing file. */
 const ENDINGS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs', '.css', '.json'];
 
 /**

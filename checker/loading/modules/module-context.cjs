@@ -3,7 +3,8 @@ const { dirname } = require('node:path');
 const { fileURLToPath, pathToFileURL } = require('node:url');
 
 /**
- * Returns the function `$holdsModule` of a bundle, which gives a module its `import.meta` and its `require`: see `relocation.mjs`.
+ * Run-time support for bundles, so that a bundled module can still find the files and packages near its source. Returns the function
+ * `$holdsModule`, which gives a module its own `import.meta` and `require`: see `relocation.mjs`.
  * @param bundled returns the functions that load the CommonJS modules of the bundle, by path
  */
 exports.moduleContexts = (bundled) => {
@@ -47,7 +48,7 @@ function resolveBesideHolds(name, error) {
   try {
     if (!name.startsWith('.')) return require.resolve(name);
   } catch {
-    // The first error names the module that has asked.
+    // The first error is more useful, since it names the importing module.
   }
   throw error;
 }

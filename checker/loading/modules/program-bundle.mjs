@@ -1,3 +1,5 @@
+/** The esbuild settings for bundling a command with Holds and the user's specs, into a script that a worker thread can evaluate. */
+
 import { builtinModules, createRequire } from 'node:module';
 import { join } from 'node:path';
 import { buildModules, NODE_SETTINGS } from './build-modules.mjs';
@@ -27,7 +29,7 @@ const requireBuiltIns = {
 
 /**
  * Bundles a program with Holds and all packages, for `scriptFrom`.
- * @throws BuildFailure with the place of each error
+ * @throws BuildFailure with the location of each error
  */
 export const buildProgram = (file, plugins = []) =>
   buildModules({

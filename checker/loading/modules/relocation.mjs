@@ -1,8 +1,10 @@
+/** Rewrites a bundle so that each module still sees its original location, as it would if Node.js had loaded it from its own file. */
+
 import { isBuiltin } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** Begins the name of a module that `freshModules` replaces. */
+/** The prefix of the name of a module that `freshModules` replaces. */
 export const REPLACED = 'holds-replaced:';
 
 /**
