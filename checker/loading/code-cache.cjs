@@ -32,15 +32,15 @@ exports.compileCached = (program, source, filename) => {
 
 function store(file, parts) {
   // Renamed when complete, because other processes may read or write the same file.
-  const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, Buffer.concat(parts));
-  renameSync(draft, file);
+  const temporary = `${file}.${process.pid}`;
+  writeFileSync(temporary, Buffer.concat(parts));
+  renameSync(temporary, file);
 }
 
 /** The cache is only an optimisation, so its failures are ignored. */
-function attempt(run) {
+function attempt(action) {
   try {
-    return run();
+    return action();
   } catch {
     return undefined;
   }

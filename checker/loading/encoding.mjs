@@ -6,9 +6,9 @@ import { isUtf8 } from 'node:buffer';
  */
 export function encodingFlaw(bytes) {
   const [first, second] = bytes;
-  const isWide = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
+  const isUtf16 = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
   // Without a byte-order mark, one byte of the first character is zero.
-  if (isWide || first === 0 || second === 0) return 'it is encoded as UTF-16; save it as UTF-8';
+  if (isUtf16 || first === 0 || second === 0) return 'it is encoded as UTF-16; save it as UTF-8';
   if (isUtf8(bytes)) return undefined;
   // A line feed byte never occurs inside another character, so each line can be tested separately.
   let line = 1;

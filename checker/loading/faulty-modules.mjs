@@ -4,7 +4,7 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { encodingFlaw } from './encoding.mjs';
-import { refuseMisread } from './misread-modules.mjs';
+import { validateBundle } from './misread-modules.mjs';
 import { buildProgram } from './modules/program-bundle.mjs';
 import { scriptFrom } from './script-text.mjs';
 
@@ -18,28 +18,28 @@ const CHECKER = fileURLToPath(new URL('../', import.meta.url));
 export async function bundleDespiteFaults(program, known = []) {
   const file = realpathSync(program);
   /** The error message of each broken module, by path. */
-  const faults = new Map();
-  const leaveOut = (error) => {
+  const broken = new Map();
+  const markBroken = (error) => {
     const module = moduleOf(error, file);
     const isNeeded = module === undefined || module === file || module.startsWith(CHECKER);
-    if (!isNeeded && !faults.has(module)) faults.set(module, messageOf(module, error));
+    if (!isNeeded && !broken.has(module)) broken.set(module, messageOf(module, error));
   };
-  known.forEach(leaveOut);
+  known.forEach(markBroken);
   for (;;) {
-    const before = faults.size;
-    const { script, errors = [], files = [] } = await bundleWithout(faults, file);
-    errors.forEach(leaveOut);
+    const before = broken.size;
+    const { script, errors = [], files = [] } = await bundleWithout(broken, file);
+    errors.forEach(markBroken);
     // Some errors are found only when all modules can be read.
-    if (faults.size === before) return { script, errors, files: [...faults.keys(), ...files] };
+    if (broken.size === before) return { script, errors, files: [...broken.keys(), ...files] };
   }
 }
 
-async function bundleWithout(faults, file) {
-  const plugin = { name: 'faulty modules', setup: (build) => replace(build, faults) };
-  const plugins = faults.size === 0 ? [] : [plugin];
+async function bundleWithout(broken, file) {
+  const plugin = { name: 'faulty modules', setup: (build) => stubBrokenModules(build, broken) };
+  const plugins = broken.size === 0 ? [] : [plugin];
   try {
     const result = await buildProgram(file, plugins);
-    refuseMisread(result, faults);
+    validateBundle(result, broken);
     return { script: scriptFrom(result), files: Object.keys(result.metafile.inputs) };
   } catch (error) {
     if (!Array.isArray(error.errors)) throw error;
@@ -59,16 +59,16 @@ function moduleOf({ location }, program) {
 }
 
 function messageOf(module, { text, location }) {
-  const flaw = flawOf(module);
-  if (flaw !== undefined) return flaw;
+  const encodingError = encodingErrorOf(module);
+  if (encodingError !== undefined) return encodingError;
   const path = relative('.', module).replaceAll(sep, '/');
-  const hasPlace = resolve(location.file) === module && location.line !== undefined;
-  return hasPlace
+  const hasLocation = resolve(location.file) === module && location.line !== undefined;
+  return hasLocation
     ? `${text}\n  ${path}:${location.line}:${location.column + 1}: ${location.lineText.trim()}`
     : text;
 }
 
-function flawOf(module) {
+function encodingErrorOf(module) {
   try {
     return encodingFlaw(readFileSync(module));
   } catch {
@@ -79,20 +79,20 @@ function flawOf(module) {
 /** Broken modules get their own namespace, where `"type": "module"` in a package.json does not apply. */
 const FAULTY = 'faulty';
 
-function replace(build, faults) {
-  const faulty = (path) => ({
+function stubBrokenModules(build, broken) {
+  const stubFor = (path) => ({
     // The colon changes the extension, since the bundler allows no CommonJS in a file that ends with .mjs.
     path: `${relative('.', path).replaceAll(sep, '/')}:`,
     namespace: FAULTY,
-    pluginData: faults.get(path),
+    pluginData: broken.get(path),
   });
   build.onResolve({ filter: /./ }, async ({ path, pluginData, ...from }) => {
-    if (faults.has(path)) return faulty(path);
+    if (broken.has(path)) return stubFor(path);
     // A plugin is asking for the ordinary result.
     if (pluginData !== undefined) return undefined;
     const { importer, resolveDir, kind } = from;
     const found = await build.resolve(path, { importer, resolveDir, kind, pluginData: FAULTY });
-    return faults.has(found.path) ? faulty(found.path) : undefined;
+    return broken.has(found.path) ? stubFor(found.path) : undefined;
   });
   build.onLoad({ filter: /./, namespace: FAULTY }, ({ pluginData }) => {
     // The stub is CommonJS, so that the bundler does not check its exports.

@@ -13,7 +13,7 @@ import {
 import { dirname, join, sep } from 'node:path';
 
 /** The minimum age of a source file's last change, in milliseconds. Some file systems record times in whole seconds. */
-const SETTLED = 1000;
+const MIN_AGE = 1000;
 
 /** An entry is valid as long as none of its source files has changed. If the folder cannot be written, nothing is cached. */
 export class KeptScripts {
@@ -27,11 +27,11 @@ export class KeptScripts {
   /** Returns the script that is cached under a name; undefined if there is none, or if one of its source files has changed. */
   find(name) {
     try {
-      const kept = readFileSync(this.#fileOf(name));
-      const end = kept.indexOf('\n');
-      const { paths, digest } = JSON.parse(kept.toString('utf8', 0, end));
-      const text = kept.subarray(end + 1);
-      return digestOf(paths, text) === digest ? text.toString() : undefined;
+      const entry = readFileSync(this.#fileOf(name));
+      const end = entry.indexOf('\n');
+      const { paths, digest } = JSON.parse(entry.toString('utf8', 0, end));
+      const script = entry.subarray(end + 1);
+      return digestOf(paths, script) === digest ? script.toString() : undefined;
     } catch {
       return undefined;
     }
@@ -43,22 +43,25 @@ export class KeptScripts {
    * @param startedAt the time before the first of them was read, in milliseconds since 1970
    * @param lookupPaths further paths that affect the bundle, which may be missing or be links to folders
    */
-  keep(name, text, files, begun, places = []) {
+  keep(name, script, files, startedAt, lookupPaths = []) {
     const file = this.#fileOf(name);
     // Renamed when complete, because other processes may read or write the same entry.
-    const draft = `${file}.${process.pid}.${performance.now()}`;
+    const temporary = `${file}.${process.pid}.${performance.now()}`;
     try {
-      const near = [...files, ...files.flatMap(manifestsOf), ...places];
+      const near = [...files, ...files.flatMap(manifestsOf), ...lookupPaths];
       const tsconfigs = [...new Set(files.flatMap(tsconfigsOf))];
       const paths = [...new Set([...near, ...tsconfigs])];
       // The bundler does not report which files a tsconfig.json extends.
       if (tsconfigs.some((path) => contentOf(path).includes('"extends"'))) return;
       // Folders above the project, such as the home folder, change all the time, so only files count there.
       const watched = new Set([...near, ...tsconfigs.filter(statOf)]);
-      if ([...watched].some((path) => changedAt(path) > begun - SETTLED)) return;
+      if ([...watched].some((path) => changedAt(path) > startedAt - MIN_AGE)) return;
       mkdirSync(this.#folder, { recursive: true });
-      writeFileSync(draft, `${JSON.stringify({ paths, digest: digestOf(paths, text) })}\n${text}`);
-      renameSync(draft, file);
+      writeFileSync(
+        temporary,
+        `${JSON.stringify({ paths, digest: digestOf(paths, script) })}\n${script}`,
+      );
+      renameSync(temporary, file);
     } catch {
       // The cache is only an optimisation: the next start bundles again.
     }
@@ -80,18 +83,18 @@ function manifestsOf(path) {
 function tsconfigsOf(path) {
   const folder = dirname(path);
   if (folder === path || path.includes(`${sep}node_modules${sep}`)) return [];
-  const places = ['tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name));
-  return places.some(statOf) ? places : [...places, ...tsconfigsOf(folder)];
+  const candidates = ['tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name));
+  return candidates.some(statOf) ? candidates : [...candidates, ...tsconfigsOf(folder)];
 }
 
 /** A digest of a script and of the contents of some paths. For a folder, only its real path counts. */
-function digestOf(paths, text) {
+function digestOf(paths, script) {
   const hash = createHash('sha256');
   for (const path of paths) {
     const content = contentOf(path);
     hash.update(`${path} ${content.length}\n`).update(content);
   }
-  return hash.update(text).digest('hex');
+  return hash.update(script).digest('hex');
 }
 
 function contentOf(path) {

@@ -5,21 +5,21 @@
  * @param dot a graph to draw
  * @param modules the paths of the models and specs for the explorer's page
  */
-export async function answerTask({ dot, modules, port }) {
+export async function handleRequest({ dot, modules, port }) {
   const result = dot === undefined ? bundle(modules) : draw(dot);
   port.postMessage(await result.catch((error) => error));
 }
 
 /** Settles when the last drawing has finished. */
-let drawn = Promise.resolve();
+let lastDrawing = Promise.resolve();
 
 /** Draws one graph at a time, because Graphviz fails if it is loaded twice at once. */
 function draw(input) {
-  const drawing = drawn.then(async () => {
+  const drawing = lastDrawing.then(async () => {
     const { renderGraphFromSource } = await import('graphviz-cli');
     return renderGraphFromSource({ input }, { engine: 'neato', format: 'svg' });
   });
-  drawn = drawing.catch(() => {});
+  lastDrawing = drawing.catch(() => {});
   return drawing;
 }
 

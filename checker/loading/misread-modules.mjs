@@ -16,13 +16,13 @@ const NEW_OBJECT = 'equals-new-object';
  * @param known the paths of modules that were replaced in the bundle
  * @throws an error in the form of a BuildFailure
  */
-export function refuseMisread({ metafile, warnings }, known = new Map()) {
-  const errors = [...misreadTexts(metafile, known), ...vainComparisons(warnings)];
+export function validateBundle({ metafile, warnings }, known = new Map()) {
+  const errors = [...encodingErrors(metafile, known), ...alwaysFalseComparisons(warnings)];
   if (errors.length > 0) throw Object.assign(new Error(errors[0].text), { errors });
 }
 
 /** The bundler replaces invalid UTF-8, so two different strings may become equal. */
-const misreadTexts = ({ inputs }, known) =>
+const encodingErrors = ({ inputs }, known) =>
   Object.keys(inputs).flatMap((file) => {
     // Some inputs are made by the bundler itself. The user cannot fix a package, and Node.js reads it in the same way.
     if (known.has(resolve(file)) || isInPackage(resolve(file)) || !existsSync(file)) return [];
@@ -31,7 +31,7 @@ const misreadTexts = ({ inputs }, known) =>
   });
 
 /** The bundler reports no warnings for packages, so these are all in the user's code. */
-const vainComparisons = (warnings) =>
+const alwaysFalseComparisons = (warnings) =>
   warnings
     .filter(({ id }) => id === NEW_OBJECT)
     .map(({ text, location }) => ({

@@ -11,7 +11,7 @@ import { commonJsModules, relocated } from './modules/relocation.mjs';
 import { withSourceMaps } from './source-maps.mjs';
 
 /** The folder of Holds's own modules. */
-const OWN = fileURLToPath(new URL('../', import.meta.url));
+const HOLDS_FOLDER = fileURLToPath(new URL('../', import.meta.url));
 
 /**
  * Matches esbuild's import of Immutable.js, which is CommonJS. Each use of the import would call a getter, which takes a tenth of a
@@ -29,44 +29,44 @@ export function scriptFrom({ outputFiles, metafile: { inputs } }) {
   );
   const code = withNames(relocated(bundled, inputs, ownUrl), inputs);
   const modules = modulesIn(code, inputs);
-  const { script, entries } = instrumented(code, modules);
+  const { script, entries } = instrument(code, modules);
   const api = {
     because: nameInBundle(modules, 'language/property/because', 'because'),
     rulebook: nameInBundle(modules, 'language/model/rules', 'rulebook'),
   };
   const table = { modules: withSourceMaps(entries, map), api };
   // The last line holds all that depends on comments and layout, so that it can be ignored when programs are compared.
-  return `${script}${givingVariables(bundled, inputs)}function $holdsBundled() { return ${commonJsModules(code)}; } function $holdsTable() { return ${JSON.stringify(table)}; }`;
+  return `${script}${variablesFunction(bundled, inputs)}function $holdsBundled() { return ${commonJsModules(code)}; } function $holdsTable() { return ${JSON.stringify(table)}; }`;
 }
 
 /** Inserts the probes, and lists where each module of the user is in the result. */
-function instrumented(code, modules) {
+function instrument(code, modules) {
   const entries = [];
   let body = '';
   let count = 0;
   const banner = code.indexOf('\n');
   const head = code.slice(banner, modules[0]?.start);
-  let row = rowsIn(head);
+  let row = countLines(head);
   for (const { path, code } of modules) {
-    const rows = rowsIn(code);
+    const rows = countLines(code);
     const start = head.length + body.length;
     const { all, insertions } = isUserFile(path) ? new Probes(code, count) : {};
-    body += all ? inserted(code, insertions) : code;
+    body += all ? applyInsertions(code, insertions) : code;
     const end = head.length + body.length;
     if (all) entries.push({ path, start, end, row, rows, firstProbe: count, probes: all.length });
     count += all?.length ?? 0;
     row += rows;
   }
   const first = code.slice(0, banner) + probeFunction(count);
-  const moved = (entry) => ({
+  const shift = (entry) => ({
     ...entry,
     start: first.length + entry.start,
     end: first.length + entry.end,
   });
-  return { script: first + head + body, entries: entries.map(moved) };
+  return { script: first + head + body, entries: entries.map(shift) };
 }
 
-function rowsIn(code) {
+function countLines(code) {
   let rows = 0;
   for (let at = code.indexOf('\n'); at >= 0; at = code.indexOf('\n', at + 1)) rows++;
   return rows;
@@ -86,11 +86,13 @@ function modulesIn(code, inputs) {
 
 /** The name of one of Holds's functions, to which the bundler adds a number if another module has the same one. */
 function nameInBundle(modules, module, name) {
-  const own = modules.find(({ path }) => resolve(path).startsWith(join(OWN, `${module}.`)));
+  const own = modules.find(({ path }) =>
+    resolve(path).startsWith(join(HOLDS_FOLDER, `${module}.`)),
+  );
   return new RegExp(`\\b(${name}\\d*)( =|\\()`).exec(own?.code ?? '')?.[1];
 }
 
-function inserted(code, insertions) {
+function applyInsertions(code, insertions) {
   const sorted = insertions.toSorted(([one], [other]) => one - other);
   const parts = sorted.map(([end, text], at) => code.slice(sorted[at - 1]?.[0], end) + text);
   return parts.join('') + code.slice(sorted.at(-1)?.[0]);
@@ -98,8 +100,8 @@ function inserted(code, insertions) {
 
 /** A script may run on another machine, so the modules of Holds find their files from `urlOfHolds`, which `run-script.cjs` provides. */
 const ownUrl = (file) =>
-  file.startsWith(OWN)
-    ? `(urlOfHolds + ${JSON.stringify(relative(OWN, file).replaceAll(sep, '/'))})`
+  file.startsWith(HOLDS_FOLDER)
+    ? `(urlOfHolds + ${JSON.stringify(relative(HOLDS_FOLDER, file).replaceAll(sep, '/'))})`
     : undefined;
 
 /** Stops the bundle from naming the closures that Holds's own modules create, which would cost a twentieth of a search's time. */
@@ -108,7 +110,7 @@ function withNames(code, inputs) {
   return code.replaceAll(GETTERS, '{ ...$& }').replaceAll(MODULES_AND_NAMES, (found, path) => {
     if (path === undefined) return naming;
     if (Object.hasOwn(inputs, path))
-      naming = resolve(path).startsWith(OWN) ? 'nameClass' : '__name';
+      naming = resolve(path).startsWith(HOLDS_FOLDER) ? 'nameClass' : '__name';
     return found;
   });
 }
@@ -118,19 +120,19 @@ const MODULES_AND_VARIABLES =
   /^\/\/ (.+)$|^(?:var|let|const|(?:async )?function\*?) ([^=;({[]+)(?= = |;$|\()/gm;
 
 /** The names that esbuild generates for modules. */
-const MADE_UP = /^(import|init|require)_|_exports$/;
+const GENERATED_NAME = /^(import|init|require)_|_exports$/;
 
 /**
  * Generates the function behind `runs.variables`, which returns the top-level variables of models and specs, each with its name in the
  * source. If two modules declare the same name, esbuild appends a number.
  */
-function givingVariables(text, inputs) {
+function variablesFunction(text, inputs) {
   const variables = [];
   let module;
   for (const [, path, names = ''] of text.matchAll(MODULES_AND_VARIABLES)) {
-    if (path !== undefined && Object.hasOwn(inputs, path)) module = authored(path);
+    if (path !== undefined && Object.hasOwn(inputs, path)) module = readUserModule(path);
     if (module === undefined) continue;
-    for (const name of names.split(', ').filter((one) => one !== '' && !MADE_UP.test(one))) {
+    for (const name of names.split(', ').filter((one) => one !== '' && !GENERATED_NAME.test(one))) {
       const own = module.source.includes(name) ? name : name.replace(/\d+$/, '');
       // A line in a template literal can look like a declaration.
       const value = `typeof ${name} === 'undefined' ? undefined : ${name}`;
@@ -148,9 +150,11 @@ const PROGRAM = /-[0-9a-f]{16}\.mts$/;
 function isUserFile(path) {
   const file = resolve(path);
   const isOther =
-    file.startsWith(OWN) || file.includes(`${sep}node_modules${sep}`) || PROGRAM.test(file);
+    file.startsWith(HOLDS_FOLDER) ||
+    file.includes(`${sep}node_modules${sep}`) ||
+    PROGRAM.test(file);
   return !isOther && existsSync(file);
 }
 
-const authored = (path) =>
+const readUserModule = (path) =>
   isUserFile(path) ? { path, source: readFileSync(path, 'utf8') } : undefined;

@@ -36,13 +36,13 @@ export class UserCode {
     const entries = this.#entries.filter(({ firstProbe, probes }) =>
       ids.some((id) => id >= firstProbe && id < firstProbe + probes),
     );
-    const all = entries.map((entry) => this.#probesOf(entry));
+    const moduleProbes = entries.map((entry) => this.#probesOf(entry));
     let syntax;
     return entries.flatMap((entry, at) => {
       const module = this.#moduleOf(entry);
       const spanOf = (code) => module.spanOf([code].flat()[0].start, [code].flat().at(-1).end);
       const { path } = entry;
-      return all[at].all.map((probe) => ({
+      return moduleProbes[at].all.map((probe) => ({
         id: probe.id,
         module: path,
         kind: probe.fn === undefined ? 'branch' : probe.guard ? 'callback' : 'function',
@@ -51,8 +51,8 @@ export class UserCode {
         span: () => spanOf(probe.code),
         guard: () => {
           if (probe.guard === undefined) return undefined;
-          syntax ??= new Syntax(all.flatMap(({ statements }) => statements));
-          const idOf = (run) => all.map((probes) => probes.idOf(run)).find((id) => id >= 0);
+          syntax ??= new Syntax(moduleProbes.flatMap(({ statements }) => statements));
+          const idOf = (fn) => moduleProbes.map((probes) => probes.idOf(fn)).find((id) => id >= 0);
           return guardOf(probe, { syntax, idOf, spanOf, path, api: this.#table.api });
         },
       }));

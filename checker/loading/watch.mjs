@@ -6,14 +6,14 @@ import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatMessages } from 'esbuild';
 import { bundleDespiteFaults } from './faulty-modules.mjs';
-import { tsconfigPlaces } from './modules/decorators.mjs';
+import { tsconfigCandidates } from './modules/decorators.mjs';
 import { BUILT_IN } from './modules/program-bundle.mjs';
 
 /** The polling interval for files, in milliseconds. */
 const INTERVAL = 200;
 
 /** Changes within this many milliseconds count as one, because editors save a file in several steps. */
-const SAVING = 20;
+const DEBOUNCE = 20;
 
 const INTERRUPTED = 130;
 
@@ -26,12 +26,12 @@ const HOLDS = fileURLToPath(new URL('../', import.meta.url));
  * @param extraPaths returns other files and folders on which the program depends, such as those where new modules may appear
  * @param isServer whether the program is the explorer. If it fails before it has a port, the watcher exits with its exit code
  */
-export async function watch(programOf, args, places, isServer) {
+export async function watch(programOf, args, extraPaths, isServer) {
   /** The script of the last run, or the errors that were shown. */
   let last;
   const update = async () => {
     const before = watched.size;
-    for (const path of places()) watchOver(resolve(path));
+    for (const path of extraPaths()) watchPath(resolve(path));
     const program = programOf();
     const { script, errors, files } = await bundleDespiteFaults(program);
     // Nobody edits the program itself, which may be in a folder that other programs use.
@@ -39,41 +39,45 @@ export async function watch(programOf, args, places, isServer) {
       .filter((file) => !file.startsWith(BUILT_IN))
       .map((file) => resolve(file))
       .filter((file) => file !== program && !(isServer && file.startsWith(HOLDS)));
-    for (const path of sources.flatMap((file) => [file, dirname(file), ...tsconfigPlaces(file)]))
-      watchOver(path);
+    for (const path of sources.flatMap((file) => [
+      file,
+      dirname(file),
+      ...tsconfigCandidates(file),
+    ]))
+      watchPath(path);
     // A file may have changed after it was read, and before it was watched.
-    if (watched.size > before) saved();
-    const text = script ?? (await formatMessages(errors, { kind: 'error' })).join('');
-    if (text === last) return;
-    last = text;
+    if (watched.size > before) scheduleUpdate();
+    const output = script ?? (await formatMessages(errors, { kind: 'error' })).join('');
+    if (output === last) return;
+    last = output;
     // The run is out of date.
     running?.kill('SIGKILL');
     running = undefined;
-    if (script === undefined) process.stderr.write(text);
-    else begin({ file: program, script, args: [...args, ...restartArgs] }, isServer);
+    if (script === undefined) process.stderr.write(output);
+    else startChild({ file: program, script, args: [...args, ...restartArgs] }, isServer);
     if (script === undefined && isServer && restartArgs.length === 0) process.exit(2);
   };
 
-  let saving;
+  let debounceTimer;
   let updated = Promise.resolve();
-  const saved = () => {
-    clearTimeout(saving);
-    saving = setTimeout(() => {
+  const scheduleUpdate = () => {
+    clearTimeout(debounceTimer);
+    debounceTimer = setTimeout(() => {
       updated = updated.then(update);
-    }, SAVING);
+    }, DEBOUNCE);
   };
   const watched = new Set();
   /**
    * Watches a file or folder, whether it exists or not. `fs.watch` would not see the changes on network drives, nor those of a folder that
    * was replaced, as Git does.
    */
-  const watchOver = (path) => {
+  const watchPath = (path) => {
     if (watched.has(path) || path.includes(`${sep}node_modules${sep}`)) return;
     watched.add(path);
-    watchFile(path, { interval: INTERVAL }, saved);
+    watchFile(path, { interval: INTERVAL }, scheduleUpdate);
   };
 
-  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => end(signal));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopWatching(signal));
   updated = update();
   await updated;
 }
@@ -84,7 +88,7 @@ let running;
 /** The extra arguments for restarting a server on the port that it had. */
 let restartArgs = [];
 
-function begin(program, isServer) {
+function startChild(program, isServer) {
   // This has an effect only on a terminal.
   if (!isServer) console.clear();
   const child = fork(fileURLToPath(new URL('child.mjs', import.meta.url)), { stdio: 'inherit' });
@@ -102,7 +106,7 @@ function begin(program, isServer) {
 }
 
 /** Stops watching, once a running search has reported what it found so far. */
-function end(signal) {
+function stopWatching(signal) {
   if (running === undefined) process.exit(INTERRUPTED);
   running.prependOnceListener('exit', () => process.exit(INTERRUPTED));
   // The callback swallows the error that occurs if the child is just exiting.

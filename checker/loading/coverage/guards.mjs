@@ -9,7 +9,7 @@ import { needsOtherRule } from './rules.mjs';
 export function guardOf({ code, guard }, context) {
   const { kind, node, needs, label } = guard;
   const { syntax, idOf, api, spanOf } = context;
-  if (isQuiet(code, guard, syntax) || onlyFails(code, syntax, api.because)) return undefined;
+  if (isHarmless(code, guard, syntax) || onlyFails(code, syntax, api.because)) return undefined;
   if (needsOtherRule(guard, syntax, api.rulebook)) return undefined;
   const isCallback = kind === 'callback';
   const span = spanOf(label ?? (isCallback ? node.callee : kind === 'rest' ? headOf(node) : node));
@@ -21,13 +21,13 @@ export function guardOf({ code, guard }, context) {
     kind: needs === undefined ? kind : String(needs),
     text: span.text(isCallback),
     location: { file: span.file, line: span.line },
-    name: nameAround(node, context),
+    name: enclosingFunctionName(node, context),
     inputs: inputsOf(deciding, syntax).map(idOf),
     isVerdict: !testsSomething(code),
   };
 }
 
-function isQuiet(code, { kind, node, needs }, syntax) {
+function isHarmless(code, { kind, node, needs }, syntax) {
   if (kind === '||' && isConstant(code)) return true;
   if ((kind === 'else' || kind === 'rest') && doesNothing(code)) return true;
   return needs !== undefined && isDefault(code, node, needs, syntax);
@@ -38,17 +38,17 @@ const headOf = (statement) =>
   statement.test ?? statement.right ?? statement.discriminant ?? statement;
 
 /** The name of the innermost function around a node that has one. */
-function nameAround(node, context) {
+function enclosingFunctionName(node, context) {
   const { syntax, spanOf, path } = context;
-  const run = syntax.functionAround(node);
-  if (run === undefined) return undefined;
+  const fn = syntax.functionAround(node);
+  if (fn === undefined) return undefined;
   // The bundler may have renamed a declaration.
-  if (run.id) return spanOf(run.id)?.text(true);
-  let parent = syntax.parentOf(run);
+  if (fn.id) return spanOf(fn.id)?.text(true);
+  let parent = syntax.parentOf(fn);
   if (isNaming(parent)) return parent.arguments[1].value;
   // An action such as `vote: forEach(voters, (state, voter) => …)`.
   while (parent.callee?.type === 'Identifier') parent = syntax.parentOf(parent);
   const key = parent.computed ? undefined : (parent.key?.name ?? parent.key?.value);
   // The bundler wraps a module in a method that is named after its path.
-  return key === undefined || key === path ? nameAround(run, context) : String(key);
+  return key === undefined || key === path ? enclosingFunctionName(fn, context) : String(key);
 }

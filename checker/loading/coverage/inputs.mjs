@@ -41,11 +41,11 @@ function sourcesOf(variable, owner, syntax) {
   const calls = syntax.callsOf(owner);
   if (calls === undefined || definition.rest) return undefined;
   const writes = variable.references.filter((one) => one.isWrite());
-  const given = calls.flatMap(({ arguments: all }) =>
-    all.some(({ type }) => type === 'SpreadElement') ? all : (all[definition.index] ?? []),
+  const argumentNodes = calls.flatMap(({ arguments: args }) =>
+    args.some(({ type }) => type === 'SpreadElement') ? args : (args[definition.index] ?? []),
   );
   // Only a default value is an initialisation.
   return writes.every(({ init }) => init)
-    ? [...given, ...writes.map(({ writeExpr }) => writeExpr)]
+    ? [...argumentNodes, ...writes.map(({ writeExpr }) => writeExpr)]
     : undefined;
 }

@@ -33,12 +33,12 @@ export const statementsOf = (branch) =>
 export function mayExit(node, inner = []) {
   if (JUMPS.has(node.type)) return Boolean(node.label) || !inner.includes(node.type);
   if (isFunction(node) || node.type.endsWith('Expression')) return false;
-  const own = isLoop(node)
+  const localJumps = isLoop(node)
     ? ['BreakStatement', 'ContinueStatement']
     : node.type === 'SwitchStatement'
       ? ['BreakStatement', ...inner]
       : inner;
-  return childrenOf(node).some((child) => mayExit(child, own));
+  return childrenOf(node).some((child) => mayExit(child, localJumps));
 }
 
 /** Whether the code after a statement cannot be reached from it. */

@@ -55,8 +55,8 @@ export class Probes {
   }
 
   /** The id of the probe of a function; undefined if that is in another module. */
-  idOf(run) {
-    return this.#byNode.get(run)?.id;
+  idOf(fn) {
+    return this.#byNode.get(fn)?.id;
   }
 
   #add(code, within, guard, after = within) {

@@ -28,11 +28,11 @@ const alternativesOf = (node) =>
 
 /** The function of the rule whose result an expression is, directly or through a variable. */
 function ruleCalledBy(expression, syntax, rulebook) {
-  const resolved = (node) =>
+  const resolveValue = (node) =>
     (syntax.variableOf(node) && syntax.valueOf(syntax.variableOf(node))) ?? node;
-  const { callee } = resolved(expression);
+  const { callee } = resolveValue(expression);
   if (callee?.type !== 'MemberExpression' || rulebook === undefined) return undefined;
-  const book = resolved(callee.object);
+  const book = resolveValue(callee.object);
   const rules = book.callee?.name === rulebook ? book.arguments[0]?.properties : undefined;
   const value = rules?.find(({ key }) => key?.name === callee.property.name)?.value;
   const rule = isNaming(value) ? value.arguments[0] : value;

@@ -24,14 +24,14 @@ export function expressionAt(source, last, isCallee) {
     depth += Number(OPENING.has(label)) - Number(CLOSING.has(label));
     // The map omits a parenthesis before the first token.
     if (depth < 0) [text, depth] = [`(${text}`, 0];
-    text = appended(text, source.slice(start, next), start === end);
+    text = appendToken(text, source.slice(start, next), start === end);
     end = next;
   }
   return text.replaceAll(/\s+/g, ' ');
 }
 
 /** Drops the blanks and trailing commas that a formatter adds when it breaks a line. */
-function appended(text, token, isAdjacent) {
+function appendToken(text, token, isAdjacent) {
   const before = CLOSING.has(token) ? text.replace(/,$/, '') : text;
   const isJoined = isAdjacent || /[([]$/.test(before) || ['.', '?.', ')', ']'].includes(token);
   return before + (isJoined ? '' : ' ') + token;

@@ -58,8 +58,8 @@ export class Syntax {
   }
 
   /** All calls of a function; undefined if it may have others, because it is also used as a value. */
-  callsOf(run) {
-    const uses = this.#holderOf(run)
+  callsOf(fn) {
+    const uses = this.#variableHolding(fn)
       ?.references.filter((one) => one.isRead())
       .map(({ identifier }) => [identifier, this.parentOf(identifier)])
       .filter(([, parent]) => !isNaming(parent));
@@ -68,9 +68,9 @@ export class Syntax {
   }
 
   /** The variable that holds a function. */
-  #holderOf(run) {
-    if (run.type === 'FunctionDeclaration') return this.#scopes.getDeclaredVariables(run)[0];
-    const parent = this.parentOf(run);
+  #variableHolding(fn) {
+    if (fn.type === 'FunctionDeclaration') return this.#scopes.getDeclaredVariables(fn)[0];
+    const parent = this.parentOf(fn);
     const { type, id, left } = isNaming(parent) ? this.parentOf(parent) : parent;
     return /^(VariableDeclarator|AssignmentExpression)$/.test(type)
       ? this.variableOf(id ?? left)

@@ -11,7 +11,7 @@ import { filterOf } from './fallbacks.mjs';
 const MODULES_AND_DECORATORS = /^ *\/\/ (.+)$|\b__decorateClass\(/gm;
 
 /** Makes any project emit one ES module for each file, whatever its type errors. */
-const EMITTING = {
+const EMIT_OPTIONS = {
   noEmit: false,
   noEmitOnError: false,
   noCheck: true,
@@ -83,12 +83,12 @@ function decoratedFiles({ outputFiles, metafile: { inputs } }) {
 }
 
 /** The candidate paths of a file's `tsconfig.json`, nearest first. */
-export function tsconfigPlaces(file) {
+export function tsconfigCandidates(file) {
   const folder = dirname(file);
-  return folder === file ? [] : [join(folder, 'tsconfig.json'), ...tsconfigPlaces(folder)];
+  return folder === file ? [] : [join(folder, 'tsconfig.json'), ...tsconfigCandidates(folder)];
 }
 
-const nearestTsconfig = (file) => tsconfigPlaces(file).find((path) => existsSync(path));
+const nearestTsconfig = (file) => tsconfigCandidates(file).find((path) => existsSync(path));
 
 /** Returns the paths and the compiled code of some files and of those that they import. */
 function compile(tsconfig, files) {
@@ -99,7 +99,7 @@ function compile(tsconfig, files) {
   try {
     const [project, outDir] = [join(folder, 'tsconfig.json'), join(folder, 'out')];
     const { root } = parse(tsconfig);
-    const compilerOptions = { ...EMITTING, outDir, rootDir: root };
+    const compilerOptions = { ...EMIT_OPTIONS, outDir, rootDir: root };
     const settings = { extends: tsconfig, compilerOptions, files, include: [] };
     writeFileSync(project, JSON.stringify(settings));
     const { stdout, stderr } = spawnSync(process.execPath, [compiler, '-p', project]);

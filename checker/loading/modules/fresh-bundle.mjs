@@ -45,7 +45,7 @@ function unusedNames(inputs) {
 }
 
 /** Adapts the helpers that esbuild generates, and returns the exports. Lines keep their numbers. */
-const adapted = (code) =>
+const adaptHelpers = (code) =>
   code
     // The default import of a replacement is its field `default`, as for any other module in TypeScript.
     .replaceAll(new RegExp(`(__toESM\\(__require\\("${REPLACED}[^"]+"\\)), 1\\)`, 'g'), '$1)')
@@ -66,11 +66,11 @@ async function bundle() {
     target: 'es2023',
     plugins: names.length === 0 ? [] : [{ name: 'replacements', setup: replaceImports }],
   });
-  const textOf = (type) => outputFiles.find(({ path }) => path.endsWith(type)).text;
+  const outputOf = (type) => outputFiles.find(({ path }) => path.endsWith(type)).text;
   const { inputs } = metafile;
   return {
-    code: adapted(relocated(textOf('.js'), inputs)).replace(/^#!.*/, ''),
-    map: textOf('.map'),
+    code: adaptHelpers(relocated(outputOf('.js'), inputs)).replace(/^#!.*/, ''),
+    map: outputOf('.map'),
     files: Object.keys(inputs).map((path) => resolve(path)),
     unused: unusedNames(inputs),
   };
@@ -80,8 +80,8 @@ const NO_AWAIT =
   'a module with top-level await cannot be loaded inside a task. Replace it, or move the await into a function';
 
 function messageOf({ text, location }) {
-  const place = location ? `${[location.file, location.line ?? []].flat().join(':')}: ` : '';
-  return place + (text.startsWith('Top-level await') ? NO_AWAIT : text);
+  const prefix = location ? `${[location.file, location.line ?? []].flat().join(':')}: ` : '';
+  return prefix + (text.startsWith('Top-level await') ? NO_AWAIT : text);
 }
 
 const result = await bundle().catch((error) => ({

@@ -9,7 +9,7 @@ import { isInPackage } from './fallbacks.mjs';
 import { OWN_PACKAGES } from './program-bundle.mjs';
 
 /** The extensions that the bundler tries for an import that names no existing file. */
-const ENDINGS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs', '.css', '.json'];
+const EXTENSIONS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs', '.css', '.json'];
 
 /**
  * The paths, existing or not, that decide which file an import means. The result is undefined if they are not known: for an alias, a
@@ -21,22 +21,25 @@ export function placesOf(importer, { path, original = path, external }) {
   const file = resolve(path);
   if (!original.startsWith('.') && !isAbsolute(original)) {
     const name = original.split('/', original.startsWith('@') ? 2 : 1).join('/');
-    const places = packagePlaces(name, dirname(importer));
-    const isPackage = isInPackage(file) && existsSync(places.at(-1));
-    return external || isPackage || isInPackage(importer) ? places : undefined;
+    const candidates = packageCandidates(name, dirname(importer));
+    const isPackage = isInPackage(file) && existsSync(candidates.at(-1));
+    return external || isPackage || isInPackage(importer) ? candidates : undefined;
   }
   const named = resolve(dirname(importer), original);
   // A package gains files only with a new version, which shows in its package.json.
   if (named === file || (isInPackage(importer) && isInPackage(file))) return [];
   const stems = [named, named.replace(/\.[cm]?jsx?$/, ''), join(named, 'index')];
-  const places = stems.flatMap((stem) => ENDINGS.map((ending) => stem + ending));
-  return !external && places.includes(file) ? [named, ...places] : undefined;
+  const candidates = stems.flatMap((stem) => EXTENSIONS.map((extension) => stem + extension));
+  return !external && candidates.includes(file) ? [named, ...candidates] : undefined;
 }
 
 /** The folders in which the bundler looks for a package, up to the one that exists. */
-function packagePlaces(name, folder) {
-  const place = join(folder, 'node_modules', name);
-  if (existsSync(place)) return [join(place, 'package.json'), place];
+function packageCandidates(name, folder) {
+  const candidate = join(folder, 'node_modules', name);
+  if (existsSync(candidate)) return [join(candidate, 'package.json'), candidate];
   const isRoot = folder === dirname(folder);
-  return [place, ...(isRoot ? [join(OWN_PACKAGES, name)] : packagePlaces(name, dirname(folder)))];
+  return [
+    candidate,
+    ...(isRoot ? [join(OWN_PACKAGES, name)] : packageCandidates(name, dirname(folder))),
+  ];
 }

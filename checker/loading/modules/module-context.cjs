@@ -28,7 +28,7 @@ function contextOf(url, bundled) {
       return resolveBesideHolds(path, error);
     }
   };
-  const required = (name) => {
+  const requireModule = (name) => {
     const path = resolve(name);
     // A file that is left to Node.js requires itself.
     const copy = path === filename ? undefined : bundled()[path];
@@ -39,7 +39,7 @@ function contextOf(url, bundled) {
     return isBuiltin(name) ? name.replace(/^(node:)?/, 'node:') : pathToFileURL(resolve(name)).href;
   };
   return {
-    require: Object.assign(required, load),
+    require: Object.assign(requireModule, load),
     meta: { url, filename, dirname: dirname(filename), resolve: urlOf, env: process.env },
   };
 }

@@ -70,6 +70,6 @@ function unmetRequirements(
   const edges = new Set(cycle);
   const states = Int32Array.from(new Set(cycle.map((edge) => graph.targets[edge]!)));
   tally.count(states, (edge) => edges.has(edge));
-  const requirements = tally.broken.map((fairClass): Requirement => ({ fairClass }));
+  const requirements = tally.unfairClasses.map((fairClass): Requirement => ({ fairClass }));
   return states.some(isAccepting) ? requirements : [...requirements, 'visit'];
 }

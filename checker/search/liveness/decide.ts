@@ -31,7 +31,7 @@ export function decide(
   const region = regionOf(graph, obligation);
   const lasso = nearestLasso(graph, fairness, region, (state) => !obligation.isMet(state));
   if (lasso !== undefined) return { verdict: 'violated', lasso };
-  return region.open.some((state) => hasPrunedTransition(graph, state))
+  return region.pending.some((state) => hasPrunedTransition(graph, state))
     ? { verdict: 'undecided', isEverTriggered: obligation.isEverTriggered }
     : { verdict: 'holds' };
 }

@@ -33,7 +33,7 @@ export function findFairComponents(
       const target = graph.targets[edge]!;
       return target >= 0 && part[target] === parts;
     });
-    const unfair = new Set(tally.broken);
+    const unfair = new Set(tally.unfairClasses);
     if ([...unfair].some((fairClass) => !fairness.strong[fairClass])) return [];
     if (unfair.size === 0) {
       setAll(fair, component, parts);

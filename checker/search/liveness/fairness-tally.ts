@@ -71,7 +71,7 @@ export class FairnessTally {
    * The classes to which an execution through the whole set is unfair: those never taken, although enabled in every state (weak fairness)
    * or in some state (strong fairness). A weakly fair class is then starved in every subset, too.
    */
-  get broken(): readonly number[] {
+  get unfairClasses(): readonly number[] {
     return this.#classes.filter(
       (fairClass) =>
         this.#taken[fairClass] === 0 &&

@@ -25,7 +25,7 @@ export interface Pruned {
 
 /** A state, and for each process or pair whether the property is still pending there. */
 interface Node extends ReachedState {
-  readonly open: readonly boolean[];
+  readonly pending: readonly boolean[];
 }
 
 /**
@@ -40,9 +40,9 @@ export function findPrunedExecution(
   const seen = new Set<string>();
   const queue: Node[] = [];
   const add = (reached: ReachedState, before?: Node) => {
-    const pending = pendingIn(property, reached.view, before?.open);
+    const pending = pendingIn(property, reached.view, before?.pending);
     const key = `${pending} ${system.key(reached.state)}`;
-    if (!seen.has(key)) queue.push({ ...reached, open: pending });
+    if (!seen.has(key)) queue.push({ ...reached, pending });
     seen.add(key);
   };
   for (const state of system.initial) add({ state, view: system.view(state) });
@@ -51,7 +51,7 @@ export function findPrunedExecution(
   /** Returns whether a bound prunes a step here while the property is pending. */
   const expand = (from: Node): boolean => {
     const isShortest = transitions < MAX_BREADTH_FIRST;
-    const isPending = from.open.includes(true);
+    const isPending = from.pending.includes(true);
     return system.successors(from.state).some((successor) => {
       transitions++;
       const view = system.view(successor.target);

@@ -7,7 +7,7 @@ export interface Region {
   /** The states in which a violating run may stay for ever, nearest first. */
   readonly states: Int32Array;
   /** The states in which the obligation may be pending: triggered and not yet met. */
-  readonly open: Int32Array;
+  readonly pending: Int32Array;
   /** The path of a violating run to one of `states`, from a reachable state. */
   pathTo(state: number): GraphPath;
 }
@@ -25,7 +25,7 @@ export function regionOf(graph: Graph, obligation: Obligation): Region {
   const unmetSince = (sources: Int32Array): Region => {
     const paths = new ShortestPaths(graph);
     const states = paths.reachable(sources.filter(isUnmet), isUnmet);
-    return { states, open: states, pathTo: (state) => paths.pathTo(state) };
+    return { states, pending: states, pathTo: (state) => paths.pathTo(state) };
   };
   switch (operator) {
     case 'eventually':
@@ -33,10 +33,10 @@ export function regionOf(graph: Graph, obligation: Obligation): Region {
     case 'leads-to':
       return isEverTriggered
         ? unmetSince(allStates.filter(isTriggered))
-        : { states: new Int32Array(0), open: allStates, pathTo };
+        : { states: new Int32Array(0), pending: allStates, pathTo };
     case 'always-eventually':
-      return { states: allStates.filter(isUnmet), open: allStates, pathTo };
+      return { states: allStates.filter(isUnmet), pending: allStates, pathTo };
     case 'eventually-always':
-      return { states: allStates, open: allStates, pathTo };
+      return { states: allStates, pending: allStates, pathTo };
   }
 }

@@ -62,15 +62,15 @@ export function* freshResultsOf(
       processes: model.processes.toReversed(),
     },
   };
-  let remembered: string | undefined;
+  let cachedRead: string | undefined;
   const all = sampleResults(
     configuration,
     data === undefined ? data : deserialiseState(data),
     (state) => {
-      remembered ??= findCachedRead(reversed, reverseProcesses(model, state));
+      cachedRead ??= findCachedRead(reversed, reverseProcesses(model, state));
     },
   );
-  for (const results of all) yield { ...results, cachedRead: remembered };
+  for (const results of all) yield { ...results, cachedRead };
 }
 
 /** A state of a model, for the model with its processes in reverse order. */

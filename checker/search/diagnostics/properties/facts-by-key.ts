@@ -27,7 +27,7 @@ export class FactsByKey {
   }
 
   /** Gives up, because the facts were not in a set and so could repeat. */
-  end(): void {
+  giveUp(): void {
     this.#keyDeterminesFact = false;
   }
 

@@ -31,7 +31,7 @@ export class OnePerWatch {
     this.#uses.set(source, use);
     const isSet = () => ImmutableSet.isSet(facts) || areInSets(factList, context);
     if (use.facts.isCollecting && isSet()) use.facts.add(factList, keyOf);
-    else use.facts.end();
+    else use.facts.giveUp();
     if (factList.length === 0 || use.wholeKeyCalls < 0 || use.wholeKeyCalls === MAX_TESTS) return;
     const isWhole = isSet() && factList.every((fact) => isWholeKey(fact, keyOf));
     use.wholeKeyCalls = isWhole ? use.wholeKeyCalls + 1 : -1;
