@@ -5,7 +5,7 @@ import { watchFile } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatMessages } from 'esbuild';
-import { bundleDespiteFaults } from './faulty-modules.mjs';
+import { bundleDespiteFaults } from './broken-modules.mjs';
 import { tsconfigCandidates } from './modules/decorators.mjs';
 import { BUILT_IN } from './modules/program-bundle.mjs';
 

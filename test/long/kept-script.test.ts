@@ -81,7 +81,7 @@ test('an unchanged program is not bundled again', async () => {
 function keptAfter(code: string): string {
   const program = `
     import { rmSync, utimesSync } from 'node:fs';
-    import { KeptScripts } from './checker/loading/kept-script.mjs';
+    import { KeptScripts } from './checker/loading/script-cache.mjs';
     const scripts = new KeptScripts(${JSON.stringify(inProject('kept'))});
     const begun = Date.now();
     ${code};

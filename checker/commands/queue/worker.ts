@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
 import { managerOf, withPackageCommands } from '../../loading/package-commands.mjs';
-import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-places.mjs';
+import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-status.mjs';
 import { allowedCores, allowedMegabytes } from '../outside/machine.ts';
 import { ownVersion } from '../outside/version.ts';
 import { SearchProcesses } from '../processes/search-processes.ts';

@@ -12,7 +12,7 @@ import {
   PLACE,
   SIGNS,
   STOPS_SEARCH,
-} from '../../../loading/shared-places.mjs';
+} from '../../../loading/shared-status.mjs';
 
 let shared: Int32Array = new Int32Array(6);
 let onNewName: (name: string) => void = () => {};

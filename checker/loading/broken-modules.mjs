@@ -4,9 +4,9 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { encodingFlaw } from './encoding.mjs';
-import { validateBundle } from './misread-modules.mjs';
+import { scriptFrom } from './finish-script.mjs';
 import { buildProgram } from './modules/program-bundle.mjs';
-import { scriptFrom } from './script-text.mjs';
+import { validateBundle } from './validate-bundle.mjs';
 
 const CHECKER = fileURLToPath(new URL('../', import.meta.url));
 

@@ -7,8 +7,8 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { KeptScripts } from './kept-script.mjs';
-import { validateBundle } from './misread-modules.mjs';
+import { KeptScripts } from './script-cache.mjs';
+import { validateBundle } from './validate-bundle.mjs';
 
 const PROJECT = fileURLToPath(new URL('../../', import.meta.url));
 const CACHE = join('node_modules', '.cache', 'holds');
@@ -32,7 +32,7 @@ const bundlerFiles = (folder = fileURLToPath(new URL('.', import.meta.url))) =>
 export const scriptOf = async (file) => cacheOf(file).find(file) ?? (await bundle(file));
 
 async function bundle(file) {
-  const { scriptFrom } = await import('./script-text.mjs');
+  const { scriptFrom } = await import('./finish-script.mjs');
   const { buildProgram } = await import('./modules/program-bundle.mjs');
   const startedAt = Date.now();
   const result = await buildProgram(file);
@@ -59,7 +59,7 @@ async function sourcesOf(program, inputs) {
   if (!(isInCache(program) || program.startsWith(PROJECT)) || realpathSync(program) !== program)
     return undefined;
   const { BUILT_IN } = await import('./modules/program-bundle.mjs');
-  const { placesOf } = await import('./modules/import-places.mjs');
+  const { placesOf } = await import('./modules/lookup-paths.mjs');
   const paths = Object.keys(inputs).filter((path) => !path.startsWith(BUILT_IN));
   // esbuild gives paths relative to the working directory.
   const files = paths.map((path) => resolve(path));
