@@ -161,7 +161,7 @@ export interface RuleResults {
   /** The exact forms of the first few distinct results. */
   readonly answers: readonly Json[];
   /** The indices of the arguments that have the type of the result, but did not always equal it. */
-  readonly alike: readonly number[];
+  readonly sameTypeArguments: readonly number[];
 }
 
 /**
@@ -202,7 +202,11 @@ export class RuleRecorder {
     if (name === undefined) return;
     const callers = this.#results.get(name) ?? new Map<string, RecordedResults>();
     this.#results.set(name, callers);
-    const { answers, keys, alike } = callers.get(caller) ?? { answers: [], keys: [], alike: [] };
+    const {
+      answers,
+      keys,
+      sameTypeArguments: alike,
+    } = callers.get(caller) ?? { answers: [], keys: [], sameTypeArguments: [] };
     const hasRoom = answers.length < MAX_RESULTS;
     const key = hasRoom && typeof result === 'object' ? keyOfAnything(result) : result;
     const isNew = hasRoom && !keys.some((known) => is(known, key));
@@ -215,7 +219,7 @@ export class RuleRecorder {
       callers.set(caller, {
         answers: isNew ? [...answers, formOfAnything(result, exactForm)] : answers,
         keys: isNew ? [...keys, key] : keys,
-        alike: [...alike, ...newArguments],
+        sameTypeArguments: [...alike, ...newArguments],
       });
   }
 
@@ -224,10 +228,13 @@ export class RuleRecorder {
       [...this.#names.values()].map((name) => [
         name,
         Object.fromEntries(
-          Array.from(this.#results.get(name) ?? [], ([caller, { answers, alike }]) => [
-            caller,
-            { answers: uniqueForms(answers), alike },
-          ]),
+          Array.from(
+            this.#results.get(name) ?? [],
+            ([caller, { answers, sameTypeArguments: alike }]) => [
+              caller,
+              { answers: uniqueForms(answers), alike },
+            ],
+          ),
         ),
       ]),
     );

@@ -56,14 +56,19 @@ function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[]
     ? [true, false]
     : answers.filter(isPrimitive).slice(0, 2);
   const isBoolean = typeof answers[0] === 'boolean';
-  const positions = isBoolean ? [] : uniqueForms(results.flatMap(({ alike }) => alike));
+  const positions = isBoolean
+    ? []
+    : uniqueForms(results.flatMap(({ sameTypeArguments: alike }) => alike));
   return [
     ...constants.map((answer) => ({ answer })),
     ...positions.map((argument) => ({ argument })),
   ];
 }
 
-const differsFrom = (replacement: MutantRule, { answers, alike }: RuleResults): boolean =>
+const differsFrom = (
+  replacement: MutantRule,
+  { answers, sameTypeArguments: alike }: RuleResults,
+): boolean =>
   'answer' in replacement
     ? uniqueForms([replacement.answer, ...answers]).length > 1
     : alike.includes(replacement.argument);

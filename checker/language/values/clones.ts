@@ -45,11 +45,11 @@ export class Cloner {
   readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
     if (value instanceof ProcessId || isRising(value)) return value;
-    return this.oneOf(value, () => this.#clone(value));
+    return this.cloneObject(value, () => this.#clone(value));
   };
 
   /** The clone of an object. @param create creates a new one */
-  oneOf<Value extends object>(value: Value, create: () => object): Value {
+  cloneObject<Value extends object>(value: Value, create: () => object): Value {
     if (this.allConstants?.size) {
       const equal = this.allConstants.get(canonicalKey(value)) ?? [];
       this.constants = Math.max(this.constants, equal.length);
@@ -111,13 +111,13 @@ export class CloneCache extends Cloner {
     this.#unshared = new CachingCloner(reverse, constants);
   }
 
-  override oneOf<Value extends object>(value: Value, create: () => object): Value {
+  override cloneObject<Value extends object>(value: Value, create: () => object): Value {
     // Objects with the same key have the same type.
     return (this.#byIdentity.get(value) ?? this.#intern(value, create)) as Value;
   }
 
   /** A cloner that reverses the iteration order, and shares no parts. */
-  get apart(): Cloner {
+  get unshared(): Cloner {
     this.#unshared.members = 0;
     this.#unshared.constants = 0;
     return this.#unshared;
@@ -222,7 +222,7 @@ export function findImpurity<Result>(
 }
 
 function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
-  const { apart } = cache;
+  const { unshared: apart } = cache;
   yield apart;
   // The reverse and all rotations: any member may come first, and any two in either order.
   const { members, constants } = apart;

@@ -19,7 +19,7 @@ export function cloneFields(value: unknown, initial: unknown, cloner: Cloner): u
 
 const cloneField = (value: unknown, initial: unknown, cloner: Cloner): unknown =>
   isProcessMap(value) && isProcessMap(initial) && value.keySeq().equals(initial.keySeq())
-    ? cloner.oneOf(value, () =>
+    ? cloner.cloneObject(value, () =>
         Map(value.toArray().map(([key, item]) => [key, cloner.copyOf(item)])),
       )
     : cloner.copyOf(value);

@@ -7,7 +7,7 @@ import { isImmutable } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import type { Message, TimerChange } from '../../language/model/effects.ts';
 import type { ModelInstance, ProtocolInstance } from '../../language/model/instance.ts';
-import { caller } from '../../language/model/mutable/pure-role.ts';
+import { activeCaller } from '../../language/model/mutable/pure-role.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
 import { wrapModelFunctions } from '../../language/model/transform.ts';
@@ -183,11 +183,11 @@ export function coreOf<
 const withRealEnvironment = (model: ModelInstance): ModelInstance =>
   wrapModelFunctions(model, (_, run) => {
     const asService = (...args: never[]) => {
-      caller.isService = true;
+      activeCaller.isService = true;
       try {
         return run(...args);
       } finally {
-        caller.isService = false;
+        activeCaller.isService = false;
       }
     };
     // The wrapper has the same signature as the function.

@@ -60,7 +60,7 @@ test('a constant takes the place of an equal part, but not where its order would
   const [first, second] = [{ at: 'idle' }, { at: 'idle' }];
   const value = frozen({ mode: { at: 'idle' }, names: Set(['a', 'b']) });
   const twins = new CloneCache(new globalThis.Map([[canonicalKey(first), [first, second]]]));
-  const { apart } = twins;
+  const { unshared: apart } = twins;
   expect(apart.copyOf(value).mode).not.toBe(first);
   expect(apart.constants).toBe(2);
   for (const [choice, constant] of [first, second].entries()) {

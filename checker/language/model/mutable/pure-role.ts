@@ -23,7 +23,7 @@ import {
 const DRAWS = '~ draws';
 
 /** Set while a function of a role runs: by a search, which tests the role, or by a service. */
-export const caller: { guard?: CopyGuard | undefined; isService?: boolean } = {};
+export const activeCaller: { guard?: CopyGuard | undefined; isService?: boolean } = {};
 
 const definitions = new WeakMap<object, AnyMutableRole>();
 
@@ -68,7 +68,7 @@ export function pureRole(role: AnyMutableRole, common: ConstantRegistry): Role<F
 
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
 function stepsOf(storage: Storage, context: AnyContext, given?: FormFields, input?: Input) {
-  const [local, { guard, isService }] = [toStateValue(given), caller];
+  const [local, { guard, isService }] = [toStateValue(given), activeCaller];
   const options = { time: () => guard?.noteClock() ?? 0, onChoice: guard?.choices.note };
   const sourcesFor = isService
     ? undefined
@@ -104,7 +104,7 @@ function nextOf(
     const stored = during(again, () => storage.lived(life, again, local, input));
     return resultOf(again, stored && { ...stored, [DRAWS]: draws });
   });
-  const guard = storage.role.replay ? undefined : caller.guard;
+  const guard = storage.role.replay ? undefined : activeCaller.guard;
   try {
     const stored = run(call);
     // Numbers that leave no trace, such as the seed of a hash table, must not keep states from repeating.

@@ -3,7 +3,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { CopyGuard } from '../../../language/model/mutable/copy-guard.ts';
-import { caller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
+import { activeCaller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import {
   asyncRejection,
   definedAt,
@@ -27,14 +27,14 @@ export function watchRoles(model: ModelInstance) {
   let last: { name: string; fn: object; outcome?: unknown } | undefined;
   return {
     call(name: string, role: string, fn: (...args: never[]) => unknown, args: never[]): unknown {
-      caller.guard = guards.get(role);
-      last = caller.guard ? undefined : { name, fn };
+      activeCaller.guard = guards.get(role);
+      last = activeCaller.guard ? undefined : { name, fn };
       try {
         const outcome = fn(...args);
         if (last) last.outcome = outcome;
         return outcome;
       } finally {
-        caller.guard = undefined;
+        activeCaller.guard = undefined;
       }
     },
     /** @throws ModelError if a copy of an object behaves differently from the original */

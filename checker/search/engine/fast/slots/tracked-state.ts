@@ -57,7 +57,7 @@ class TrackedState extends TrackedObject {
       );
       // Clones outlive the call, but the reader does not.
       return copier && this.#isForProperties
-        ? copier.oneOf(map, () => Reflect.get(map, PROXY_TARGET))
+        ? copier.cloneObject(map, () => Reflect.get(map, PROXY_TARGET))
         : map;
     });
   }
