@@ -19,7 +19,7 @@ if (chromiumPath === undefined)
     'No Chromium is on the path, so the explorer is not tested in a browser. CHROMIUM=PATH names one.',
   );
 
-/** A page, with the recorded faults. */
+/** A page, with the errors that it has recorded. */
 export interface Watched {
   readonly page: Page;
   /** Errors of the console and of scripts, and requests to other machines. */
@@ -29,7 +29,7 @@ export interface Watched {
 export const launched = (): Promise<Browser> =>
   chromium.launch({ executablePath: chromiumPath ?? '', args: ['--no-sandbox'] });
 
-/** The processor time of the browser until a page shows its chart, in seconds. A busy machine changes it little. */
+/** The CPU time of the browser until a page shows its chart, in seconds. A busy machine changes it little. */
 export async function secondsToOpen(browser: Browser, address: string): Promise<number> {
   const page = await browser.newPage();
   const session = await page.context().newCDPSession(page);

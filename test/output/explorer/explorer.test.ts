@@ -83,7 +83,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     expect(await still.locator('main').textContent()).toContain('VIOLATED  raft');
   });
 
-  test('a text of the model is shown as it is, and no part of the page', async () => {
+  test('a string from the model is shown literally, and not parsed as HTML', async () => {
     const { page, faults } = await reportOn(browser, 'test/output/explorer/tags.ts');
     await page.getByText('Violated: nothing is open').waitFor();
     await page.locator('.states').getByText('<!-- <script> </script> \\u202e').first().waitFor();

@@ -29,7 +29,7 @@ test('of several outcomes, a changed model takes the one with the same state', (
   });
 });
 
-test('if the states differ and the number of outcomes does not, it takes the one in the same place', () => {
+test('if the states differ and the number of outcomes does not, it takes the one at the same index', () => {
   expect(renumberWalk(adding([0, 20], [3, 4]), named)).toEqual({ walk, problem: undefined });
 });
 

@@ -58,13 +58,13 @@ function at(choices: readonly number[], walk: Partial<Walk> = {}): Position {
 
 const results = ({ evaluations }: Position) => evaluations.map(({ result }) => result);
 
-test('a state has its choices, with the bounds that cut them, and with their effects if names are equal', () => {
+test('a state has its choices, with the bounds that prune them, and with their effects if names are equal', () => {
   const { choices } = at([0]);
   expect(choices).toMatchObject([
-    { cut: 'balls ≤ 1', effects: ['sends ball to player-2'] },
-    { cut: undefined, effects: ['0 → 1'] },
-    { cut: 'balls ≤ 1' },
-    { cut: undefined },
+    { prunedBy: 'balls ≤ 1', effects: ['sends ball to player-2'] },
+    { prunedBy: undefined, effects: ['0 → 1'] },
+    { prunedBy: 'balls ≤ 1' },
+    { prunedBy: undefined },
     { successor: { transition: { kind: 'deliver', process: 'player-2' } }, effects: [] },
   ]);
   expect(at([]).after(99)).toBeUndefined();

@@ -9,7 +9,7 @@ const page = system({
     ),
 });
 
-/** A spec whose texts would end the page of a report, or turn it around. */
+/** A spec whose strings would close the HTML of a report, or reverse its writing direction. */
 export const pageSpec: Spec = spec(page, {
   about: 'a page with open tags',
   properties: [invariant('nothing is open', ({ html }) => html === '')],

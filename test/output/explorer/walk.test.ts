@@ -15,7 +15,7 @@ import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
 import { allSpecs } from '../../all-specs.ts';
 
-test('an address keeps the whole walk', () => {
+test('a URL preserves the whole walk', () => {
   const walk = {
     ...emptyWalk({ spec: 'raft' }),
     ...{ variant: 'vote-not-durable', scope: 'each fault once', set: { maxTerm: '3' } },
@@ -28,11 +28,11 @@ test('an address keeps the whole walk', () => {
 });
 
 test.each(['', 'walk=1.x', 'taken=-1', 'taken=9&walk=', 'loop=one&set=nothing'])(
-  'an address with %j is one of a walk that has not begun',
+  'a URL with %j is parsed as an empty walk',
   (text) => expect(walkFromText(text)).toEqual(emptyWalk({ spec: '', set: {} })),
 );
 
-test('steps can be taken back and taken again; another choice replaces the later steps', () => {
+test('steps can be undone and redone; another choice replaces the later steps', () => {
   const walk = { ...emptyWalk({ spec: 'raft' }), choices: [4, 5, 6], taken: 3, shows: 'this' };
   const back = stepTo(walk, 1);
   expect(withChoice(back, 5)).toEqual({ ...walk, taken: 2 });

@@ -4,7 +4,7 @@ import { diagramToSvg } from '../../../checker/output/render/diagram-svg.ts';
 import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import { exclusion } from './traces.ts';
 
-test('a picture is an XML document with the texts of the trace', async () => {
+test('a diagram is an XML document with the labels of the trace', async () => {
   const name = 'naïve → 日本語 | 😀 | "so" <it> & \u202e\0 is';
   const property = { ...exclusion.property, name };
   const svg = diagramToSvg(traceToDiagram({ ...exclusion, property }));

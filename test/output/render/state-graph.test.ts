@@ -14,7 +14,7 @@ test('the state graph of a scope has every state once, initial states first, wit
   expect(dot).toContain('→ read to database\\l');
 });
 
-test('a graph that is too large to read is refused', () => {
+test('a graph that is too large to read is rejected', () => {
   expect(() => buildStateGraph(configure(raftSpec))).toThrow(
     /more than 200 states .* choose a scope/,
   );

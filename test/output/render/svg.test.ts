@@ -12,6 +12,6 @@ test('many different characters are unchanged', async () => {
   expect(await svgOf(label)).toContain(`>${name}</text>`);
 });
 
-test('invalid Graphviz text is refused', async () => {
+test('invalid Graphviz source is rejected', async () => {
   await expect(svgOf('digraph {')).rejects.toThrow(/syntax error/);
 });

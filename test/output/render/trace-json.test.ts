@@ -133,7 +133,7 @@ test.each([
     withStep({ transition: act, changed: {}, sent: [], sentAt: 'once' }),
     'trace.steps[0].sentAt is "once"; it must be a whole number.',
   ],
-])('a file that is no trace is refused in one line: %#: %s', (text, reason) => {
+])('a file that is not a trace is rejected in one line: %#: %s', (text, reason) => {
   const read = () => traceFromJson(text);
   expect(read).toThrow(UsageError);
   expect(read).toThrow(`This is not a trace file: ${reason}`);

@@ -26,7 +26,7 @@ test('a trace of a protocol', () => {
   `);
 });
 
-test('a trace of a plain system', () => {
+test('a trace of a state-machine model', () => {
   expect(traceToText(prepared)).toMatchInlineSnapshot(`
     "counters: 4 steps
 
@@ -42,7 +42,7 @@ test('a trace of a plain system', () => {
   `);
 });
 
-test('time, clocks, partitions, pauses and lies in words', async () => {
+test('time, clocks, partitions, pauses and lies are described', async () => {
   await expect(traceToText(everyEnvironment)).toMatchFileSnapshot('golden/every-environment.txt');
 });
 

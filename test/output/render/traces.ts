@@ -20,7 +20,7 @@ export const exclusion: Trace = findTrace(
   'two clients are never inside at once',
 );
 
-/** A witness of a plain system. */
+/** A witness of a state-machine model. */
 export const prepared: Trace = findTrace(
   configure(countersSpec),
   'all are prepared after an odd start',
@@ -71,7 +71,7 @@ const [one, other, server] = [
   { process: 'server' },
 ] as const;
 
-/** A run of leases with every transition of the environment. */
+/** An execution of leases with every transition of the environment. */
 export const everyEnvironment: Trace = traceOfExecution(
   hostile,
   along(hostile, [
@@ -141,7 +141,7 @@ const wayToManyCalls: readonly Transition[] = [
   told('client-2', 'server-1', 'getOk', 6, 'C'),
 ];
 
-/** Six calls, five of which have a place in a linearization. */
+/** Six calls, five of which can be linearized. */
 export const manyCalls: Trace = traceOfExecution(copies, along(copies, wayToManyCalls), {
   name: LINEARIZABLE,
   kind: 'invariant',

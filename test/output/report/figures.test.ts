@@ -5,7 +5,7 @@ test.each([
   [0, '0'],
   [999, '999'],
   [1_234_567, '1,234,567'],
-])('%d is written %s', (value, text) => expect(count(value)).toBe(text));
+])('%d is formatted as %s', (value, text) => expect(count(value)).toBe(text));
 
 test('one is singular', () => {
   expect([counted(1, 'state'), counted(2, 'state'), counted(0, 'state')]).toEqual([
@@ -24,6 +24,6 @@ test.each([
   [119.6, '2 min 0 s'],
   [3599.6, '1 h 0 min'],
   [7384, '2 h 3 min'],
-])('%d seconds are written %s', (seconds, text) => expect(duration(seconds)).toBe(text));
+])('%d seconds are formatted as %s', (seconds, text) => expect(duration(seconds)).toBe(text));
 
-test('no time, no rate', () => expect(perSecond(5, 0)).toBe(0));
+test('the rate is 0 if no time has passed', () => expect(perSecond(5, 0)).toBe(0));

@@ -14,7 +14,7 @@ test('wrapping loses no word, and no line is too long', () => {
   );
 });
 
-test('folding loses no word, and no line is too long', () => {
+test('wrapping several lines loses no word, and no line is too long', () => {
   fc.assert(
     fc.property(words, (list) => {
       const lines = wrapLines(`   7  server-1  ${list.join(' ')}`);
@@ -24,7 +24,7 @@ test('folding loses no word, and no line is too long', () => {
   );
 });
 
-test('a long step is broken after commas, below its words', () => {
+test('a long step is broken after commas, and indented past its number', () => {
   const line = `   7  server-1  receives ${Array.from({ length: 9 }, (_, at) => `field ${at} of it`).join(', ')}`;
   expect(wrapLines(line)).toEqual([
     '   7  server-1  receives field 0 of it, field 1 of it, field 2 of it, field 3 of it,',
@@ -32,10 +32,10 @@ test('a long step is broken after commas, below its words', () => {
   ]);
 });
 
-test('a heading stands before the first line only', () => {
+test('a heading appears before the first line only', () => {
   expect(hanging('a: ', 'one two three', 10)).toEqual(['a: one two', '   three']);
 });
 
-test('a text that is too long is cut, with an ellipsis', () => {
+test('a string that is too long is truncated, with an ellipsis', () => {
   expect([clip('abcdef', 6), clip('abcdef', 5)]).toEqual(['abcdef', 'abcd…']);
 });

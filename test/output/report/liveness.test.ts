@@ -63,7 +63,7 @@ test('a violation is a stem and a cycle, or stops', () => {
   `);
 });
 
-test('a property that the bounds leave open makes the verdict inconclusive, although all states were searched', () => {
+test('a property that the bounds leave undecided makes the verdict inconclusive, although all states were searched', () => {
   const inconclusive = answer('inconclusive', [...holding.result.properties, open]);
   expect(explainVerdict(inconclusive)).toMatchInlineSnapshot(`
     [

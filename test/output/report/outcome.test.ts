@@ -9,7 +9,7 @@ const property = (name: string, status: PropertyResult['status']): PropertyResul
   status,
 });
 
-/** An answer in which both properties are violated. */
+/** A report in which both properties are violated. */
 const both = (violates?: string) => ({
   ...surprising,
   violates,

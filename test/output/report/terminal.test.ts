@@ -198,7 +198,7 @@ test('without colours the text is the same', () => {
   expect(coloured.replaceAll(escapes, '')).toBe(terminalReport(violated, plain));
 });
 
-test('a plain system has no network to report, and faults only if it is async code', () => {
+test('a state-machine model has no network to report, and faults only if it is async code', () => {
   const report = terminalReport({ ...holding, kind: 'system' }, plain);
   expect(report).not.toMatch(/^ {2}(faults|network)/m);
   expect(terminalReport({ ...holding, kind: 'system', hasFaults: true }, plain)).toContain(
@@ -240,7 +240,7 @@ test('an unfinished search shows the parts of its states, and a sweep to find th
   `);
 });
 
-test('the report says what a search has taken over from its folder', () => {
+test('the report says what a search has restored from its folder', () => {
   const reportOf = (more: object) =>
     unbroken(
       terminalReport({ ...holding, result: { ...holding.result, ...more } }, plain).slice(-300),

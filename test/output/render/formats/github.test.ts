@@ -32,7 +32,7 @@ test('annotations', () => {
   `);
 });
 
-test('the last annotation that GitHub shows tells of the others', () => {
+test('the last annotation that GitHub shows counts the others', () => {
   const lines = (failures: number) =>
     toAnnotations(Array.from({ length: failures }, () => suite)).split('\n');
   expect(lines(10).join()).not.toContain('title=Holds::');

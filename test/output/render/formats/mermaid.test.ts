@@ -31,7 +31,7 @@ test('a message that is lost, one that is copied, and a crash', () => {
   `);
 });
 
-test('a plain system', () => {
+test('a state-machine model', () => {
   expect(traceToMermaid(prepared)).toMatchInlineSnapshot(`
     "sequenceDiagram
       participant p0 as worker-1

@@ -33,18 +33,18 @@ const client = role({
 const { ofProperty, ofStep } = createLocator('specs/lock.ts', (path) => files.get(path));
 const unknown = { file: 'specs/lock.ts' };
 
-test('the place of a property is the line with its name', () => {
+test('the location of a property is the line with its name', () => {
   expect(ofProperty('one is inside')).toEqual({ file: 'specs/lock.ts', line: 3 });
   expect(ofProperty('two are inside')).toEqual(unknown);
 });
 
-test('an action and a handler with the same name have different places', () => {
+test('an action and a handler with the same name have different locations', () => {
   const step = { process: 'client', from: 'server', message: { kind: 'ask' } };
   expect(ofStep({ kind: 'act', process: 'client', action: 'ask' }).line).toBe(11);
   expect(ofStep({ kind: 'deliver', ...step })).toEqual({ file: 'models/lock.ts', line: 4 });
 });
 
-test('if two roles have the same handler, or no function runs, the place is the file of the spec', () => {
+test('if two roles have the same handler, or no function runs, the location is the file of the spec', () => {
   const step = { process: 'client', from: 'server', message: { kind: 'stop' } };
   expect(ofStep({ kind: 'deliver', ...step })).toEqual(unknown);
   expect(ofStep({ kind: 'loss', ...step })).toEqual(unknown);

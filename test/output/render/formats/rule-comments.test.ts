@@ -17,7 +17,7 @@ const rules = rulebook({
 const isFree = false;
 `;
 
-test('a counterexample quotes the rules that its variant overrules, and replays', async () => {
+test('a counterexample quotes the rules that its variant breaks, and replays', async () => {
   const specs = [{ ...ticketSpec, file: 'specs/tickets.ts' }];
   const files = new Map([
     ['specs/tickets.ts', "import { tickets } from '../models/tickets.ts';"],

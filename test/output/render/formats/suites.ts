@@ -8,12 +8,15 @@ const read = (path: string): string | undefined =>
 
 /** Every committed counterexample as the failure of a check. */
 export const suites: readonly Suite[] = committed.map(([path, trace]) => {
-  const places = createLocator(`specs/${trace.spec}.ts`, read);
+  const locator = createLocator(`specs/${trace.spec}.ts`, read);
   const { name, reason } = trace.property;
-  const place = places.ofProperty(name);
+  const location = locator.ofProperty(name);
   return {
     name: path,
-    ...{ verdict: 'VIOLATED', seconds: 1.5, states: 1000, places },
-    cases: [{ name, state: 'failed', message: reason, trace, place }],
+    verdict: 'VIOLATED',
+    seconds: 1.5,
+    states: 1000,
+    locator,
+    cases: [{ name, state: 'failed', message: reason, trace, location }],
   };
 });
