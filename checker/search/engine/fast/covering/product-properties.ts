@@ -33,7 +33,7 @@ import type { LocalGraph } from './local-graph.ts';
 import type { NodeSets } from './node-sets.ts';
 
 /** A combination of nodes that decides a property, or in which it throws. */
-export interface Decided {
+interface Decided {
   readonly property: number;
   readonly nodes: readonly number[];
   readonly failure?: FunctionFailed;

@@ -10,7 +10,7 @@ import type { LocalMove } from './local-graph.ts';
 import type { SymmetryGroup } from './symmetry-group.ts';
 
 /** How a state was reached: by a move from a stored state, or as the initial state with this index. */
-export type CoveringOrigin = { readonly parent: CoveringState; readonly move: LocalMove } | number;
+type CoveringOrigin = { readonly parent: CoveringState; readonly move: LocalMove } | number;
 
 export interface CoveringState extends CoveringContents {
   readonly origin: CoveringOrigin;

@@ -8,7 +8,7 @@ import { hashOfString, mix } from './hash.ts';
 import type { GuidedPart } from './state-parts.ts';
 
 /** The value of one field of a part. */
-export interface FieldValue {
+interface FieldValue {
   /** The number of the column, which is this field in all parts of a role. */
   readonly column: number;
   readonly content: number;

@@ -10,7 +10,7 @@ import { type Expander, separateExpander } from '../search/expander.ts';
 import { LayoutChange } from '../slots/slots.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 
-export interface Expansion {
+interface Expansion {
   /** The steps within the bounds. There are none if the model throws, because a trace cannot continue from such a state. */
   readonly steps: readonly VectorSuccessor[];
   readonly isDeadlock: boolean;

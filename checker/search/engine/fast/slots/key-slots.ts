@@ -17,7 +17,7 @@ export type CollectionEntry = readonly [key: unknown, item: unknown];
 export const ABSENT = Symbol('absent');
 
 /** A kind of collection, seen as a function from keys to items. The keys of a Set are its members; those of a List or array are its indices. */
-export interface CollectionKind {
+interface CollectionKind {
   make(entries: readonly CollectionEntry[]): object;
 }
 

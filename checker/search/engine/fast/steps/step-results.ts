@@ -5,7 +5,7 @@
 
 import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 
-export type SlotWrite = readonly [slot: number, id: number];
+type SlotWrite = readonly [slot: number, id: number];
 
 /** Consecutive steps that share a condition, given by the addresses that `payload` returned. */
 export interface StepGroup {
