@@ -36,7 +36,7 @@ const granted = {
   message: { kind: 'granted', token: 2 },
 } as const;
 
-const way: readonly Transition[] = [
+const transitions: readonly Transition[] = [
   { kind: 'act', process: 'client-1', action: 'ask' },
   { kind: 'duplication', ...acquire },
   { kind: 'deliver', ...acquire },
@@ -51,7 +51,7 @@ const way: readonly Transition[] = [
 const faulty = configure(lockSpec, { set: { loss: 1, duplication: 1, crash: 1, restart: 1 } });
 
 /** Every fault once, and a message that is never received. */
-export const everyFault: Trace = traceOfExecution(faulty, along(faulty, way), {
+export const everyFault: Trace = traceOfExecution(faulty, along(faulty, transitions), {
   name: 'two clients are never inside at once',
   kind: 'invariant',
   reason: 'it is not said why',

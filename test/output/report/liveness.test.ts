@@ -7,7 +7,7 @@ import { explainVerdict } from '../../../checker/output/report/verdict.ts';
 import type { PropertyResult } from '../../../checker/search/engine/result.ts';
 import { holding } from './results.ts';
 
-const run = (steps: number, loop: number): NonNullable<PropertyResult['path']> => ({
+const lasso = (steps: number, loop: number): NonNullable<PropertyResult['path']> => ({
   initial: {},
   loop,
   steps: Array.from({ length: steps }, () => ({
@@ -28,25 +28,25 @@ const violations: readonly PropertyResult[] = [
     name: 'everyone is answered',
     kind: 'leads-to',
     status: 'violated',
-    path: run(9, 5),
+    path: lasso(9, 5),
     reason: 'from step 2 onwards, the condition is never true for client-1',
   },
   {
     name: 'the lock is free again',
     kind: 'always-eventually',
     status: 'violated',
-    path: run(3, 3),
+    path: lasso(3, 3),
     reason: 'from step 1 onwards, the condition is never true again',
   },
 ];
 
-const answer = (
+const reportOf = (
   outcome: CheckReport['result']['outcome'],
   found: readonly PropertyResult[],
 ): CheckReport => ({ ...holding, result: { ...holding.result, outcome, properties: found } });
 
 test('a violation is a stem and a cycle, or stops', () => {
-  const violated = answer('violated', [...violations, open]);
+  const violated = reportOf('violated', [...violations, open]);
   expect(propertyLines(violated, createColours(false))).toMatchInlineSnapshot(`
     [
       "  ✗ violated: 5 steps, then a cycle of 4  everyone is answered",
@@ -64,7 +64,7 @@ test('a violation is a stem and a cycle, or stops', () => {
 });
 
 test('a property that the bounds leave undecided makes the verdict inconclusive, although all states were searched', () => {
-  const inconclusive = answer('inconclusive', [...holding.result.properties, open]);
+  const inconclusive = reportOf('inconclusive', [...holding.result.properties, open]);
   expect(explainVerdict(inconclusive)).toMatchInlineSnapshot(`
     [
       ""a leader is elected" is undecided within the bounds: what follows there is not known.",
@@ -81,7 +81,7 @@ test('a property that the bounds leave undecided makes the verdict inconclusive,
 test('properties that are undecided for the same reason share a sentence', () => {
   const twenty = Array.from({ length: 20 }, (_, index) => ({ ...open, name: `goal ${index + 1}` }));
   const other = { ...open, name: 'another', reason: 'the search went no further' };
-  expect(explainVerdict(answer('inconclusive', [...twenty, other]))).toEqual([
+  expect(explainVerdict(reportOf('inconclusive', [...twenty, other]))).toEqual([
     '"goal 1", "goal 2", "goal 3" and 17 more are undecided within the bounds: what follows there is not known.',
     '"another" is undecided within the bounds: the search went no further.',
   ]);

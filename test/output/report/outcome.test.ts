@@ -31,11 +31,11 @@ test('without a variant, the shown counterexample is that of the first violated 
 });
 
 test('an unreachable witness is shown only if no failure has a counterexample', () => {
-  const answer = (...properties: PropertyResult[]) => ({
+  const reportOf = (...properties: PropertyResult[]) => ({
     ...surprising,
     result: { ...surprising.result, properties },
   });
   const witness = property('first', 'unreachable');
-  expect(failureToShow(answer(witness))?.name).toBe('first');
-  expect(failureToShow(answer(witness, property('second', 'violated')))?.name).toBe('second');
+  expect(failureToShow(reportOf(witness))?.name).toBe('first');
+  expect(failureToShow(reportOf(witness, property('second', 'violated')))?.name).toBe('second');
 });

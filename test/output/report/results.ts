@@ -62,7 +62,7 @@ const sound: CheckResult = {
   modelRuns: 4_321,
 };
 
-const answer = (result: CheckResult, violates?: string): CheckReport => ({
+const reportOf = (result: CheckResult, violates?: string): CheckReport => ({
   result,
   kind: 'protocol',
   violates,
@@ -73,7 +73,7 @@ const answer = (result: CheckResult, violates?: string): CheckReport => ({
   traceOf: () => undefined,
 });
 
-export const holding: CheckReport = answer(sound);
+export const holding: CheckReport = reportOf(sound);
 
 const broken: CheckResult = {
   ...sound,
@@ -98,20 +98,20 @@ const broken: CheckResult = {
   ],
 };
 
-export const violated: CheckReport = answer(broken, 'reads see the last write');
+export const violated: CheckReport = reportOf(broken, 'reads see the last write');
 
 /** A variant that violates another property than expected. */
-export const surprising: CheckReport = answer(broken, 'ballots never fall');
+export const surprising: CheckReport = reportOf(broken, 'ballots never fall');
 
 /** A complete search of a variant that violates nothing. */
-export const harmless: CheckReport = answer(
+export const harmless: CheckReport = reportOf(
   { ...sound, variant: 'stale-reads' },
   'ballots never fall',
 );
 
 /** A search that was stopped by a limit. */
 export const stopped = (stop: NonNullable<CheckResult['stopped']>): CheckReport => ({
-  ...answer({
+  ...reportOf({
     ...sound,
     outcome: 'inconclusive',
     complete: false,
