@@ -1,10 +1,9 @@
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Spec } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { capRegisterSpec } from '../../specs/cap-register.ts';
 import { capRegisterAvailabilitySpec } from '../../specs/cap-register-availability.ts';
-import { expectOnPage } from '../page-table.ts';
 import { searching } from '../reference/agreement.ts';
 
 /** Whether a spec's property holds in a mode: the answer of a search of all states. */
@@ -20,7 +19,9 @@ async function extent(spec: Spec, name: string, mode: string): Promise<string> {
   return (await holds(spec, name, mode, 0)) ? 'as long as there is no partition' : 'no';
 }
 
-test('the table of the CAP theorem', { timeout: 120_000 }, async () => {
+test('no mode is both linearizable and available under a partition', {
+  timeout: 120_000,
+}, async () => {
   const rows: (readonly string[])[] = [];
   for (const mode of ['CP', 'AP', 'CA'])
     rows.push([
@@ -28,5 +29,9 @@ test('the table of the CAP theorem', { timeout: 120_000 }, async () => {
       await extent(capRegisterSpec, 'the register is linearizable', mode),
       await extent(capRegisterAvailabilitySpec, 'every request is answered', mode),
     ]);
-  await expectOnPage('cap-register', ['mode', 'linearizable', 'available'], rows);
+  expect(rows).toEqual([
+    ['CP', 'also under a partition', 'as long as there is no partition'],
+    ['AP', 'no', 'also under a partition'],
+    ['CA', 'as long as there is no partition', 'also under a partition'],
+  ]);
 });

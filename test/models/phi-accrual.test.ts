@@ -71,7 +71,6 @@ const thresholdsSpec = spec(phiAccrual, {
   faults: { crash: 1 },
 });
 
-// `docs/specs.md` says so.
 test('up to threshold 4 a slow node may be suspected; a crashed one is after 4 to 8 ticks', async () => {
   const { properties } = await checkConfiguration(
     configure(thresholdsSpec),

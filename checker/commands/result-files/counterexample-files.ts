@@ -88,9 +88,6 @@ export function distinguish(specs: readonly Spec[]): void {
     add([...Object.keys(variants), ...properties.map((one) => one.name)], `${name}/`);
 }
 
-/** The path of the picture of a counterexample. */
-export const pictureOf = (spec: string, variant: string): string => `${pathOf(spec, variant)}.svg`;
-
 /** The committed counterexample of a variant; undefined if the file is missing or is not a trace. */
 export async function committedTrace(spec: string, variant: string, files: Files) {
   const { traceFromJson } = await import('../../output/render/trace-json.ts');
