@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 
-/** The page for coding assistants, which is also their section in a project. */
-const PAGE = new URL('../../../docs/agents.md', import.meta.url);
+/** The instructions for coding assistants that `holds init --agents` adds to a project. */
+const PAGE = new URL('./agents-section.md', import.meta.url);
 
 const BEGIN = '<!-- begin: written by holds init --agents -->';
 const END = '<!-- end: holds -->';

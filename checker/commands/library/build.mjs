@@ -17,8 +17,10 @@ for (const project of ['tsconfig.build.json', 'checker/output/explorer/page/tsco
     stdio: 'inherit',
   });
 
-/** Modules that are not compiled, the compiled loops, and the style of the explorer. */
-const isCopied = (name) => /\.([cm]js|wasm|css)$/.test(name) && !name.endsWith('build.mjs');
+/** Matches JavaScript modules, the WebAssembly kernel, the explorer's style sheet, the text of `init --agents` and nested manifests. */
+const isCopied = (name) =>
+  /(\.([cm]js|wasm|css)|agents-section\.md|package\.json)$/.test(name) &&
+  !name.endsWith('build.mjs');
 
 for (const name of readdirSync(FROM, { recursive: true })) {
   if (!isCopied(name)) continue;

@@ -14,8 +14,7 @@ import { folder } from '../cli/started.ts';
 
 /** The parts of an installed package that the command needs, with an example. */
 const installed = mkdtempSync(join(folder, 'holds-'));
-for (const part of ['package.json', 'docs/agents.md'])
-  cpSync(part, join(installed, part), { recursive: true });
+cpSync('package.json', join(installed, 'package.json'));
 for (const part of ['commands/library', 'loading'])
   cpSync(`checker/${part}`, join(installed, 'dist', part), { recursive: true });
 symlinkSync(resolve('node_modules'), join(installed, 'node_modules'));
@@ -100,7 +99,7 @@ test('--agents adds a section to AGENTS.md, once, and renews it', () => {
   expect(first).toMatch(/^# Ours\n\n<!-- begin.*\n# Checking protocols with Holds\n/);
   expect(again()).toMatchObject({ code: 0, out: 'unchanged  AGENTS.md\n' });
   expect(read('AGENTS.md')).toBe(first);
-  write(join(installed, 'docs'), { 'agents.md': '# Another text\n' });
+  write(join(installed, 'dist/commands/library'), { 'agents-section.md': '# Another text\n' });
   again();
   expect(read('AGENTS.md')).toMatch(/^# Ours\n\n<!-- begin.*\n# Another text\n<!-- end.*\n$/);
 });
