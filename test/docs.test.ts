@@ -3,12 +3,13 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { dirname, join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { commandOf } from '../checker/commands/cli/options.ts';
-import { pictureOf } from '../checker/commands/result-files/counterexample-files.ts';
+import { folderOf } from '../checker/commands/result-files/counterexample-files.ts';
 import { resultsOnFile } from '../checker/commands/result-files/results-json.ts';
 import { exportedSpecs } from '../checker/language/spec/exported-specs.ts';
 import { withSpecTable } from '../checker/output/report/spec-table.ts';
 import { allSpecs } from './all-specs.ts';
 import { run } from './commands/cli/fake-io.ts';
+import { orderSagaSpec } from './examples/order-saga/specs/order-saga.ts';
 import {
   anchorsIn,
   EXAMPLES,
@@ -70,14 +71,13 @@ async function modulesOf(
 const specsOf = async (files: Files) =>
   exportedSpecs(await modulesOf(files, (path) => path.startsWith('specs/')));
 
-/** Their tests need a server: see `test/long/service.test.ts` and `test/long/reexecution/`. */
-const PAGES_WITH_SERVERS = ['docs/service.md', 'docs/real-databases.md'];
+/** Its test needs a server: see `test/long/reexecution/`. */
+const PAGE_WITH_SERVER = 'docs/real-databases.md';
 
 // All files are written before the compiler looks at them. The tests among them become tests of this file.
 for (const { page, files } of followed) {
   written(files);
-  if (!PAGES_WITH_SERVERS.includes(page))
-    await modulesOf(files, (path) => path.startsWith('test/'));
+  if (page !== PAGE_WITH_SERVER) await modulesOf(files, (path) => path.startsWith('test/'));
 }
 
 /** Splits `npx holds COMMAND …` or `npm run COMMAND …` into arguments, dropping the `--` that npm consumes. */
@@ -164,6 +164,11 @@ test.each([...first])('the protocol tutorial shows %s, which fits on a screen', 
   expect(code.trim().split('\n').length).toBeLessThanOrEqual(40);
 });
 
+test('the model of the example service holds', async () => {
+  const { out } = await run(['check', 'order-saga'], [orderSagaSpec]);
+  expect(out).toContain('  HOLDS  order-saga');
+});
+
 test('the README shows the counterexample of the tutorial on real databases', () => {
   const [trace] = /^```text\n.*?^```$/ms.exec(pages.get('docs/real-databases.md') ?? '') ?? [];
   expect(pages.get('README.md')).toContain(trace ?? 'a trace');
@@ -182,12 +187,12 @@ test('docs/commands.md has every option, and no other', () => {
   const real = commandOf('check')
     .options.filter(({ hidden }) => !hidden)
     .map(({ flags }) => flags.replace('|', '\\|'));
-  expect(told.map(([, flags]) => flags).sort()).toEqual([...real, '--help'].sort());
+  expect(told.map(([, flags]) => flags).sort()).toEqual(real.sort());
 });
 
 test('the table of specs is that of the results on file', () => {
   const page = pages.get('docs/specs.md') ?? '';
-  expect(withSpecTable(page, resultsOnFile({ read: textOf }) ?? [], pictureOf)).toBe(page);
+  expect(withSpecTable(page, resultsOnFile({ read: textOf }) ?? [], folderOf)).toBe(page);
 });
 
 const textOf = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);

@@ -1,12 +1,20 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+
+/** Reads a page, followed by the listings in `test/examples/` that are tested with it but are too long to show. */
+function readWithListings(path: string): string {
+  const listings = join('test/examples', basename(path));
+  const paths = existsSync(listings) ? [path, listings] : [path];
+  return paths.map((file) => readFileSync(file, 'utf8')).join('\n');
+}
 
 /** The pages that users read, by their paths. */
 export const pages: ReadonlyMap<string, string> = new Map(
-  ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)].map((path) => [
-    path,
-    readFileSync(path, 'utf8'),
-  ]),
+  [
+    'README.md',
+    'checker/commands/library/agents-section.md',
+    ...readdirSync('docs').map((name) => `docs/${name}`),
+  ].map((path) => [path, readWithListings(path)]),
 );
 
 /** The anchors that GitHub generates for the headings of a page. */

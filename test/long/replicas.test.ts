@@ -92,6 +92,8 @@ test('the harnesses are well typed, without casts', () => {
   expect(HARNESSES.filter((name) => /(?<!\*) as \w|@ts-|: any\b/.test(source(name)))).toEqual([]);
 });
 
-test('the tutorial shows the harness of Yjs', () => {
-  expect(pages.get('docs/classes.md')).toContain(source('yjs.mts'));
+test('the tutorial shows the role in the harness of Yjs', () => {
+  const [, role = 'a role'] =
+    /^```typescript\n(.*?)^```$/ms.exec(pages.get('docs/classes.md') ?? '') ?? [];
+  expect(source('yjs.mts')).toContain(role);
 });

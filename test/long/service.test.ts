@@ -1,29 +1,25 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Pool } from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { follow, pages, write } from '../pages.ts';
 import { missingPostgres, type Postgres, postgres } from '../servers.ts';
 
-const folder = join('test', `.docs-service-${process.pid}`);
-if (missingPostgres === undefined) write(folder, follow(pages.get('docs/service.md') ?? '').files);
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = 'test/examples/order-saga';
 
-/** Imports a file of the page. */
+/** Imports a file of the example. */
 const imported = (path: string) => import(resolve(folder, path));
 
 describe.skipIf(missingPostgres)(
-  'docs/service.md on a PostgreSQL server',
+  'the example service on a PostgreSQL server',
   { timeout: 300_000 },
   async () => {
     let server: Postgres;
     let pool: Pool;
     beforeAll(async () => {
       server = await postgres();
-      // The files of the page read these.
+      // The example's files read these.
       process.env['PGHOST'] = server.host;
       process.env['PGUSER'] = 'postgres';
       ({ pool } = await imported('service/database.ts'));
@@ -41,8 +37,8 @@ describe.skipIf(missingPostgres)(
         )
       ).rows;
 
-    // The test of the page.
-    if (missingPostgres === undefined) await imported('test/kill.test.ts');
+    // The example's own test.
+    if (missingPostgres === undefined) await imported('test/crash-recovery.ts');
 
     test('events at the same time are taken one after the other', async () => {
       const { handle } = await imported('service/handle.ts');

@@ -4,19 +4,19 @@ import { allSpecs } from '../all-specs.ts';
 
 const rows = readFileSync('docs/field-bugs.md', 'utf8')
   .split('\n')
-  .filter((line) => line.includes('npx holds check '));
+  .filter((line) => line.includes('](../counterexamples/'));
 
 test('the page has a row for every bug', () => {
-  const told = rows.map((row) => /npx holds check (\S+)/.exec(row)?.[1]);
+  const listed = rows.map((row) => /counterexamples\/(\S+)\/[\w-]+\.svg/.exec(row)?.[1]);
   const specs = allSpecs.map(({ name }) => name).filter((name) => name.startsWith('field-bugs/'));
-  expect(told.toSorted()).toEqual([...specs, 'viewstamped'].toSorted());
+  expect(listed.toSorted()).toEqual([...specs, 'viewstamped'].toSorted());
 });
 
 test.each(rows)('%s', (row) => {
-  const [, spec, variant] = /npx holds check (\S+) --variant ([\w-]+)/.exec(row) ?? [];
   const [, steps, picture] = /\[(\d+)\]\(\.\.\/(\S+)\.svg\)/.exec(row) ?? [];
+  const { spec, variant, steps: saved } = JSON.parse(readFileSync(`${picture}.json`, 'utf8'));
   expect(picture).toBe(`counterexamples/${spec}/${variant}`);
-  expect(JSON.parse(readFileSync(`${picture}.json`, 'utf8')).steps).toHaveLength(Number(steps));
+  expect(saved).toHaveLength(Number(steps));
   // The header of the model names the same thread.
   const [thread = 'no thread'] = /https:[^)]+/.exec(row) ?? [];
   expect(readFileSync(`models/${spec}.ts`, 'utf8')).toContain(thread);

@@ -275,7 +275,8 @@ test('some is existential in every kind of property', async () => {
   ]);
 });
 
-test('the manual has a section for each code, and no other', () => {
-  const headings = readFileSync('docs/diagnostics.md', 'utf8').matchAll(/^### `([\w-]+)`$/gm);
-  expect(Array.from(headings, ([, code]) => code).sort()).toEqual(Object.keys(CODES).sort());
+test('the manual has a row for each code, and no other', () => {
+  const [, tables = ''] = readFileSync('docs/diagnostics.md', 'utf8').split('## Codes for models');
+  const codes = tables.match(/^\| `[^|]*/gm)?.flatMap((cell) => cell.match(/[\w-]+/g) ?? []);
+  expect(codes?.sort()).toEqual(Object.keys(CODES).sort());
 });
