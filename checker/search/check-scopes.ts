@@ -1,3 +1,5 @@
+/** Merges the results of a spec's scopes into the single result that is reported, with its diagnostics and traces. */
+
 import { UsageError } from '../language/errors.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { diagnose } from './diagnostics/diagnose.ts';
@@ -46,10 +48,10 @@ function ofChosenScope([first]: readonly Configuration[], result: CheckResult): 
 }
 
 /**
- * A covering search has one order, keeps its states in memory, and starts in the initial states. In a spec with other scopes too, the options
- * that choose otherwise apply to those.
- * @param given whether the user has given each of these options, by its name
- * @throws UsageError if one is given, and every configuration has `network: 'any'`
+ * Rejects options that a covering search (`network: 'any'`) cannot honour: it has a fixed order, keeps its states in memory, and starts in
+ * the initial states. If the spec has other scopes too, the options apply to those.
+ * @param options whether the user has set each such option, by its name
+ * @throws UsageError if one is set, and every configuration has `network: 'any'`
  */
 export function rejectOptionsForAnyNetwork(
   configurations: readonly Configuration[],

@@ -1,3 +1,7 @@
+/**
+ * The engine's findings are not trusted: each counterexample and witness is replayed with the reference semantics before it is reported.
+ */
+
 import { IMPURE_OR_BUG, ModelError } from '../language/errors.ts';
 import type { Subject } from '../language/model/subject.ts';
 import { isLiveness, type Property } from '../language/property/property.ts';
@@ -23,8 +27,8 @@ import { finalInput } from './trace/replay.ts';
 import type { SearchPath } from './trace/trace.ts';
 
 /**
- * The result of each declared property, followed by the exception that ended the search, if there was one. A path that the deadline leaves no
- * time to replay is kept, and marked as unconfirmed.
+ * Returns the result of each declared property, followed by the exception that ended the search, if there was one. A path that the deadline
+ * leaves no time to replay is still reported, but marked as unconfirmed.
  */
 export function replay(
   configuration: Configuration,
@@ -38,7 +42,7 @@ export function replay(
     const { result } = deadline.attempt(() => confirmed(configuration, property, decision.path));
     return result ?? unconfirmed(property, decision.path);
   };
-  // Counterexamples get the time before witnesses do.
+  // Counterexamples are replayed before witnesses, in case time runs out.
   const { properties } = configuration;
   const exception =
     failure &&
@@ -102,7 +106,7 @@ function confirmed(
   );
   const shown = all.find((one) => typeof one !== 'string' && one.reason !== undefined) ?? all[0]!;
   if (typeof shown === 'string' || shown.reason === undefined) {
-    // The most likely cause.
+    // An impure model is the most likely cause.
     refuseImpurityIn(configuration, runs);
     throw new ModelError(
       `${configuration.spec}: the search found a trace that decides property "${name}", but replaying that trace gives a different result${typeof shown === 'string' ? `: ${shown}` : ''}.\n${IMPURE_OR_BUG}`,
@@ -118,7 +122,7 @@ function confirmed(
   };
 }
 
-/** @throws ModelError naming a function that is impure in a state of some runs */
+/** @throws ModelError naming a function that is impure in a state of these executions */
 export function refuseImpurityIn(
   configuration: Configuration,
   runs: readonly ModelExecution[],

@@ -2,13 +2,16 @@ import type { Configuration } from '../language/spec/configuration.ts';
 import type { DiagnosticEvidence } from './diagnostics/evidence.ts';
 import type { PropertyResult, SearchOptions, SearchStatistics } from './engine/result.ts';
 
-/** The search that a model brings with it because its states are not values, as with code that runs against a real database. */
+/**
+ * A search that a model supplies in place of the engine, because its states cannot be stored, as with code that runs against a real
+ * database.
+ */
 export interface Executor {
   /** Every decided property comes with its trace, which a second execution has confirmed if that is possible. */
   search(configuration: Configuration, options: SearchOptions): Promise<Executed>;
 }
 
-/** What an executor has found. Its `states` are executions. */
+/** The result of an executor's search. Its `states` field counts executions. */
 export interface Executed
   extends Pick<
       SearchStatistics,

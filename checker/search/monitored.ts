@@ -1,3 +1,8 @@
+/**
+ * Makes an unhandled failure of an async task a violation, unless a property of the spec expects it. A model of async code has a monitor,
+ * whose probes mark the states in which a task has failed; this file searches for those states along with the properties.
+ */
+
 import { type Finding, findingKey } from '../language/findings/finding.ts';
 import type { SystemAction } from '../language/model/instance.ts';
 import { type Monitor, NO_TASK_FAILURE, type PropertyTest } from '../language/model/monitor.ts';
@@ -12,7 +17,7 @@ import { isWitness } from './semantics/evaluate-predicate.ts';
 import { replayPath } from './trace/build-trace.ts';
 import { lastStateOf } from './trace/execution.ts';
 
-/** What the monitor of a model adds to the result of a search. */
+/** The monitor's contribution to the result of a search. */
 export interface Monitored {
   /** At most one result. */
   readonly violations: readonly PropertyResult[];

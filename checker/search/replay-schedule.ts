@@ -1,9 +1,14 @@
+/**
+ * `holds replay` for code that runs against real servers or live fakes. Its traces have no states to compare, so the saved schedule is run
+ * again.
+ */
+
 import type { Configuration } from '../language/spec/configuration.ts';
 import { checkConfiguration } from './check.ts';
 import type { ReplayResult } from './trace/replay.ts';
 import type { Trace } from './trace/trace.ts';
 
-/** The saved steps of a schedule that differs no longer describe the code. `current` has the new ones, if they still decide the property. */
+/** If the replay differs, `current` has the steps that the code takes now, provided that they still decide the property. */
 export type ScheduleReplay = ReplayResult & { readonly current?: Trace | undefined };
 
 /** Runs the schedule of a trace again. It is confirmed if the same moves decide the same property; values such as timestamps may differ. */

@@ -4,8 +4,8 @@ import { headingOf, type TraceConclusion } from './trace/build-trace.ts';
 import type { SearchPath, Trace } from './trace/trace.ts';
 
 /**
- * The trace of a path for which there is no time to run the model. It has the transitions and the changes of state, but not the messages that
- * each step sends. `replayTrace` completes it.
+ * Builds a reduced trace without running the model, so that a counterexample is not lost when the time limit has passed. It has the
+ * transitions and the changes of state, but not the messages that each step sends. `replayTrace` completes it.
  */
 export function outlineOf(
   configuration: Configuration,

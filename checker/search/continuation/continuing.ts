@@ -1,3 +1,5 @@
+/** `check --from` searches onward from the end of a saved trace, the prefix. This file joins the prefix and the engine's results. */
+
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -20,8 +22,8 @@ import { decidedByPrefix } from './decided-by-prefix.ts';
 import { obligationAfter } from './open-obligations.ts';
 
 /**
- * Makes an engine report whole executions when the options have a prefix. The engine itself only starts at the end of the prefix. Such a
- * search is never complete, so nothing is said to hold, to be unreachable or never to happen.
+ * Wraps an engine so that it reports whole executions when the options have a prefix. The engine itself only starts at the end of the
+ * prefix. Such a search is never complete, so no property is reported to hold or to be unreachable.
  */
 export const continuing = (engine: Engine): Engine => ({
   explore: (configuration, options) =>
@@ -79,7 +81,10 @@ function examine(configuration: Configuration, prefix: SearchPath) {
   return { ...findings, obligations };
 }
 
-/** The properties for the engine, each with the index of the one that it stands for. An `eventually` is replaced by what remains of it. */
+/**
+ * The properties for the engine, each with the index of the declared one that it stands for. An `eventually` is replaced by its open
+ * obligation.
+ */
 const searchedProperties = (
   { properties }: Configuration,
   obligations: readonly (Property<Subject> | undefined)[],
@@ -93,7 +98,7 @@ const searchedProperties = (
 const FORMULA =
   'a formula is about whole executions, and this search saw only the states that follow the trace';
 
-/** @param decisions those on the properties that stand for it */
+/** @param decisions the engine's decisions on the properties that stand for this one */
 function decisionOn(
   configuration: Configuration,
   property: Property<Subject>,

@@ -1,3 +1,8 @@
+/**
+ * `check --from` starts the engine at the end of a saved trace, the prefix. This file finds the violations and witnesses within the prefix
+ * itself.
+ */
+
 import { callNamed, FunctionFailed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
@@ -10,7 +15,7 @@ import { type ModelExecution, statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
 import type { SearchPath } from '../trace/trace.ts';
 
-/** What the steps of a prefix show by themselves. */
+/** The properties that a prefix decides by itself. */
 export interface PrefixFindings {
   /** The part of the prefix that violates or witnesses a property, by the index of the property. */
   readonly paths: ReadonlyMap<number, SearchPath>;
@@ -19,7 +24,7 @@ export interface PrefixFindings {
 
 /**
  * Evaluates the properties along a prefix, whose earlier states the engine never sees.
- * @param run the replayed prefix
+ * @param execution the replayed prefix
  */
 export function decidedByPrefix(
   configuration: Configuration,

@@ -1,3 +1,8 @@
+/**
+ * `check --from` continues a saved trace, the prefix. A liveness property that the prefix has triggered must be fulfilled in the
+ * continuation.
+ */
+
 import { callNamed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
@@ -6,8 +11,8 @@ import { casesOf } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 
 /**
- * What a prefix still owes to an `eventually` or `leadsTo` property, as an `eventually` property of the executions that continue it.
- * Undefined if it owes nothing.
+ * The obligation of an `eventually` or `leadsTo` property that is open after a prefix, as an `eventually` property of the executions that
+ * continue it. Undefined if there is none.
  * @param states the states of the prefix
  */
 export function obligationAfter(
@@ -24,7 +29,7 @@ export function obligationAfter(
   return { kind: 'eventually', name, predicate: restricted(goal, open), fairness };
 }
 
-/** The processes or pairs for which the goal has been demanded and not met, named as in `Case.who`. */
+/** The labels of the processes or pairs for which the goal has been triggered and not yet met. */
 function openSubjects(
   goal: Predicate,
   trigger: Predicate | undefined,

@@ -1,3 +1,5 @@
+/** Guided search looks for deep bugs in a series of independent, bounded searches, called rounds. This file runs one of them. */
+
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
@@ -5,6 +7,7 @@ import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { resultOfRounds } from './result-of-rounds.ts';
 import { optionsOfRound } from './schedule.ts';
 
+/** Clears the fields that describe a search stopped by a limit. */
 const AT_VIOLATION = {
   stopped: undefined,
   frontier: undefined,

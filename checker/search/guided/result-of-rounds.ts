@@ -4,8 +4,9 @@ import { combineProperties, sumActionCounts } from '../engine/combined-result.ts
 import type { CheckResult } from '../engine/result.ts';
 
 /**
- * Combines the rounds of a guided search. If the last one has visited every state, it covers the others. Otherwise the counts are sums, in
- * which a state counts once for each time that it was visited. A result may itself combine several rounds.
+ * Combines the rounds (the independent, bounded searches) of a guided search into one result for the report. If the last round has visited
+ * every state, it subsumes the others. Otherwise the counts are sums, in which a state counts once for each visit. An input may itself
+ * combine several rounds.
  */
 export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
   const last = results.at(-1);

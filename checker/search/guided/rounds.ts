@@ -1,3 +1,8 @@
+/**
+ * `--strategy guided` looks for bugs that are too deep for breadth-first search. It runs the independent, bounded searches (rounds) of
+ * `schedule.ts`.
+ */
+
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
@@ -19,10 +24,10 @@ const OVERTIME = 4;
 const MAX_DELAY = 2 ** 31 - 1;
 
 /**
- * Runs a guided search: one round after another, until one finds a violation or visits every state, or a limit is reached. Later rounds
- * that ran at the same time are discarded, so the result does not depend on the number of lanes.
+ * Runs one round after another, until one finds a violation or visits every state, or a limit is reached. Later rounds that ran at the same
+ * time are discarded, so the result does not depend on the concurrency.
  * @param runSearch runs one round
- * @param lanes the number of rounds that may run at the same time
+ * @param concurrency the number of rounds that may run at the same time
  */
 export async function searchInRounds(
   configuration: Configuration,
@@ -48,7 +53,7 @@ export async function searchInRounds(
   }
 }
 
-/** After a time limit or Ctrl-C, the rounds that have already begun may still hold a counterexample. */
+/** After a time limit or Ctrl-C, the rounds that have already started may still hold a counterexample. */
 const NOT_FINAL: readonly (Stop | undefined)[] = [
   'states',
   'random walks never end',
@@ -122,7 +127,7 @@ class Rounds {
     return this.#statesLeft > 0 && this.#timeLeft > 0 && !this.#signal.aborted;
   }
 
-  /** Rounds differ much in length, so a free lane does not wait for earlier rounds. */
+  /** Rounds differ greatly in length, so a free processor does not wait for earlier rounds. */
   #fillLanes(): void {
     while (this.#running < this.#runner.lanes && !this.#hasLast && this.#mayBegin) this.#begin();
   }

@@ -1,3 +1,8 @@
+/**
+ * The fixed sequence of independent searches (rounds) that make up `--strategy guided`: breadth-first searches, random walks, and heuristic
+ * searches that expand the rarest states first.
+ */
+
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../engine/result.ts';
 import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
@@ -34,8 +39,8 @@ const COMBINATIONS: Heuristic = {
 };
 
 /**
- * Different heuristics find different bugs. An episode that first meets a rare feature in a dead end is slow to try it again, so repeating
- * a heuristic helps, too. `npm run bench -- --only deep` measures the effect of a change.
+ * An episode is a search with one heuristic, and different heuristics find different bugs. An episode that first meets a rare feature in a
+ * dead end is slow to try it again, so repeating a heuristic helps, too. `npm run bench -- --only deep` measures the effect of a change.
  */
 const EPISODES: readonly Episode[] = [
   { heuristic: LAGGARDS, states: 180_000 },

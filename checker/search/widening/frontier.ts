@@ -1,16 +1,18 @@
+/** Summarises for the report how far `--for` has searched exhaustively with settings larger than those of the declared scopes. */
+
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { openSearches, type Situation } from './plan.ts';
 import { covers, type Raisable, raised } from './raisable.ts';
 import { isChoked, Results, type Searched } from './results.ts';
 
-/** How far a setting was raised above a scope, with its other settings unchanged. */
+/** How far one setting was raised above a scope, with the others unchanged. The JSON report has these fields. */
 export interface Reach {
   readonly setting: string;
   /** The value in the scope. */
   readonly own: ParameterValue;
   /** The highest value that was searched completely. */
   readonly to: ParameterValue;
-  /** The bounds that had to be raised with it, because they choked the larger system. */
+  /** The bounds that had to be raised with it, because they overconstrained the larger system. */
   readonly with: ParameterValues;
   /** Whether the search with the next value was started. */
   readonly isBegun: boolean;
@@ -70,7 +72,7 @@ const boundsAbove = (
     }),
   );
 
-/** The smallest complete search of a larger system whose bounds are high enough not to choke it. */
+/** The smallest complete search of a larger system whose bounds are high enough not to overconstrain it. */
 const withRoom = (
   parameters: ParameterValues,
   scope: Searched,

@@ -1,3 +1,8 @@
+/**
+ * The guided part of `check --for`. It decides which configuration (target) gets the next round of guided search, and tracks the progress
+ * for `--keep`.
+ */
+
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { resultOfRounds } from '../guided/result-of-rounds.ts';
@@ -32,7 +37,7 @@ export interface GuidedProgress {
 
 export type Round = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
 
-/** Deals out the rounds of guided search among some targets, and records their results. */
+/** Distributes the rounds of guided search among the targets, and records their results. */
 export class GuidedPlan {
   readonly #targets: readonly Target[];
   readonly #seed: number;

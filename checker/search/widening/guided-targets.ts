@@ -1,3 +1,5 @@
+/** Chooses the configurations in which `check --for` runs guided search: unfinished scopes, or scopes with raised bounds. */
+
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { Chosen } from './larger-search.ts';
 import { isFault, type Raisable, raised } from './raisable.ts';
@@ -26,7 +28,7 @@ export const unfinishedTargets = (scopes: readonly Chosen[]): readonly Target[] 
   }));
 
 /**
- * Generous configurations above the scopes, best first. A deep bug often needs several bounds raised together, so each scope gets all its
+ * Configurations well above the scopes, best first. A deep bug often needs several bounds raised together, so each scope gets all its
  * bounds raised by one, then by two, and then more processes as well.
  * @param isValid whether `assume` and the model accept some parameters
  */

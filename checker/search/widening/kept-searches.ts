@@ -1,3 +1,5 @@
+/** Reads and writes the file of `--keep`, so that a later `check --for` resumes where this one stopped. */
+
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
@@ -15,7 +17,7 @@ type Owner = Pick<Selection, 'spec' | 'variant'>;
 
 interface Entries {
   readonly searches: readonly (Searched & Owner)[];
-  /** The searches of another program. They predict how long searches take, and where to look first. */
+  /** The searches of an earlier version of the model. They predict how long searches take, and where to look first. */
   readonly earlier: readonly (Searched & Owner)[];
   readonly guided: readonly (GuidedProgress & Owner)[];
 }
@@ -105,7 +107,7 @@ export class KeptSearches {
   }
 }
 
-/** What remains useful of another program's entries. Of its guided searches, that is only the rounds that found a violation. */
+/** The entries of another program that are still useful. Of its guided searches, these are only the rounds that found a violation. */
 const outdated = ({ searches, earlier, guided }: Entries): Entries => ({
   searches: [],
   earlier: [...earlier, ...searches],

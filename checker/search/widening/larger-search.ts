@@ -1,3 +1,8 @@
+/**
+ * Runs one search that `check --for` has planned: builds the model with its settings, searches within its time limit, and summarises the
+ * result.
+ */
+
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { checkAssumption } from '../../language/spec/assumption.ts';
@@ -34,12 +39,12 @@ export interface PlannedSearch extends Chosen {
   readonly guided?: { readonly seed: number; readonly round: number };
 }
 
-/** How a search ended. */
+/** The outcome of a planned search. */
 export interface Ended {
   readonly searched: Searched;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;
-  /** Why the model cannot be checked with these settings, although it can be built. */
+  /** The reason why the model cannot be checked with these settings, although it can be built. */
   readonly fault?: string;
 }
 

@@ -1,3 +1,5 @@
+/** The exhaustive part of `check --for`: chooses the settings and the time limit of the next search above the declared scopes. */
+
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { type Raisable, raised } from './raisable.ts';
 import { isChoked, keyOf, Results, type Searched } from './results.ts';
@@ -18,20 +20,20 @@ export interface Situation {
 /** A larger search that is not complete. */
 export interface Open {
   readonly parameters: ParameterValues;
-  /** The number of increases by one that lead to it from a scope. */
+  /** The number of increments that lead to it from a scope. */
   readonly ring: number;
-  /** Whether the last increase added a process. */
+  /** Whether the last increment added a process. */
   readonly isSize: boolean;
   /** The estimated number of states, for ordering searches. */
   readonly expected: number;
-  /** Its result, if it was cut short. */
+  /** Its summary, if a limit stopped it. */
   readonly cut: Searched | undefined;
 }
 
-/** The estimated factor by which one increase multiplies the states. */
+/** The estimated factor by which one increment multiplies the states. */
 const GROWTH = 5;
 
-/** The time is divided into at least this many parts, even in a ring with fewer searches. */
+/** The time is divided into at least this many parts, even if there are fewer searches at one distance. */
 const MIN_PARTS = 8;
 
 /** The minimum time limit of a search, in seconds. */
@@ -50,11 +52,12 @@ export interface NextSearch {
 }
 
 /**
- * Chooses the next exhaustive search, ring by ring: first every scope with one increase by one, then with two, and so on. Within a ring,
- * searches with more processes go first, then the smallest ones, and each gets an equal share of the time. Before the next ring, searches
- * that were cut short are repeated if they would get much more time. A search that found a violation in an earlier run precedes all others.
+ * Chooses the next exhaustive search by its distance from the scopes: first those with one increment, then with two, and so on. At one
+ * distance, searches with more processes go first, then the smallest ones, and each gets an equal share of the time. Before the next
+ * distance, unfinished searches are repeated if they would get much more time. A search that found a violation in an earlier run precedes
+ * all others.
  * @param seconds the time left
- * @param lanes the number of searches that run at the same time
+ * @param concurrency the number of searches that run at the same time
  * @returns undefined if no search is worth the time that is left
  */
 export function nextSearch(
@@ -95,7 +98,7 @@ export function nextSearch(
   return retryOf(open.filter(isWaiting), seconds);
 }
 
-/** The first of some searches that were cut short, unless it would not get much more time than before. */
+/** The first of some unfinished searches, unless it would not get much more time than before. */
 function retryOf(cut: readonly Open[], seconds: number): NextSearch | undefined {
   const [first] = cut.toSorted(byOrder);
   return first?.cut !== undefined && seconds > RETRY_FACTOR * first.cut.seconds
@@ -106,7 +109,7 @@ function retryOf(cut: readonly Open[], seconds: number): NextSearch | undefined 
 const byOrder = (one: Open, other: Open): number =>
   Number(other.isSize) - Number(one.isSize) || one.expected - other.expected;
 
-/** The searches that are one increase above a complete one, and not complete themselves. */
+/** The searches that are one increment above a complete one, and not complete themselves. */
 export function openSearches(situation: Situation): readonly Open[] {
   const results = new Results([...situation.scopes, ...situation.searched], situation.raisable);
   const earlier = new Results(situation.earlier, []);
@@ -137,7 +140,7 @@ function openAbove(
     const isChokedBelow = isChoked(lower, scope, raisable);
     for (const { parameters, isSize } of raisesAbove(lower, raisable)) {
       const key = keyOf(parameters);
-      // The bounds would choke a still larger system, too.
+      // The bounds would overconstrain a still larger system, too.
       if (seen.has(key) || (isChokedBelow && isSize)) continue;
       seen.add(key);
       const result = results.at(parameters);
@@ -145,7 +148,7 @@ function openAbove(
         parameters,
         isSize,
         result,
-        // Raising the bounds that choke a larger system counts as part of adding its process.
+        // Raising the bounds that overconstrain a larger system counts as part of adding its process.
         ring: ring + (isChokedBelow && !isSize ? 0 : 1),
         expected: Math.max(result?.states ?? 0, lower.states * GROWTH),
       });
@@ -156,7 +159,7 @@ function openAbove(
   );
 }
 
-/** The parameters that are one increase above a complete search. Bounds that pruned nothing are not raised. */
+/** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
 const raisesAbove = (
   { parameters: own, cuts }: Searched,
   raisable: readonly Raisable[],

@@ -1,7 +1,9 @@
+/** Records which settings `check --for` has searched exhaustively, so that it does not search what a larger search has already covered. */
+
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { covers, type Raisable } from './raisable.ts';
 
-/** The summary of an exhaustive search. */
+/** The summary of an exhaustive search. `--keep` files and the JSON report have these fields. */
 export interface Searched {
   /** The name of the scope, for a search with declared settings. */
   readonly scope?: string | undefined;
@@ -40,8 +42,8 @@ export class Results {
 }
 
 /**
- * Whether a system with more processes has fewer states than its scope, because a bound chokes it: the messages of four servers may not
- * fit into a network for three. Such a search is complete, but vacuous.
+ * Whether a system with more processes has fewer states than its scope, because a bound is too low for it: the messages of four servers may
+ * not fit into a network for three. Such a search is complete, but vacuous.
  */
 export const isChoked = (one: Searched, scope: Searched, raisable: readonly Raisable[]): boolean =>
   one.states < scope.states &&

@@ -1,3 +1,8 @@
+/**
+ * The main loop of `check --for` after the declared scopes: it keeps the processors busy with exhaustive and guided searches until the time
+ * is up.
+ */
+
 import { violates } from '../engine/combined-result.ts';
 import { type CheckResult, RESULT_NOT_NEEDED } from '../engine/result.ts';
 import type { GuidedPlan } from './guided-plan.ts';
@@ -5,10 +10,10 @@ import { type Ended, runPlannedSearch, type SearchContext } from './larger-searc
 import { type NextSearch, nextSearch, type Situation } from './plan.ts';
 import type { Searched } from './results.ts';
 
-/** How many searches can run at the same time. */
+/** The number of searches that can run at the same time. */
 export interface Lanes {
   readonly most: number;
-  /** Returns how many lanes have a processor. Of a queue's workers, only the busy ones are known. */
+  /** Returns the number of processors that are available now. Of a queue's workers, only the busy ones are known. */
   served(): number;
 }
 
@@ -19,7 +24,7 @@ export interface Budget {
   left(): number;
 }
 
-/** The searches to choose from. The schedule appends the results of exhaustive searches to `situation.searched`. */
+/** The searches to choose from. The scheduler appends the results of exhaustive searches to `exhaustive.searched`. */
 interface Plans {
   readonly situation: Situation & { readonly searched: Searched[] };
   readonly guided: GuidedPlan;
@@ -38,9 +43,9 @@ const MIN_SECONDS = 1;
 
 /** Divides a time budget between exhaustive searches and rounds of guided search, until one of them finds a violation. */
 export class Schedule {
-  /** Why the model cannot be checked with some settings. */
+  /** The reasons why the model cannot be checked with some settings. */
   readonly faults = new Set<string>();
-  /** The search that violated the wanted property or, failing that, the first that violated another. */
+  /** The search that violated the expected property or, failing that, the first that violated another. */
   violation: { readonly result: CheckResult; readonly seed: number } | undefined;
   readonly #context: SearchContext;
   readonly #plans: Plans;
@@ -53,7 +58,7 @@ export class Schedule {
   /** The time that finished exhaustive searches took, plus the limits of the running ones. */
   #exhaustiveSeconds = 0;
 
-  /** @param wanted the property that a variant must violate. Other violations do not end the schedule */
+  /** @param expected the property that a variant must violate. Other violations do not end the search */
   constructor(context: SearchContext, plans: Plans, budget: Budget, wanted?: string) {
     this.#total = budget.left();
     this.#timeout = AbortSignal.timeout(Math.ceil(1000 * Math.max(0, this.#total)));
@@ -65,7 +70,7 @@ export class Schedule {
     this.#wanted = wanted;
   }
 
-  /** Keeps the lanes busy until the time is up or nothing is left to search. After a violation, the running searches are abandoned. */
+  /** Starts searches until the time is up or nothing is left to search. After a violation, the running searches are abandoned. */
   async run(): Promise<void> {
     const running = new Set<Promise<void>>();
     try {

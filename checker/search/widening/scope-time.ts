@@ -1,3 +1,5 @@
+/** With `--for`, an exhaustive search that cannot finish in time is stopped early, because guided search is more likely to find a bug. */
+
 import type { SearchProgress } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
 
@@ -7,9 +9,9 @@ const MEASUREMENTS = 40;
 type Measurement = Pick<SearchProgress, 'seconds' | 'frontier'>;
 
 /**
- * Makes `runSearch` stop a breadth-first search that is unlikely to finish within a time budget, so that guided search gets the rest. The
- * result is that of a search that reached its time limit.
- * @param left returns the seconds that are left of the budget
+ * Makes `runSearch` stop a breadth-first search that is unlikely to finish within a time budget. The result is that of a search that
+ * reached its time limit.
+ * @param secondsLeft returns the remainder of the budget
  */
 export function stoppingIfHopeless(
   runSearch: SearchRunner,

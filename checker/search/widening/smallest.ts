@@ -1,3 +1,7 @@
+/**
+ * Shrinks the settings of a violation that `check --for` has found, so that the user gets a small counterexample and a cheap scope to add.
+ */
+
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -19,7 +23,7 @@ const ALL_SHORT_ATTEMPTS = 8;
 /**
  * Lowers the settings of a violation one at a time, as far as a breadth-first search still finds it. Only process counts, bounds and fault
  * budgets are lowered, so that the smaller violation is a bug of the model, too.
- * @param wanted the property that must stay violated; by default any
+ * @param expected the property that must stay violated; by default any
  * @returns the result of the smallest search that found a violation, which may be `first`
  */
 export async function smallestViolation(

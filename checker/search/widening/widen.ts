@@ -1,3 +1,8 @@
+/**
+ * Widening is the second phase of `check --for`: after the declared scopes, it spends the remaining time on larger settings and on guided
+ * search.
+ */
+
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { violates } from '../engine/combined-result.ts';
@@ -19,9 +24,9 @@ import { isCovered } from './results.ts';
 import { type Budget, Schedule } from './schedule.ts';
 import { smallestViolation } from './smallest.ts';
 
-/** What the exhaustive search of the declared scopes has left to do. */
+/** The outcome of the exhaustive search of the declared scopes. */
 export interface Scopes {
-  /** The results of the scopes that finished. In an ablation they are those of the original model. */
+  /** The results of the scopes that finished. In mutation testing they are those of the original model. */
   readonly complete: readonly CheckResult[];
   /** The scopes in which the search stopped, and those that it never reached. */
   readonly unfinished: readonly Chosen[];
@@ -29,24 +34,24 @@ export interface Scopes {
   readonly isViolated?: boolean;
 }
 
-/** What the rest of a time budget has found. */
+/** The findings of the searches after those of the declared scopes. */
 export interface Widened {
   readonly scopes: Scopes;
   /** The exhaustive searches with larger settings. */
   readonly situation: Situation;
   readonly guided: readonly (Target & GuidedProgress)[];
-  /** Why the model cannot be checked with some settings. */
+  /** The reasons why the model cannot be checked with some settings. */
   readonly faults: readonly string[];
   readonly seconds: number;
   /** The numbers of exhaustive searches and of guided rounds that earlier runs saved with `--keep`. */
   readonly resumed: { readonly searches: number; readonly rounds: number };
-  /** As in `KeptSearches`. */
+  /** As in `SavedSearches`. */
   readonly isOutdated: boolean;
   /** The violation, with the smallest settings that are known to show it. */
   readonly violated: CheckResult | undefined;
   /** The seed of the search that found it. */
   readonly seed: number;
-  /** In an ablation, whether the original model is violated with the same settings. */
+  /** For a mutant, whether the original model is violated with the same settings. */
   readonly failsAnyway?: boolean;
 }
 
@@ -121,7 +126,7 @@ function plansFor(context: SearchContext, { complete, unfinished }: Scopes, kept
   };
   const isValid = (parameters: ParameterValues) =>
     configured(context, { parameters }) !== undefined;
-  // An ablation looks for a scope to add to the spec, which an exhaustive search must be able to finish.
+  // Mutation testing looks for a scope to add to the spec, which an exhaustive search must be able to finish.
   const larger = context.removal === undefined ? largerTargets(scopes, raisable, isValid) : [];
   const guided = new GuidedPlan(
     [...unfinishedTargets(unfinished), ...larger],
