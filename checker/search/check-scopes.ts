@@ -10,7 +10,7 @@ import type { CheckResult, PropertyResult } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
 import { traceOf } from './trace/build-trace.ts';
 import type { Trace } from './trace/trace.ts';
-import { outlineOf } from './trace-outline.ts';
+import { buildTraceOutline } from './trace-outline.ts';
 
 /** The combined result of the scopes of a spec or variant. */
 export interface ScopedResult {
@@ -27,11 +27,11 @@ export async function combineScopeResults(
   deadline = new Deadline(),
 ): Promise<ScopedResult> {
   const combined = combineResults(results, configurations[0]?.violates, keepGoing);
-  const result = diagnose(configurations, results, ofChosenScope(configurations, combined));
+  const result = diagnose(configurations, results, allowSkippedWitnesses(configurations, combined));
   const traceOfProperty = (property: PropertyResult) => {
     const scope = property.scope ?? result.scope;
     const configuration = configurations.find((one) => one.scope === scope);
-    return property.trace ?? (configuration && traceFor(configuration, property, deadline));
+    return property.trace ?? (configuration && buildTrace(configuration, property, deadline));
   };
   const traces = await runInMacrotask(
     () => new Map(result.properties.map((one) => [one, traceOfProperty(one)])),
@@ -40,7 +40,10 @@ export async function combineScopeResults(
 }
 
 /** A scope that the user has chosen need not reach every witness, so it passes even if its covering search has skipped some. */
-function ofChosenScope([first]: readonly Configuration[], result: CheckResult): CheckResult {
+function allowSkippedWitnesses(
+  [first]: readonly Configuration[],
+  result: CheckResult,
+): CheckResult {
   const isDecided = ({ kind, status, isSkipped }: PropertyResult) =>
     status !== 'undecided' || (isSkipped === true && isWitness(kind));
   const passes = first?.isOneOfSeveral && result.complete && result.properties.every(isDecided);
@@ -55,9 +58,9 @@ function ofChosenScope([first]: readonly Configuration[], result: CheckResult): 
  */
 export function rejectOptionsForAnyNetwork(
   configurations: readonly Configuration[],
-  given: Readonly<Record<string, unknown>>,
+  options: Readonly<Record<string, unknown>>,
 ): void {
-  const option = Object.keys(given).find((name) => given[name]);
+  const option = Object.keys(options).find((name) => options[name]);
   if (option === undefined || configurations.some((one) => !one.environment.isAnyNetwork)) return;
   throw new UsageError(
     `${configurations[0]?.spec}: ${option} does not work with network=any, whose covering search keeps sets of states in memory and has an order of its own. Leave it out, or set network=unordered, loss=unlimited and duplication=unlimited.`,
@@ -65,15 +68,15 @@ export function rejectOptionsForAnyNetwork(
 }
 
 /** The trace of a violation or a witness; undefined if the property has no path. */
-function traceFor(
+function buildTrace(
   configuration: Configuration,
   { name, kind, path, reason, stack, rises, fairness, unconfirmed }: PropertyResult,
   deadline: Deadline,
 ): Trace | undefined {
   if (path === undefined || reason === undefined) return undefined;
-  const finding = { name, kind, reason, stack, rises, fairness };
+  const conclusion = { name, kind, reason, stack, rises, fairness };
   const trace = unconfirmed
     ? undefined
-    : deadline.attempt(() => traceOf(configuration, path, finding)).result;
-  return trace ?? outlineOf(configuration, path, finding);
+    : deadline.attempt(() => traceOf(configuration, path, conclusion)).result;
+  return trace ?? buildTraceOutline(configuration, path, conclusion);
 }

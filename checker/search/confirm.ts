@@ -30,7 +30,7 @@ import type { SearchPath } from './trace/trace.ts';
  * Returns the result of each declared property, followed by the exception that ended the search, if there was one. A path that the deadline
  * leaves no time to replay is still reported, but marked as unconfirmed.
  */
-export function replay(
+export function confirmDecisions(
   configuration: Configuration,
   { decisions, failure }: Exploration,
   deadline: Deadline,
@@ -38,15 +38,15 @@ export function replay(
   setActivity('replaying the traces');
   const resultOf = (property: Property<Subject>, at: number) => {
     const decision = decisions[at]!;
-    if (decision.kind !== 'found') return withoutPath(property, decision);
-    const { result } = deadline.attempt(() => confirmed(configuration, property, decision.path));
+    if (decision.kind !== 'found') return resultWithoutPath(property, decision);
+    const { result } = deadline.attempt(() => confirmPath(configuration, property, decision.path));
     return result ?? unconfirmed(property, decision.path);
   };
   // Counterexamples are replayed before witnesses, in case time runs out.
   const { properties } = configuration;
   const exception =
     failure &&
-    (deadline.attempt(() => confirmedException(configuration, failure)).result ??
+    (deadline.attempt(() => confirmException(configuration, failure)).result ??
       unconfirmed({ name: NO_EXCEPTION, kind: 'invariant' }, failure.path));
   const violations = properties.map((one, at) =>
     isWitness(one.kind) ? undefined : resultOf(one, at),
@@ -57,21 +57,21 @@ export function replay(
   ];
 }
 
-function withoutPath(
+function resultWithoutPath(
   { name, kind }: Property<Subject>,
   decision: Exclude<PropertyDecision, { kind: 'found' }>,
 ): PropertyResult {
   if (decision.kind === 'undecided') {
-    const { kind: _, ...why } = decision;
-    return { name, kind, status: 'undecided', ...why };
+    const { kind: _, ...details } = decision;
+    return { name, kind, status: 'undecided', ...details };
   }
-  const isEmpty = decision.readsConstants && (kind === 'invariant' || kind === 'step-invariant');
+  const isVacuous = decision.readsConstants && (kind === 'invariant' || kind === 'step-invariant');
   const untested = 'everything that it reads is the same in every state';
   return {
     name,
     kind,
     status: isWitness(kind) ? 'unreachable' : 'holds',
-    ...(isEmpty && { untested }),
+    ...(isVacuous && { untested }),
   };
 }
 
@@ -91,25 +91,27 @@ const unconfirmed = (
  * The result of a property, after its path has been replayed through the reference semantics.
  * @throws ModelError if the replay does not reproduce the engine's decision
  */
-function confirmed(
+function confirmPath(
   configuration: Configuration,
   property: Property<Subject>,
   path: SearchPath,
 ): PropertyResult {
   const { name, kind } = property;
   const witness = isWitness(kind);
-  const runs = replayPath(configuration, path);
-  const all = runs.map((run) =>
+  const executions = replayPath(configuration, path);
+  const explanations = executions.map((execution) =>
     isLiveness(kind)
-      ? confirmLasso(configuration, property, run, path.loop ?? path.steps.length)
-      : violationAt(property, finalInput(run)),
+      ? confirmLasso(configuration, property, execution, path.loop ?? path.steps.length)
+      : explainDecision(property, finalInput(execution)),
   );
-  const shown = all.find((one) => typeof one !== 'string' && one.reason !== undefined) ?? all[0]!;
-  if (typeof shown === 'string' || shown.reason === undefined) {
+  const explanation =
+    explanations.find((one) => typeof one !== 'string' && one.reason !== undefined) ??
+    explanations[0]!;
+  if (typeof explanation === 'string' || explanation.reason === undefined) {
     // An impure model is the most likely cause.
-    refuseImpurityIn(configuration, runs);
+    assertPureAlong(configuration, executions);
     throw new ModelError(
-      `${configuration.spec}: the search found a trace that decides property "${name}", but replaying that trace gives a different result${typeof shown === 'string' ? `: ${shown}` : ''}.\n${IMPURE_OR_BUG}`,
+      `${configuration.spec}: the search found a trace that decides property "${name}", but replaying that trace gives a different result${typeof explanation === 'string' ? `: ${explanation}` : ''}.\n${IMPURE_OR_BUG}`,
     );
   }
   return {
@@ -117,38 +119,38 @@ function confirmed(
     kind,
     status: witness ? 'reached' : 'violated',
     path,
-    ...shown,
-    reason: shown.reason,
+    ...explanation,
+    reason: explanation.reason,
   };
 }
 
 /** @throws ModelError naming a function that is impure in a state of these executions */
-export function refuseImpurityIn(
+export function assertPureAlong(
   configuration: Configuration,
-  runs: readonly ModelExecution[],
+  executions: readonly ModelExecution[],
 ): void {
-  for (const run of runs)
-    for (const state of statesOf(run))
-      assertPure(configuration, run.system, state, 0, new CloneCache());
+  for (const execution of executions)
+    for (const state of statesOf(execution))
+      assertPure(configuration, execution.system, state, 0, new CloneCache());
 }
 
-function violationAt(property: Property<Subject>, moment: PredicateInput) {
-  const reason = reasonOf(property, moment);
+function explainDecision(property: Property<Subject>, input: PredicateInput) {
+  const reason = reasonOf(property, input);
   if (isWitness(property.kind)) {
-    const by = witnessingProcesses(property, moment);
+    const by = witnessingProcesses(property, input);
     return { reason, ...(by !== undefined && { by }) };
   }
-  const state = formatViolatingState(property, moment);
+  const state = formatViolatingState(property, input);
   return { reason, ...(state !== undefined && { state }) };
 }
 
 /** The violation of `NO_EXCEPTION`. @throws the error of the engine, if replaying the path does not throw it again */
-function confirmedException(
+function confirmException(
   configuration: Configuration,
   { path, error }: NonNullable<Exploration['failure']>,
 ): PropertyResult {
   const exception = replayPath(configuration, path)
-    .map((run) => exceptionAt(configuration, run))
+    .map((execution) => exceptionAt(configuration, execution))
     .find((one) => one !== undefined);
   if (exception === undefined) throw error;
   return { name: NO_EXCEPTION, kind: 'invariant', status: 'violated', path, ...exception };

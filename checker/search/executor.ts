@@ -8,11 +8,11 @@ import type { PropertyResult, SearchOptions, SearchStatistics } from './engine/r
  */
 export interface Executor {
   /** Every decided property comes with its trace, which a second execution has confirmed if that is possible. */
-  search(configuration: Configuration, options: SearchOptions): Promise<Executed>;
+  search(configuration: Configuration, options: SearchOptions): Promise<ExecutorResult>;
 }
 
 /** The result of an executor's search. Its `states` field counts executions. */
-export interface Executed
+export interface ExecutorResult
   extends Pick<
       SearchStatistics,
       'complete' | 'stopped' | 'states' | 'transitions' | 'depth' | 'actions'

@@ -18,7 +18,7 @@ import { replayPath } from './trace/build-trace.ts';
 import { lastStateOf } from './trace/execution.ts';
 
 /** The monitor's contribution to the result of a search. */
-export interface Monitored {
+export interface MonitorResult {
   /** At most one result. */
   readonly violations: readonly PropertyResult[];
   readonly findings: readonly Finding[];
@@ -29,7 +29,7 @@ export interface Monitored {
   readonly unreached?: readonly Property<Subject>[];
 }
 
-type Explored = readonly [Exploration, Monitored];
+type MonitoredExploration = readonly [Exploration, MonitorResult];
 
 /** How many more states are searched for a property that expects a failure, before the failure counts as a violation. */
 const LOOKAHEAD = 10_000;
@@ -44,7 +44,7 @@ export async function exploreMonitored(
   configuration: Configuration,
   declared: readonly Property<Subject>[],
   options: SearchOptions,
-): Promise<Explored> {
+): Promise<MonitoredExploration> {
   const explore = (stops: boolean, limits = options.limits) =>
     exploreOnce(engine, configuration, declared, { ...options, limits }, stops);
   if (declared.length === 0) return explore(true);
@@ -54,20 +54,20 @@ export async function exploreMonitored(
   const first = await explore(true);
   if (!first[1].isMarked) return first;
   const { states = Infinity, seconds } = options.limits;
-  const left = () => ({
+  const remainingLimits = () => ({
     ...options.limits,
     ...(seconds !== undefined && { seconds: Math.max(0, seconds - elapsed()) }),
   });
-  const most = first[0].states + LOOKAHEAD;
+  const lookaheadLimit = first[0].states + LOOKAHEAD;
   const [exploration, monitored] = await explore(false, {
-    ...left(),
-    states: Math.min(states, most),
+    ...remainingLimits(),
+    states: Math.min(states, lookaheadLimit),
   });
   if (exploration.stopped === undefined) return [exploration, monitored];
-  const isLookahead = exploration.stopped === 'states' && most < states;
+  const isLookahead = exploration.stopped === 'states' && lookaheadLimit < states;
   if (isLookahead && monitored.violations.length > 0)
     return [{ ...exploration, stopped: undefined }, monitored];
-  if (isLookahead) return explore(false, left());
+  if (isLookahead) return explore(false, remainingLimits());
   // A limit of the user may have ended the repetition before it came back to the failure.
   return monitored.isMarked || first[1].violations.length === 0 ? [exploration, monitored] : first;
 }
@@ -79,7 +79,7 @@ async function exploreOnce(
   declared: readonly Property<Subject>[],
   options: SearchOptions,
   stops: boolean,
-): Promise<Explored> {
+): Promise<MonitoredExploration> {
   const { model, properties } = configuration;
   const monitor = model.kind === 'system' && model.monitor?.(declared.flatMap(testsOf));
   if (!monitor)
@@ -89,18 +89,18 @@ async function exploreOnce(
     ];
   const probed = {
     ...configuration,
-    model: { ...model, actions: model.actions.map((action) => observed(action, monitor)) },
-    properties: [...properties, ...monitor.probes.map((one) => probeOf(one, stops))],
+    model: { ...model, actions: model.actions.map((action) => withObserver(action, monitor)) },
+    properties: [...properties, ...monitor.probes.map((one) => toProperty(one, stops))],
   };
-  const { decisions, ...figures } = await engine.explore(probed, options);
-  const { complete, restored, failure } = figures;
+  const { decisions, ...statistics } = await engine.explore(probed, options);
+  const { complete, restored, failure } = statistics;
   const found = declared.map(({ kind }, at) => ({ kind, is: decisions[at]?.kind === 'found' }));
   const isViolated = failure !== undefined || found.some(({ kind, is }) => is && !isWitness(kind));
   const paths = decisions
     .slice(properties.length)
     .flatMap((decision) => (decision.kind === 'found' ? decision.path : []))
     .toSorted((one, other) => one.steps.length - other.steps.length);
-  const monitored = await runInMacrotask((): Monitored => {
+  const monitored = await runInMacrotask((): MonitorResult => {
     const violations = (isViolated && !complete ? [] : paths).flatMap((path): PropertyResult[] => {
       // The state is one of the monitor's own model.
       const reason = monitor.violationIn(lastStateOf(replayPath(configuration, path)[0]!) as never);
@@ -116,15 +116,15 @@ async function exploreOnce(
     const refuted = monitor.refuted.map(findingKey);
     const unreached = monitor.probes
       .filter((_, at) => decisions[properties.length + at]?.kind === 'nothing')
-      .map((probe) => probeOf(probe, false));
+      .map((probe) => toProperty(probe, false));
     const isMarked = paths.length > 0;
     return { violations: violations.slice(0, 1), findings, refuted, isMarked, unreached };
   });
-  return [{ ...figures, decisions: decisions.slice(0, properties.length) }, monitored];
+  return [{ ...statistics, decisions: decisions.slice(0, properties.length) }, monitored];
 }
 
 /** The monitor observes from within the actions, because a property that read every task would have to be evaluated in every state. */
-function observed(action: SystemAction, monitor: Monitor): SystemAction {
+function withObserver(action: SystemAction, monitor: Monitor): SystemAction {
   const thenObserve =
     <Result>(run: (state: never) => Result) =>
     (state: never) => {
@@ -137,7 +137,7 @@ function observed(action: SystemAction, monitor: Monitor): SystemAction {
 }
 
 /** A probe is searched for as an invariant if it should stop the search, and otherwise as a witness. */
-const probeOf = (probe: (state: never) => boolean, stops: boolean): Property<Subject> => ({
+const toProperty = (probe: (state: never) => boolean, stops: boolean): Property<Subject> => ({
   kind: stops ? 'invariant' : 'reachable',
   name: NO_TASK_FAILURE,
   // The engine passes states of the probe's own model.

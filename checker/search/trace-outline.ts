@@ -7,14 +7,14 @@ import type { SearchPath, Trace } from './trace/trace.ts';
  * Builds a reduced trace without running the model, so that a counterexample is not lost when the time limit has passed. It has the
  * transitions and the changes of state, but not the messages that each step sends. `replayTrace` completes it.
  */
-export function outlineOf(
+export function buildTraceOutline(
   configuration: Configuration,
   path: SearchPath,
-  finding: TraceConclusion,
+  conclusion: TraceConclusion,
 ): Trace {
   const { initial, steps, loop } = path;
   return {
-    ...headingOf(configuration, finding),
+    ...headingOf(configuration, conclusion),
     outline: true,
     initial,
     steps: steps.map(({ transition, state }, at) => {

@@ -1,15 +1,17 @@
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import { findingKey } from '../../language/findings/finding.ts';
+import { FORMER_NAMES } from '../../language/former-names.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
 import { NO_HANG, NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { PropertyResult, SearchOptions } from '../../search/engine/result.ts';
-import type { Executed, Executor } from '../../search/executor.ts';
+import type { Executor, ExecutorResult } from '../../search/executor.ts';
 import { rethrowWithoutPasswords, withoutPasswords } from '../servers/passwords.ts';
 import { WaitLimit } from '../servers/waiting.ts';
 import { taskCutOff } from '../tasks/endings.ts';
+import { LIVE_FAULTS } from '../tasks/settings.ts';
 import { exploredByPause } from '../tasks/time.ts';
 import { LIVE_FAULTS, type Program } from './program.ts';
 import { ScheduleSearch } from './search/search.ts';
@@ -22,7 +24,7 @@ export const reexecutorOf = (program: Program): Executor => ({
     const { schedule, signal } = options;
     if (schedule !== undefined) rejectForeignSchedule(schedule, program);
     const limit = new WaitLimit(options.limits.seconds, signal);
-    const searchIn = async (session: Session): Promise<Executed> => {
+    const searchIn = async (session: Session): Promise<ExecutorResult> => {
       const search = new ScheduleSearch(session, configuration, program.settings, options);
       await (schedule === undefined ? search.run() : search.replay(schedule)).catch((error) => {
         if (error !== limit.signal.reason || !limit.expiry?.cause) throw error;
@@ -52,7 +54,7 @@ function afterCutoff(
   error: unknown,
   { expiry, signal }: WaitLimit,
   { properties }: Configuration,
-): Executed {
+): ExecutorResult {
   if (error instanceof ModelError && expiry && error !== signal.reason)
     throw new (expiry.cause ? LimitReached : ModelError)(
       `${signal.reason.message}\n${error.message}`,
@@ -81,7 +83,7 @@ interface Context {
   readonly isReplay: boolean;
 }
 
-function executedBy(search: ScheduleSearch, context: Context): Executed {
+function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
   const { program, configuration, isComplete, hasServers, isReplay } = context;
   const { runner, schedules, decided } = search;
   const { settings } = program;

@@ -15,14 +15,14 @@ import { createColours } from '../../output/report/colours.ts';
 import { duration } from '../../output/report/numbers.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
-import { namingSource, startingPointOf } from '../../search/continuation/starting-point.ts';
+import { findStartingPoint, withTraceName } from '../../search/continuation/starting-point.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { nextSeed } from '../../search/widening/guided-plan.ts';
-import { KeptSearches, keptIn } from '../../search/widening/kept-searches.ts';
-import { stoppingIfHopeless } from '../../search/widening/scope-time.ts';
-import { type Scopes, widen } from '../../search/widening/widen.ts';
+import { readSavedSearches, SavedSearches } from '../../search/widening/kept-searches.ts';
+import { withEarlyStop } from '../../search/widening/scope-time.ts';
+import { type ScopeProgress, widen } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
 import {
@@ -115,7 +115,7 @@ interface Saved {
 }
 
 const savedTraceOf = ({ from: file }: CheckRequest, { files }: Io): Saved | undefined =>
-  file === undefined ? undefined : { file, trace: namingSource(file, () => traceIn(file, files)) };
+  file === undefined ? undefined : { file, trace: withTraceName(file, () => traceIn(file, files)) };
 
 const textOfFault = (fault: CheckError, format: Format): string =>
   format === 'json' ? formatJsonFile(jsonError(fault)) : errorReport(fault, createColours(false));
@@ -135,13 +135,13 @@ async function checkAndReport(
   const { time, keep, format, details } = request;
   refuseStateOptions(spec, request);
   // A file with other content is rejected before the search.
-  if (keep !== undefined) keptIn(keep, io.files);
-  const start = saved && (await startingPointOf(spec, saved.trace, request, saved.file));
+  if (keep !== undefined) readSavedSearches(keep, io.files);
+  const start = saved && (await findStartingPoint(spec, saved.trace, request, saved.file));
   const configurations = start ? [start.configuration] : configuredScopes(spec, request);
   rejectOptionsForAnyNetwork(configurations, { '--for': time !== undefined });
   const left = () => (time ?? 0) - seconds();
   const runSearch =
-    time === undefined ? tools.runSearch : stoppingIfHopeless(tools.runSearch, time, left);
+    time === undefined ? tools.runSearch : withEarlyStop(tools.runSearch, time, left);
   const own = startStopwatch();
   const searched = await stoppable(io, (signal) =>
     searchScopes(
@@ -182,7 +182,7 @@ function refuseStateOptions({ name, model }: Spec, { time, outputs }: CheckReque
 }
 
 /** The finished and unfinished scopes of a check; undefined if it has a result that further searches would not change. */
-function scopesToContinue({ answer, configurations, code }: Finished): Scopes | undefined {
+function scopesToContinue({ answer, configurations, code }: Finished): ScopeProgress | undefined {
   const results = answer.result.scopes ?? [answer.result];
   if (results.some(({ stopped }) => stopped === 'interrupted' || stopped === 'depth'))
     return undefined;
@@ -201,7 +201,7 @@ function scopesToContinue({ answer, configurations, code }: Finished): Scopes | 
 /** Spends the rest of the time budget after the exhaustive search of the scopes. @param left returns the seconds that are left */
 async function spendRest(
   checked: Finished,
-  scopes: Scopes,
+  scopes: ScopeProgress,
   request: CheckRequest,
   tools: Tools,
   left: () => number,
@@ -214,7 +214,7 @@ async function spendRest(
   const seed = strategy === 'guided' ? nextSeed(answer.seed) : answer.seed;
   const { program, holds } = io.onDisk('');
   const version = `${program} ${holds}`;
-  const kept = keep ? new KeptSearches(keep, answer.result, version, io.files) : undefined;
+  const kept = keep ? new SavedSearches(keep, answer.result, version, io.files) : undefined;
   const line = new ProgressLine(io.err);
   const used = startStopwatch();
   const activity = scopes.unfinished.length === 0 ? 'larger searches' : 'guided search';
@@ -224,12 +224,12 @@ async function spendRest(
     const limits = limitsOf(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const context = { spec, variant, runSearch, options };
-    const widened = await widen(context, scopes, { lanes, left }, kept);
+    const widened = await widen(context, scopes, { concurrency: lanes, secondsLeft: left }, kept);
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();
   if (kept?.failure !== undefined) io.err.write(`${escapeInvisibleInLines(kept.failure)}\n`);
-  const { violated, faults } = widened;
+  const { violated, errors: faults } = widened;
   const violation =
     violated && (await violationOf(checked, violated, widened.seed, request, tools));
   const rest = faults.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;

@@ -30,8 +30,8 @@ import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { findPrunedExecution, type Pruned } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { optionBeyond } from '../../search/widening/raisable.ts';
-import type { Widened } from '../../search/widening/widen.ts';
+import { largerSettingsOption } from '../../search/widening/raisable.ts';
+import type { WideningResult } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
 import {
   filesOf,
@@ -60,7 +60,7 @@ export interface Finished {
   readonly beyond?: Beyond;
 }
 
-interface Beyond extends Widened {
+interface Beyond extends WideningResult {
   readonly violation: Finished | undefined;
 }
 
@@ -156,7 +156,7 @@ export async function finished(
     isBudgeted: request.time !== undefined && timed.limits.seconds === request.time,
     beyond:
       request.time === undefined
-        ? optionBeyond(
+        ? largerSettingsOption(
             spec,
             configurations.map(({ parameters }) => parameters),
           )

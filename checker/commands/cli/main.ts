@@ -110,7 +110,7 @@ async function withQueue<Result>(
     return await command({
       io: { ...io, out: { ...io.out, write } },
       runSearch: submission.run,
-      lanes: { most: QUEUED, served: () => Math.max(1, submission.running) },
+      lanes: { max: QUEUED, available: () => Math.max(1, submission.running) },
     });
   } finally {
     line.end();

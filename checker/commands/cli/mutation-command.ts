@@ -107,7 +107,7 @@ async function widenRows(
     const widened = await widen(
       { spec, removal: ablation.removal, runSearch, options },
       { complete: scopes, unfinished: [] },
-      { lanes, left: () => end - used() },
+      { concurrency: lanes, secondsLeft: () => end - used() },
     );
     line.end();
     if (signal.aborted) return;

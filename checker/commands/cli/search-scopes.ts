@@ -8,7 +8,7 @@ import type { SearchLimits, SearchOptions } from '../../search/engine/result.ts'
 import { searchInRounds } from '../../search/guided/rounds.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
 import type { SearchPath } from '../../search/trace/trace.ts';
-import type { Lanes } from '../../search/widening/schedule.ts';
+import type { Concurrency } from '../../search/widening/schedule.ts';
 import { checkSpec } from '../check-spec.ts';
 import type { Io } from '../outside/io.ts';
 import { MEMORY_SHARE } from './options.ts';
@@ -19,7 +19,7 @@ import type { SearchFlags } from './request.ts';
 export interface Tools {
   readonly io: Io;
   readonly runSearch: SearchRunner;
-  readonly lanes: Lanes;
+  readonly lanes: Concurrency;
 }
 
 type ScopesRequest = SearchFlags &
@@ -75,7 +75,7 @@ export async function searchScopes(
       !configuration.environment.isAnyNetwork;
     try {
       return await (hasRounds
-        ? searchInRounds(configuration, scopeOptions, runSearch, lanes.most)
+        ? searchInRounds(configuration, scopeOptions, runSearch, lanes.max)
         : runSearch(configuration, scopeOptions));
     } catch (error) {
       throw withSpec(configuration.spec, error);

@@ -30,9 +30,9 @@ import {
 } from '../../output/report/outcome.ts';
 import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import {
-  namingSource,
+  findStartingPoint,
   type StartingPoint,
-  startingPointOf,
+  withTraceName,
 } from '../../search/continuation/starting-point.ts';
 import type { Diagnostic } from '../../search/diagnostics/diagnostic.ts';
 import { describePruningBounds } from '../../search/engine/combined-result.ts';
@@ -253,10 +253,10 @@ function startFrom(
   chosen: Pick<CheckOptions, 'variant' | 'scope' | 'set'>,
 ): Promise<StartingPoint> {
   const source = typeof from === 'string' ? from : 'the given trace';
-  const trace = namingSource(source, () => {
+  const trace = withTraceName(source, () => {
     const text = typeof from === 'string' ? files.read(from) : JSON.stringify(from);
     if (text === undefined) throw new UsageError('The file does not exist.');
     return traceFromJson(text);
   });
-  return startingPointOf(spec, trace, chosen, source);
+  return findStartingPoint(spec, trace, chosen, source);
 }

@@ -4,7 +4,7 @@ import type { Mutant } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
-import type { Widened } from '../../search/widening/widen.ts';
+import type { WideningResult } from '../../search/widening/widen.ts';
 import type { Colours } from './colours.ts';
 import { hanging, table } from './layout.ts';
 import { count, counted } from './numbers.ts';
@@ -105,7 +105,7 @@ function effectText(effect: MutationResult): string {
 const violationText = ({ name, path }: PropertyResult): string =>
   `"${name}", ${counted(path?.steps.length ?? 0, 'step')}`;
 
-function survivorText({ searched }: Widened['situation']): string {
+function survivorText({ searched }: WideningResult['exhaustive']): string {
   const searches = searched.filter(({ end }) => end !== 'refused');
   const complete = searches.filter(({ end }) => end === 'complete').length;
   return searches.length === 0
@@ -121,7 +121,7 @@ export const largerScopeHeading = (paint: Colours): string =>
 export function largerScopeLine(
   spec: Spec,
   { subject, within, by }: Mutant,
-  { situation, violated, failsAnyway }: Widened,
+  { exhaustive: situation, violated, failsAnyway }: WideningResult,
   paint: Colours,
 ): string {
   const property = violated?.properties.find(({ status }) => status === 'violated');

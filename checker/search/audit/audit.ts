@@ -8,7 +8,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { refuseImpurityIn } from '../confirm.ts';
+import { assertPureAlong } from '../confirm.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { runAttributed, setActivity } from '../engine/limits/running-call.ts';
 import type { Audit, PropertyResult } from '../engine/result.ts';
@@ -68,7 +68,7 @@ export function auditSearch(
     const { missed, disagreement } = graph;
     // An impure function is the more likely cause, and this names it.
     const suspect = missed ?? disagreement;
-    if (suspect !== undefined) refuseImpurityIn(configuration, [suspect.execution]);
+    if (suspect !== undefined) assertPureAlong(configuration, [suspect.execution]);
     if (missed !== undefined) return { corrected: corrected(exploration, properties, missed) };
     if (disagreement !== undefined)
       throw auditFailure(spec, disagreement.description, disagreement.execution);

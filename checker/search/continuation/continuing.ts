@@ -18,14 +18,14 @@ import { replayPath } from '../trace/build-trace.ts';
 import { statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
 import type { SearchPath } from '../trace/trace.ts';
-import { decidedByPrefix } from './decided-by-prefix.ts';
+import { evaluatePrefix } from './decided-by-prefix.ts';
 import { obligationAfter } from './open-obligations.ts';
 
 /**
  * Wraps an engine so that it reports whole executions when the options have a prefix. The engine itself only starts at the end of the
  * prefix. Such a search is never complete, so no property is reported to hold or to be unreachable.
  */
-export const continuing = (engine: Engine): Engine => ({
+export const withPrefixSupport = (engine: Engine): Engine => ({
   explore: (configuration, options) =>
     options.prefix === undefined
       ? engine.explore(configuration, options)
@@ -42,18 +42,18 @@ async function exploreAfter(
   const elapsed = startStopwatch();
   const deadline = new Deadline(limits.seconds, signal);
   const attempt = await runInMacrotask(() =>
-    deadline.attempt(() => examine(configuration, prefix)),
+    deadline.attempt(() => analysePrefix(configuration, prefix)),
   );
   if (attempt.cutoff !== undefined) return emptyExploration(configuration, attempt.cutoff);
   const { paths, failure, obligations } = attempt.result;
-  const ofPrefix = (at: number): PropertyDecision | undefined => {
+  const prefixDecision = (at: number): PropertyDecision | undefined => {
     const path = paths.get(at);
     return path && { kind: 'found', path: { ...path, prefix: path.steps.length } };
   };
   if (failure !== undefined || stopConditionFor(configuration, options)([...paths.keys()])) {
-    const nothing = emptyExploration(configuration, undefined);
-    const decisions = nothing.decisions.map((undecided, at) => ofPrefix(at) ?? undecided);
-    return { ...nothing, decisions, ...(failure && { failure }) };
+    const empty = emptyExploration(configuration, undefined);
+    const decisions = empty.decisions.map((undecided, at) => prefixDecision(at) ?? undecided);
+    return { ...empty, decisions, ...(failure && { failure }) };
   }
   const time = limits.seconds !== undefined && {
     seconds: Math.max(0.001, limits.seconds - elapsed()),
@@ -63,20 +63,22 @@ async function exploreAfter(
     { ...configuration, properties: properties.map(({ searched }) => searched) },
     { ...options, limits: { ...limits, ...time } },
   );
-  const whole = withPrefix(prefix, found);
+  const whole = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>
     configuration.properties.map((property, at) => {
-      const own = whole.decisions.filter((_, index) => properties[index]!.of === at);
-      return ofPrefix(at) ?? decisionOn(configuration, property, own);
+      const decided = whole.decisions.filter((_, index) => properties[index]!.of === at);
+      return prefixDecision(at) ?? combineDecisions(configuration, property, decided);
     }),
   );
   return { ...whole, decisions };
 }
 
-function examine(configuration: Configuration, prefix: SearchPath) {
-  const run = replayPath(configuration, prefix)[0]!;
-  const findings = decidedByPrefix(configuration, prefix, run);
-  const states = findings.failure ? [] : statesOf(run).map((state) => run.system.view(state));
+function analysePrefix(configuration: Configuration, prefix: SearchPath) {
+  const execution = replayPath(configuration, prefix)[0]!;
+  const findings = evaluatePrefix(configuration, prefix, execution);
+  const states = findings.failure
+    ? []
+    : statesOf(execution).map((state) => execution.system.view(state));
   const obligations = configuration.properties.map((one) => obligationAfter(one, states));
   return { ...findings, obligations };
 }
@@ -95,11 +97,11 @@ const searchedProperties = (
       .map((searched) => ({ of, searched })),
   );
 
-const FORMULA =
+const FORMULA_UNDECIDED =
   'a formula is about whole executions, and this search saw only the states that follow the trace';
 
 /** @param decisions the engine's decisions on the properties that stand for this one */
-function decisionOn(
+function combineDecisions(
   configuration: Configuration,
   property: Property<Subject>,
   decisions: readonly PropertyDecision[],
@@ -110,15 +112,18 @@ function decisionOn(
   // The prefix may satisfy a formula that its continuation violates.
   const isViolation = (path: SearchPath) =>
     replayPath(configuration, path).some(
-      (run) => typeof confirmLasso(configuration, property, run, path.loop ?? 0) !== 'string',
+      (execution) =>
+        typeof confirmLasso(configuration, property, execution, path.loop ?? 0) !== 'string',
     );
-  return found && isViolation(found.path) ? found : { kind: 'undecided', reason: FORMULA };
+  return found && isViolation(found.path)
+    ? found
+    : { kind: 'undecided', reason: FORMULA_UNDECIDED };
 }
 
 /** The limit on the steps of the prefix in all samples together, since each sample is replayed. The first sample may exceed it. */
 const MAX_SAMPLED_STEPS = 64;
 
-function withPrefix(prefix: SearchPath, exploration: Exploration): Exploration {
+function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploration {
   const {
     complete,
     stopped,

@@ -26,22 +26,22 @@ export interface PrefixFindings {
  * Evaluates the properties along a prefix, whose earlier states the engine never sees.
  * @param execution the replayed prefix
  */
-export function decidedByPrefix(
+export function evaluatePrefix(
   configuration: Configuration,
   prefix: SearchPath,
-  run: ModelExecution,
+  execution: ModelExecution,
 ): PrefixFindings {
   const { spec, properties } = configuration;
   const paths = new Map<number, SearchPath>();
-  for (const [length, state] of statesOf(run).entries()) {
+  for (const [length, state] of statesOf(execution).entries()) {
     checkDeadline();
     const path = () => ({ initial: prefix.initial, steps: prefix.steps.slice(0, length) });
-    const moment = momentAt(run, length);
+    const input = inputAt(execution, length);
     const decides = (property: Property<Subject>) =>
-      (property.kind !== 'deadlock-free' || isDeadlock(run.system.successors(state))) &&
+      (property.kind !== 'deadlock-free' || isDeadlock(execution.system.successors(state))) &&
       callNamed(
         () => `${spec}: property "${property.name}"`,
-        () => isDecidedAt(property, moment),
+        () => isDecidedAt(property, input),
       );
     try {
       for (const [at, property] of properties.entries())
@@ -52,24 +52,24 @@ export function decidedByPrefix(
       return { paths, failure: { path: path(), error } };
     }
   }
-  return { paths: new Map([...paths, ...violatedByLasso(configuration, prefix, run)]) };
+  return { paths: new Map([...paths, ...violatedByLasso(configuration, prefix, execution)]) };
 }
 
 /** The liveness properties that a prefix with a loop violates. */
 function violatedByLasso(
   configuration: Configuration,
   prefix: SearchPath,
-  run: ModelExecution,
+  execution: ModelExecution,
 ): readonly (readonly [number, SearchPath])[] {
   const { loop } = prefix;
   if (loop === undefined) return [];
   const isViolated = (property: Property<Subject>) =>
     isLiveness(property.kind) &&
-    typeof confirmLasso(configuration, property, run, loop) !== 'string';
+    typeof confirmLasso(configuration, property, execution, loop) !== 'string';
   return configuration.properties.flatMap((one, at) => (isViolated(one) ? [[at, prefix]] : []));
 }
 
-function momentAt({ system, start, steps }: ModelExecution, length: number): PredicateInput {
+function inputAt({ system, start, steps }: ModelExecution, length: number): PredicateInput {
   const last = steps[length - 1];
   if (last === undefined) return { state: system.view(start), isStart: true };
   const before = steps[length - 2]?.target ?? start;
@@ -79,8 +79,8 @@ function momentAt({ system, start, steps }: ModelExecution, length: number): Pre
     : { state, before: system.view(before), step: last.step };
 }
 
-function isDecidedAt({ kind, predicate }: Property<Subject>, moment: PredicateInput): boolean {
-  for (const { verdict } of casesOf(predicate, moment))
+function isDecidedAt({ kind, predicate }: Property<Subject>, input: PredicateInput): boolean {
+  for (const { verdict } of casesOf(predicate, input))
     if ((verdict === true) === isWitness(kind)) return true;
   return false;
 }

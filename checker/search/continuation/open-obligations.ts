@@ -23,14 +23,14 @@ export function obligationAfter(
   if (kind !== 'eventually' && kind !== 'leads-to') return undefined;
   const open = callNamed(
     () => `property "${name}"`,
-    () => openSubjects(goal, trigger, states),
+    () => pendingLabels(goal, trigger, states),
   );
   if (open.size === 0) return undefined;
-  return { kind: 'eventually', name, predicate: restricted(goal, open), fairness };
+  return { kind: 'eventually', name, predicate: restrictGoal(goal, open), fairness };
 }
 
 /** The labels of the processes or pairs for which the goal has been triggered and not yet met. */
-function openSubjects(
+function pendingLabels(
   goal: Predicate,
   trigger: Predicate | undefined,
   states: readonly StateView[],
@@ -38,22 +38,22 @@ function openSubjects(
   const open = new Set<string>();
   for (const [at, state] of states.entries()) {
     const triggers = trigger === undefined ? [] : [...casesOf(trigger, { state })];
-    const raised = triggers.filter(({ verdict }) => verdict === true).map(({ label: who }) => who);
-    for (const { label: who, verdict } of casesOf(goal, { state })) {
+    const triggered = triggers.filter(({ verdict }) => verdict === true).map(({ label }) => label);
+    for (const { label, verdict } of casesOf(goal, { state })) {
       // Either predicate may be over the whole state, and then concerns every process.
-      const isRaised =
+      const isTriggered =
         trigger === undefined
           ? at === 0
-          : raised.some((one) => one === who || one === '' || who === '');
-      if (verdict === true) open.delete(who);
-      else if (isRaised) open.add(who);
+          : triggered.some((one) => one === label || one === '' || label === '');
+      if (verdict === true) open.delete(label);
+      else if (isTriggered) open.add(label);
     }
   }
   return open;
 }
 
 /** A goal that counts as met for all but some processes or pairs. */
-function restricted(goal: Predicate, open: ReadonlySet<string>): Predicate {
+function restrictGoal(goal: Predicate, open: ReadonlySet<string>): Predicate {
   if (goal.over === 'each') {
     const holds: typeof goal.holds = (local, about) =>
       !open.has(`${about.self}`) || goal.holds(local, about);

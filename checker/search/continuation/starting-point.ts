@@ -30,7 +30,7 @@ export interface StartingPoint {
  * @param source what messages call the trace, such as the name of its file
  * @throws UsageError if the trace is of another spec or variant, or with the first step that the model does not take as the trace does
  */
-export const startingPointOf = (
+export const findStartingPoint = (
   spec: Spec,
   trace: Trace,
   chosen: Choices,
@@ -38,16 +38,19 @@ export const startingPointOf = (
 ): Promise<StartingPoint> =>
   runInMacrotask(() =>
     runAttributed(`${spec.name}: a step of the trace`, () =>
-      namingSource(source, () => {
+      withTraceName(source, () => {
         // The search that a variant declares is meant for the initial states.
-        const { search: _, ...configuration } = configure(spec, choicesFor(spec, trace, chosen));
-        return { configuration, prefix: prefixOf(configuration, trace) };
+        const { search: _, ...configuration } = configure(
+          spec,
+          resolveChoices(spec, trace, chosen),
+        );
+        return { configuration, prefix: replayPrefix(configuration, trace) };
       }),
     ),
   );
 
 /** Runs work, and puts the name of the trace before the message of a `UsageError`. */
-export function namingSource<Result>(source: string, work: () => Result): Result {
+export function withTraceName<Result>(source: string, work: () => Result): Result {
   try {
     return work();
   } catch (error) {
@@ -56,7 +59,7 @@ export function namingSource<Result>(source: string, work: () => Result): Result
   }
 }
 
-function choicesFor(spec: Spec, trace: Trace, chosen: Choices): Choices {
+function resolveChoices(spec: Spec, trace: Trace, chosen: Choices): Choices {
   if (trace.spec !== spec.name)
     throw new UsageError(`It is a trace of the spec ${trace.spec}, not of ${spec.name}.`);
   requireFeature(spec.name, spec.model, 'states', 'Continuing from a trace');
@@ -73,34 +76,34 @@ function choicesFor(spec: Spec, trace: Trace, chosen: Choices): Choices {
 /** The slots of a protocol's state that show the fault budgets. They change with the settings, and follow from the transitions. */
 const FAULT_SLOTS = ['faults', 'partition'];
 
-function prefixOf(configuration: Configuration, trace: Trace): SearchPath {
-  if (isLegacyAsyncTrace(trace, configuration)) return prefixOfVisibleSteps(configuration, trace);
+function replayPrefix(configuration: Configuration, trace: Trace): SearchPath {
+  if (isLegacyAsyncTrace(trace, configuration)) return replayLegacyPrefix(configuration, trace);
   const ignored = configuration.model.kind === 'protocol' ? FAULT_SLOTS : [];
-  const runs = executionsOfTrace(trace, configuration, ignored);
-  if ('verdict' in runs) throw misfit(runs);
-  return pathWith(runs[0]!, trace.loop);
+  const executions = executionsOfTrace(trace, configuration, ignored);
+  if ('verdict' in executions) throw mismatchError(executions);
+  return pathWithLoop(executions[0]!, trace.loop);
 }
 
 /** Several executions may have the same visible steps. One that shows the property of the trace is preferred. */
-function prefixOfVisibleSteps(configuration: Configuration, trace: Trace): SearchPath {
+function replayLegacyPrefix(configuration: Configuration, trace: Trace): SearchPath {
   const replayed = replayTrace(trace, configuration);
-  if (replayed.verdict === 'confirmed') return prefixOf(configuration, replayed.trace);
+  if (replayed.verdict === 'confirmed') return replayPrefix(configuration, replayed.trace);
   let longest = -1;
-  for (const { execution: run, matched, loop } of findMatches(trace, configuration)) {
-    if (matched === trace.steps.length) return pathWith(run, loop);
+  for (const { execution, matched, loop } of findMatches(trace, configuration)) {
+    if (matched === trace.steps.length) return pathWithLoop(execution, loop);
     longest = Math.max(longest, matched);
   }
-  throw misfit(visibleDifference(trace, longest));
+  throw mismatchError(visibleDifference(trace, longest));
 }
 
-const pathWith = (run: ModelExecution, loop: number | undefined): SearchPath => ({
-  ...pathOf(run),
+const pathWithLoop = (execution: ModelExecution, loop: number | undefined): SearchPath => ({
+  ...pathOf(execution),
   ...(loop !== undefined && { loop }),
 });
 
-function misfit({ at, differences: [first] }: ReplayDifference): UsageError {
-  const place = typeof at === 'number' ? `Step ${at}` : 'Its initial state';
+function mismatchError({ at, differences: [first] }: ReplayDifference): UsageError {
+  const where = typeof at === 'number' ? `Step ${at}` : 'Its initial state';
   return new UsageError(
-    `${place} does not fit the model${first === undefined ? '' : `: ${first}`}. Use the settings of the trace, or save a new trace if the model has changed.`,
+    `${where} does not fit the model${first === undefined ? '' : `: ${first}`}. Use the settings of the trace, or save a new trace if the model has changed.`,
   );
 }

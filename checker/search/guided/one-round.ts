@@ -4,11 +4,11 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
-import { resultOfRounds } from './result-of-rounds.ts';
+import { combineRounds } from './result-of-rounds.ts';
 import { optionsOfRound } from './schedule.ts';
 
 /** Clears the fields that describe a search stopped by a limit. */
-const AT_VIOLATION = {
+const ENDED_BY_VIOLATION = {
   stopped: undefined,
   frontier: undefined,
   levels: undefined,
@@ -27,23 +27,23 @@ export async function runRound(
   search: (options: SearchOptions) => Promise<CheckResult>,
 ): Promise<CheckResult> {
   const seconds = startStopwatch();
-  const own = optionsOfRound(options, round);
-  const first = await search(own);
+  const roundOptions = optionsOfRound(options, round);
+  const first = await search(roundOptions);
   const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';
-  if (!own.isPartial || !isExhausted) {
+  if (!roundOptions.isPartial || !isExhausted) {
     // Liveness is decided after the round has reached its size, which is no limit that the user set.
-    const isEnough = !options.keepGoing && violates(first, configuration.violates);
-    const endsAtViolation = isEnough && first.stopped === 'states';
-    return { ...first, strategy: 'guided', ...(endsAtViolation && AT_VIOLATION) };
+    const isDecided = !options.keepGoing && violates(first, configuration.violates);
+    const endsAtViolation = isDecided && first.stopped === 'states';
+    return { ...first, strategy: 'guided', ...(endsAtViolation && ENDED_BY_VIOLATION) };
   }
-  const { limits } = own;
+  const { limits } = roundOptions;
   const time = limits.seconds !== undefined && {
     seconds: Math.max(0.001, limits.seconds - seconds()),
   };
   const second = await search({ ...options, strategy: 'bfs', limits: { ...limits, ...time } });
   const { states, transitions } = second;
   return {
-    ...resultOfRounds([first, second]),
+    ...combineRounds([first, second]),
     states,
     transitions,
     strategy: 'guided',

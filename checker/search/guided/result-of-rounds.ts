@@ -8,11 +8,11 @@ import type { CheckResult } from '../engine/result.ts';
  * every state, it subsumes the others. Otherwise the counts are sums, in which a state counts once for each visit. An input may itself
  * combine several rounds.
  */
-export function resultOfRounds(results: readonly CheckResult[]): CheckResult {
+export function combineRounds(results: readonly CheckResult[]): CheckResult {
   const last = results.at(-1);
   if (last === undefined) throw new Error('no round has run');
-  const sum = (of: (result: CheckResult) => number) =>
-    results.reduce((total, result) => total + of(result), 0);
+  const sum = (count: (result: CheckResult) => number) =>
+    results.reduce((total, result) => total + count(result), 0);
   const effort = {
     rounds: sum(({ rounds = 1 }) => rounds),
     seconds: sum(({ seconds }) => seconds),

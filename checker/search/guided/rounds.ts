@@ -14,11 +14,11 @@ import {
   type Stop,
 } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
-import { resultOfRounds } from './result-of-rounds.ts';
+import { combineRounds } from './result-of-rounds.ts';
 import { roundAt } from './schedule.ts';
 
 /** A round that waited for a worker has an outdated time limit. It is aborted this many seconds after the real one. */
-const OVERTIME = 4;
+const GRACE_SECONDS = 4;
 
 /** The longest delay that a timer accepts, in milliseconds. */
 const MAX_DELAY = 2 ** 31 - 1;
@@ -33,19 +33,19 @@ export async function searchInRounds(
   configuration: Configuration,
   options: SearchOptions,
   runSearch: SearchRunner,
-  lanes = 1,
+  concurrency = 1,
 ): Promise<CheckResult> {
   const isLast = (result: CheckResult) =>
     (!options.keepGoing && violates(result, configuration.violates)) || isFinal(result);
   const rounds = new Rounds(options, {
-    lanes,
+    concurrency,
     isLast,
-    run: (own) => runSearch(configuration, own),
+    run: (roundOptions) => runSearch(configuration, roundOptions),
   });
   try {
     for (;;) {
       const result = await rounds.next();
-      if (result === undefined) return { ...rounds.combined(), stopped: rounds.whyExhausted() };
+      if (result === undefined) return { ...rounds.combined(), stopped: rounds.stopReason() };
       if (isLast(result)) return rounds.combined();
     }
   } finally {
@@ -65,8 +65,8 @@ const NOT_FINAL: readonly (Stop | undefined)[] = [
 const isFinal = ({ stopped, isUnchecked }: CheckResult): boolean =>
   isUnchecked === true || !NOT_FINAL.includes(stopped);
 
-interface Runner {
-  readonly lanes: number;
+interface RoundRunner {
+  readonly concurrency: number;
   run(options: SearchOptions): Promise<CheckResult>;
   /** Whether a round with this result ends the search. */
   isLast(result: CheckResult): boolean;
@@ -76,39 +76,39 @@ interface Runner {
 class Rounds {
   readonly results: CheckResult[] = [];
   readonly #options: SearchOptions;
-  readonly #runner: Runner;
+  readonly #runner: RoundRunner;
   readonly #seconds = startStopwatch();
   readonly #ended = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #begun: Promise<CheckResult>[] = [];
+  readonly #started: Promise<CheckResult>[] = [];
   #statesLeft: number;
   #running = 0;
   /** Whether some round has ended the search, although earlier ones may still be running. */
   #hasLast = false;
 
-  constructor(options: SearchOptions, runner: Runner) {
+  constructor(options: SearchOptions, runner: RoundRunner) {
     this.#options = options;
     this.#runner = runner;
     this.#statesLeft = options.limits.states ?? Infinity;
-    const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (this.#timeLeft + OVERTIME)));
+    const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (this.#timeLeft + GRACE_SECONDS)));
     const signals = [options.signal ?? [], this.#ended.signal, AbortSignal.timeout(delay)];
     this.#signal = AbortSignal.any(signals.flat());
-    this.#begin();
-    this.#fillLanes();
+    this.#startRound();
+    this.#startRounds();
   }
 
   /** Awaits the next result. Returns undefined if the limits allow no further round. */
   async next(): Promise<CheckResult | undefined> {
-    const result = await this.#begun[this.results.length];
+    const result = await this.#started[this.results.length];
     if (result !== undefined) this.results.push(result);
     return result;
   }
 
   combined(): CheckResult {
-    return { ...resultOfRounds(this.results), seconds: this.#seconds() };
+    return { ...combineRounds(this.results), seconds: this.#seconds() };
   }
 
-  whyExhausted(): Stop {
+  stopReason(): Stop {
     if (this.#options.signal?.aborted) return 'interrupted';
     const isLate = this.#timeLeft <= 0 || this.results.at(-1)?.stopped === 'time';
     return isLate ? 'time' : 'states';
@@ -123,19 +123,20 @@ class Rounds {
     return (this.#options.limits.seconds ?? Infinity) - this.#seconds();
   }
 
-  get #mayBegin(): boolean {
+  get #canStart(): boolean {
     return this.#statesLeft > 0 && this.#timeLeft > 0 && !this.#signal.aborted;
   }
 
   /** Rounds differ greatly in length, so a free processor does not wait for earlier rounds. */
-  #fillLanes(): void {
-    while (this.#running < this.#runner.lanes && !this.#hasLast && this.#mayBegin) this.#begin();
+  #startRounds(): void {
+    while (this.#running < this.#runner.concurrency && !this.#hasLast && this.#canStart)
+      this.#startRound();
   }
 
   /** A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end. */
-  #begin(): void {
+  #startRound(): void {
     const { limits } = this.#options;
-    const round = this.#begun.length;
+    const round = this.#started.length;
     const states = Math.min(this.#statesLeft, roundAt(round).states);
     this.#statesLeft -= states;
     const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
@@ -150,21 +151,21 @@ class Rounds {
     const onEnd = (isLast: boolean) => {
       this.#running--;
       this.#hasLast ||= isLast;
-      this.#fillLanes();
+      this.#startRounds();
     };
     // A rejection is seen when its turn comes, unless an earlier round ends the search.
     result.then(
       (ended) => onEnd(this.#runner.isLast(ended)),
       () => onEnd(true),
     );
-    this.#begun.push(result);
+    this.#started.push(result);
   }
 
   /** Reports the progress of the earliest running round, together with the finished ones. */
   #report(round: number, progress: SearchProgress): void {
     if (round !== this.results.length) return;
-    const sum = (figure: 'states' | 'transitions') =>
-      this.results.reduce((total, result) => total + result[figure], progress[figure]);
+    const sum = (field: 'states' | 'transitions') =>
+      this.results.reduce((total, result) => total + result[field], progress[field]);
     const [states, transitions] = [sum('states'), sum('transitions')];
     this.#options.onProgress?.({ ...progress, states, transitions, seconds: this.#seconds() });
   }

@@ -8,7 +8,7 @@ import type { SearchOptions } from '../engine/result.ts';
 import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
 
 /** One of the independent searches that make up a guided search. */
-export interface Round extends Pick<SearchOptions, 'episodes'> {
+export interface RoundPlan extends Pick<SearchOptions, 'episodes'> {
   readonly strategy: StrategyName;
   /** The number of states after which it ends. Random walks end after this many steps. */
   readonly states: number;
@@ -54,18 +54,18 @@ const EPISODES: readonly Episode[] = [
 const RANDOM_STEPS = 3_000;
 
 /** Successive cycles enlarge their episodes by these factors, in turn. */
-const GROWTHS = [1, 2, 3, 6] as const;
+const GROWTH_FACTORS = [1, 2, 3, 6] as const;
 
 /** The first round finishes small models and finds shortest counterexamples of shallow bugs. */
-const FIRST: Round = { strategy: 'bfs', states: 1_000 };
+const FIRST_ROUND: RoundPlan = { strategy: 'bfs', states: 1_000 };
 
 /** Cycles 2, 4, 8 and so on end with a breadth-first search of this many states per cycle, so that every finite model is finished. */
 const EXHAUSTIVE_STATES = 1_000_000;
 
-function* schedule(): Generator<Round, never, void> {
-  yield FIRST;
+function* schedule(): Generator<RoundPlan, never, void> {
+  yield FIRST_ROUND;
   for (let cycle = 1; ; cycle++) {
-    const growth = GROWTHS[(cycle - 1) % GROWTHS.length]!;
+    const growth = GROWTH_FACTORS[(cycle - 1) % GROWTH_FACTORS.length]!;
     yield { strategy: 'random', states: RANDOM_STEPS * growth };
     yield* rarestFirst(growth);
     if (cycle > 1 && Number.isInteger(Math.log2(cycle)))
@@ -74,16 +74,19 @@ function* schedule(): Generator<Round, never, void> {
 }
 
 /** Divides enlarged episodes among rounds, so that every round needs about the same memory. */
-function* rarestFirst(growth: number): Generator<Round, void, void> {
-  const left = EPISODES.map(({ heuristic, states }) => ({ heuristic, states: states * growth }));
-  while (left.length > 0) {
-    const episodes = left.splice(0, Math.ceil(EPISODES.length / growth));
+function* rarestFirst(growth: number): Generator<RoundPlan, void, void> {
+  const remaining = EPISODES.map(({ heuristic, states }) => ({
+    heuristic,
+    states: states * growth,
+  }));
+  while (remaining.length > 0) {
+    const episodes = remaining.splice(0, Math.ceil(EPISODES.length / growth));
     const states = episodes.reduce((sum, one) => sum + one.states, 0);
     yield { strategy: 'guided', episodes, states };
   }
 }
 
-export function roundAt(index: number): Round {
+export function roundAt(index: number): RoundPlan {
   const rounds = schedule();
   for (let skipped = 0; skipped < index; skipped++) rounds.next();
   return rounds.next().value;

@@ -95,7 +95,7 @@ export interface Trace {
     /** For an exception, the frames of the user's code. Trace files omit them, because lines move and `replay` finds them again. */
     readonly stack?: readonly StackFrame[];
   };
-  /** Set if the time ran out before the trace was built from the model. Its steps then lack their messages; see `outlineOf`. */
+  /** Set if the time ran out before the trace was built from the model. Its steps then lack their messages; see `buildTraceOutline`. */
   readonly outline?: true;
   /** The calls, if the property is about the calls of a shared object. */
   readonly calls?: CallsForm;

@@ -1,12 +1,12 @@
 /** Summarises for the report how far `--for` has searched exhaustively with settings larger than those of the declared scopes. */
 
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
-import { openSearches, type Situation } from './plan.ts';
-import { covers, type Raisable, raised } from './raisable.ts';
-import { isChoked, Results, type Searched } from './results.ts';
+import { type ExhaustiveSearches, openSearches } from './plan.ts';
+import { increment, type RaisableSetting, subsumes } from './raisable.ts';
+import { isOverconstrained, type SearchSummary, SummaryIndex } from './results.ts';
 
 /** How far one setting was raised above a scope, with the others unchanged. The JSON report has these fields. */
-export interface Reach {
+export interface SettingExtent {
   readonly setting: string;
   /** The value in the scope. */
   readonly own: ParameterValue;
@@ -21,37 +21,41 @@ export interface Reach {
 }
 
 /** How far each setting was raised above each scope. */
-export const frontierOf = (situation: Situation): readonly (readonly Reach[])[] => {
-  const { scopes, searched, raisable } = situation;
-  const results = new Results([...scopes, ...searched], raisable);
-  return scopes.map((scope) => raisable.map((raise) => reachOf(scope, raise, results, situation)));
+export const searchedExtents = (
+  state: ExhaustiveSearches,
+): readonly (readonly SettingExtent[])[] => {
+  const { scopes, searched, raisable } = state;
+  const results = new SummaryIndex([...scopes, ...searched], raisable);
+  return scopes.map((scope) => raisable.map((setting) => extentOf(scope, setting, results, state)));
 };
 
-function reachOf(
-  scope: Searched,
-  raise: Raisable,
-  results: Results,
-  { raisable, searched }: Situation,
-): Reach {
-  const { name, kind } = raise;
+function extentOf(
+  scope: SearchSummary,
+  setting: RaisableSetting,
+  results: SummaryIndex,
+  { raisable, searched }: ExhaustiveSearches,
+): SettingExtent {
+  const { name, kind } = setting;
   let { parameters } = scope;
   let last = scope;
-  let room: ParameterValues = {};
+  let raisedBounds: ParameterValues = {};
   for (;;) {
-    const next = raised(parameters, raise);
-    const result = next && results.at(next);
-    const needsRoom = result?.end === 'complete' && isChoked(result, scope, raisable);
-    const found = next && needsRoom ? withRoom(next, scope, searched, raisable) : result;
+    const next = increment(parameters, setting);
+    const result = next && results.get(next);
+    const needsHigherBounds =
+      result?.end === 'complete' && isOverconstrained(result, scope, raisable);
+    const found =
+      next && needsHigherBounds ? findWithHigherBounds(next, scope, searched, raisable) : result;
     if (next === undefined || found?.end !== 'complete')
       return {
         setting: name,
         own: scope.parameters[name] ?? '',
         to: parameters[name] ?? '',
-        with: room,
+        with: raisedBounds,
         isBegun: result?.end === 'cut',
         isAll: kind === 'bound' && last.cuts[name] === 0,
       };
-    room = needsRoom ? boundsAbove(scope, found, raisable) : {};
+    raisedBounds = needsHigherBounds ? boundsAbove(scope, found, raisable) : {};
     parameters = next;
     last = found;
   }
@@ -59,9 +63,9 @@ function reachOf(
 
 /** The bounds that are higher than in the scope. */
 const boundsAbove = (
-  scope: Searched,
-  { parameters }: Searched,
-  raisable: readonly Raisable[],
+  scope: SearchSummary,
+  { parameters }: SearchSummary,
+  raisable: readonly RaisableSetting[],
 ): ParameterValues =>
   Object.fromEntries(
     raisable.flatMap(({ name, kind }) => {
@@ -73,23 +77,23 @@ const boundsAbove = (
   );
 
 /** The smallest complete search of a larger system whose bounds are high enough not to overconstrain it. */
-const withRoom = (
+const findWithHigherBounds = (
   parameters: ParameterValues,
-  scope: Searched,
-  searched: readonly Searched[],
-  raisable: readonly Raisable[],
-): Searched | undefined =>
+  scope: SearchSummary,
+  searched: readonly SearchSummary[],
+  raisable: readonly RaisableSetting[],
+): SearchSummary | undefined =>
   searched
     .filter(
       (one) =>
         one.end === 'complete' &&
-        covers(raisable, one.parameters, parameters) &&
-        !isChoked(one, scope, raisable),
+        subsumes(raisable, one.parameters, parameters) &&
+        !isOverconstrained(one, scope, raisable),
     )
     .toSorted((one, other) => one.states - other.states)[0];
 
 /** The smallest search that was cut short, which the user may want to run on its own. */
-export const unfinishedIn = (situation: Situation): Searched | undefined =>
-  openSearches(situation)
+export const smallestUnfinished = (state: ExhaustiveSearches): SearchSummary | undefined =>
+  openSearches(state)
     .toSorted((one, other) => one.expected - other.expected)
-    .find(({ cut }) => cut !== undefined && cut.states > 0)?.cut;
+    .find(({ unfinished: cut }) => cut !== undefined && cut.states > 0)?.unfinished;

@@ -5,16 +5,16 @@
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CheckResult } from '../engine/result.ts';
-import { resultOfRounds } from '../guided/result-of-rounds.ts';
-import type { Target } from './guided-targets.ts';
-import type { Ended, PlannedSearch } from './larger-search.ts';
-import { keyOf } from './results.ts';
+import { combineRounds } from '../guided/result-of-rounds.ts';
+import type { GuidedTarget } from './guided-targets.ts';
+import type { PlannedOutcome, PlannedSearch } from './larger-search.ts';
+import { parametersKey } from './results.ts';
 
 /** The time for which guided search stays with one target, in seconds. A deep bug typically takes 10 to 30. */
-const SLICE = 40;
+const SLICE_SECONDS = 40;
 
 /** The time charged for a round that is still running, in seconds. */
-const TYPICAL_ROUND = 10;
+const TYPICAL_ROUND_SECONDS = 10;
 
 /** A target is abandoned when its first round has run out of memory this often. An earlier search's memory may not be free at once. */
 const MEMORY_ATTEMPTS = 3;
@@ -32,22 +32,22 @@ export interface GuidedProgress {
   /** Whether a round visited every state. */
   readonly isComplete: boolean;
   /** The round that found a violation. The next run begins with it. */
-  readonly violatedIn?: Round['guided'] | undefined;
+  readonly violatedIn?: PlannedRound['guided'] | undefined;
 }
 
-export type Round = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
+export type PlannedRound = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
 
 /** Distributes the rounds of guided search among the targets, and records their results. */
 export class GuidedPlan {
-  readonly #targets: readonly Target[];
+  readonly #targets: readonly GuidedTarget[];
   readonly #seed: number;
   readonly #isCovered: (parameters: ParameterValues) => boolean;
   readonly #progress: Map<string, GuidedProgress>;
-  readonly #running = new Set<Round>();
+  readonly #running = new Set<PlannedRound>();
   /** The targets in which further rounds would be pointless. */
   readonly #abandoned = new Set<string>();
   /** The targets in which an earlier run found a violation, until that round has been repeated. */
-  readonly #suspects: Set<string>;
+  readonly #rechecks: Set<string>;
   /** How often the first round of each target has run out of memory. */
   readonly #failures = new Map<string, number>();
   /** The combined result of the rounds that this run has made in each target. */
@@ -59,7 +59,7 @@ export class GuidedPlan {
    * @param isCovered whether an exhaustive search has visited every state of a configuration
    */
   constructor(
-    targets: readonly Target[],
+    targets: readonly GuidedTarget[],
     earlier: readonly GuidedProgress[],
     seed: number,
     isCovered: (parameters: ParameterValues) => boolean,
@@ -67,15 +67,17 @@ export class GuidedPlan {
     this.#targets = targets;
     this.#seed = seed;
     this.#isCovered = isCovered;
-    this.#progress = new Map(earlier.map((one) => [keyOf(one.parameters), one]));
-    this.#suspects = new Set(
-      earlier.flatMap(({ parameters, violatedIn }) => (violatedIn ? keyOf(parameters) : [])),
+    this.#progress = new Map(earlier.map((one) => [parametersKey(one.parameters), one]));
+    this.#rechecks = new Set(
+      earlier.flatMap(({ parameters, violatedIn }) =>
+        violatedIn ? parametersKey(parameters) : [],
+      ),
     );
   }
 
   /** The time that the finished rounds of this run took, plus an estimate for the running ones. */
   get seconds(): number {
-    return this.#seconds + TYPICAL_ROUND * this.#running.size;
+    return this.#seconds + TYPICAL_ROUND_SECONDS * this.#running.size;
   }
 
   get running(): number {
@@ -83,12 +85,12 @@ export class GuidedPlan {
   }
 
   get hasWork(): boolean {
-    return this.#open().length > 0;
+    return this.#openTargets().length > 0;
   }
 
   /** Whether the next round is one that found a violation in an earlier run. */
   get isUrgent(): boolean {
-    return this.#suspect() !== undefined;
+    return this.#nextRecheck() !== undefined;
   }
 
   /** The progress of all configurations, including those that only earlier runs have searched. */
@@ -97,31 +99,32 @@ export class GuidedPlan {
   }
 
   /** The targets that were searched, except those that an exhaustive search has covered since. */
-  get searched(): readonly (Target & GuidedProgress)[] {
+  get searched(): readonly (GuidedTarget & GuidedProgress)[] {
     return this.#targets
       .map((target) => ({ ...this.#progressOf(target), ...target }))
       .filter(({ rounds, parameters }) => rounds > 0 && !this.#isCovered(parameters));
   }
 
   /** Chooses the next round, which then counts as running. Returns undefined if no target is left. */
-  start(seconds: number): Round | undefined {
-    const suspect = this.#suspect();
-    const target = suspect ?? this.#open().toSorted((one, other) => this.#compare(one, other))[0];
+  start(seconds: number): PlannedRound | undefined {
+    const recheck = this.#nextRecheck();
+    const target =
+      recheck ?? this.#openTargets().toSorted((one, other) => this.#compare(one, other))[0];
     if (target === undefined) return undefined;
-    const key = keyOf(target.parameters);
+    const key = parametersKey(target.parameters);
     const progress = this.#progressOf(target);
     const { seed, round, violatedIn } = progress;
-    if (suspect === undefined) this.#progress.set(key, { ...progress, round: round + 1 });
-    this.#suspects.delete(key);
-    const next = { ...target, seconds, guided: (suspect && violatedIn) ?? { seed, round } };
+    if (recheck === undefined) this.#progress.set(key, { ...progress, round: round + 1 });
+    this.#rechecks.delete(key);
+    const next = { ...target, seconds, guided: (recheck && violatedIn) ?? { seed, round } };
     this.#running.add(next);
     return next;
   }
 
-  record(round: Round, { searched, result }: Ended): void {
+  record(round: PlannedRound, { searched, result }: PlannedOutcome): void {
     this.#running.delete(round);
     const { guided, parameters } = round;
-    const key = keyOf(parameters);
+    const key = parametersKey(parameters);
     const before = this.#progressOf(round);
     const isOutOfMemory = result?.stopped === 'memory' || result?.stopped === 'workers ended';
     const failures = (this.#failures.get(key) ?? 0) + Number(isOutOfMemory && guided.round === 0);
@@ -131,7 +134,7 @@ export class GuidedPlan {
     if (isExhausted || failures >= MEMORY_ATTEMPTS) this.#abandoned.add(key);
     if (result === undefined) return;
     this.#seconds += result.seconds;
-    this.#results.set(key, combined(this.#results.get(key), result));
+    this.#results.set(key, addRound(this.#results.get(key), result));
     const wasCutOff = result.stopped === 'time' || result.stopped === 'interrupted';
     const isCleared = guided === before.violatedIn && !wasCutOff;
     this.#progress.set(key, {
@@ -148,38 +151,39 @@ export class GuidedPlan {
   }
 
   /** The combined result of this run's rounds in a target; undefined if none has had a result. */
-  resultIn({ parameters }: Pick<Target, 'parameters'>): CheckResult | undefined {
-    return this.#results.get(keyOf(parameters));
+  resultIn({ parameters }: Pick<GuidedTarget, 'parameters'>): CheckResult | undefined {
+    return this.#results.get(parametersKey(parameters));
   }
 
-  #progressOf({ parameters }: Pick<Target, 'parameters'>): GuidedProgress {
-    return this.#progress.get(keyOf(parameters)) ?? unsearched(parameters, this.#seed);
+  #progressOf({ parameters }: Pick<GuidedTarget, 'parameters'>): GuidedProgress {
+    return this.#progress.get(parametersKey(parameters)) ?? initialProgress(parameters, this.#seed);
   }
 
-  #open(): readonly Target[] {
+  #openTargets(): readonly GuidedTarget[] {
     return this.#targets.filter(
       (target) =>
-        !this.#abandoned.has(keyOf(target.parameters)) &&
+        !this.#abandoned.has(parametersKey(target.parameters)) &&
         !this.#progressOf(target).isComplete &&
         !this.#isCovered(target.parameters),
     );
   }
 
-  #suspect(): Target | undefined {
-    return this.#targets.find(({ parameters }) => this.#suspects.has(keyOf(parameters)));
+  #nextRecheck(): GuidedTarget | undefined {
+    return this.#targets.find(({ parameters }) => this.#rechecks.has(parametersKey(parameters)));
   }
 
   /** A target of rank n gets every nth slice that one of rank 1 gets. Ties go to the target with fewer slices. */
-  #compare(one: Target, other: Target): number {
-    const slice = (target: Target) => 1 + Math.floor(this.#progressOf(target).seconds / SLICE);
+  #compare(one: GuidedTarget, other: GuidedTarget): number {
+    const slice = (target: GuidedTarget) =>
+      1 + Math.floor(this.#progressOf(target).seconds / SLICE_SECONDS);
     return slice(one) * one.rank - slice(other) * other.rank || slice(one) - slice(other);
   }
 }
 
-const combined = (earlier: CheckResult | undefined, result: CheckResult): CheckResult =>
-  resultOfRounds(earlier === undefined ? [result] : [earlier, result]);
+const addRound = (earlier: CheckResult | undefined, result: CheckResult): CheckResult =>
+  combineRounds(earlier === undefined ? [result] : [earlier, result]);
 
-export const unsearched = (parameters: ParameterValues, seed: number): GuidedProgress => ({
+export const initialProgress = (parameters: ParameterValues, seed: number): GuidedProgress => ({
   parameters,
   seed,
   round: 0,

@@ -4,8 +4,8 @@ import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
 import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
-import { type GuidedProgress, unsearched } from './guided-plan.ts';
-import { keyOf, type Searched } from './results.ts';
+import { type GuidedProgress, initialProgress } from './guided-plan.ts';
+import { parametersKey, type SearchSummary } from './results.ts';
 
 const FORMAT = 'holds-searches/2';
 
@@ -16,14 +16,14 @@ const FIRST_FORMAT = 'holds-searches/1';
 type Owner = Pick<Selection, 'spec' | 'variant'>;
 
 interface Entries {
-  readonly searches: readonly (Searched & Owner)[];
+  readonly searches: readonly (SearchSummary & Owner)[];
   /** The searches of an earlier version of the model. They predict how long searches take, and where to look first. */
-  readonly earlier: readonly (Searched & Owner)[];
+  readonly earlier: readonly (SearchSummary & Owner)[];
   readonly guided: readonly (GuidedProgress & Owner)[];
 }
 
 /** The file of `--keep`. */
-interface Content extends Entries {
+interface KeepFile extends Entries {
   readonly format: typeof FORMAT;
   /** Identifies the program with its models, the version of Holds, and the external inputs that the models have read. */
   readonly program: string;
@@ -35,7 +35,7 @@ interface Files {
 }
 
 /** The progress on one spec or variant that earlier runs of `--for` have saved in a file. */
-export class KeptSearches {
+export class SavedSearches {
   readonly #path: string;
   readonly #files: Files;
   readonly #owner: Owner;
@@ -43,9 +43,9 @@ export class KeptSearches {
   /** The entries of other specs and variants. */
   readonly #others: Entries;
   /** The exhaustive searches of this program that found no violation. */
-  readonly searched: readonly Searched[];
+  readonly searched: readonly SearchSummary[];
   /** The exhaustive searches of other programs, and those that found a violation. They are all repeated. */
-  readonly earlier: readonly Searched[];
+  readonly earlier: readonly SearchSummary[];
   readonly guided: readonly GuidedProgress[];
   /** Whether the searches start from scratch, because another program wrote the file. */
   readonly isOutdated: boolean;
@@ -61,12 +61,12 @@ export class KeptSearches {
     this.#owner = { spec, variant };
     this.#files = files;
     this.#program = JSON.stringify([program, inputDigests()]);
-    const content = keptIn(path, files);
+    const content = readSavedSearches(path, files);
     const isSame = content.program === this.#program;
-    const { searches, earlier, guided } = isSame ? content : outdated(content);
+    const { searches, earlier, guided } = isSame ? content : asOutdated(content);
     const isOwn = (one: Owner) => one.spec === spec && one.variant === variant;
     const isOther = (one: Owner) => !isOwn(one);
-    const isViolated = ({ end }: Searched) => end === 'violated';
+    const isViolated = ({ end }: SearchSummary) => end === 'violated';
     this.isOutdated = !isSame && [...content.searches, ...content.guided].some(isOwn);
     this.#others = {
       searches: searches.filter(isOther),
@@ -81,22 +81,22 @@ export class KeptSearches {
   }
 
   /** Replaces the entries of this spec or variant. A failure is only recorded, so that the searches can continue. */
-  save(searched: readonly Searched[], guided: readonly GuidedProgress[]): void {
-    const latest = new Map(searched.map((one) => [keyOf(one.parameters), one]));
-    const isOpen = ({ parameters }: Searched) =>
-      ['cut', undefined].includes(latest.get(keyOf(parameters))?.end);
-    const owned = <Entry>(all: Iterable<Entry>) =>
+  save(searched: readonly SearchSummary[], guided: readonly GuidedProgress[]): void {
+    const latest = new Map(searched.map((one) => [parametersKey(one.parameters), one]));
+    const isOpen = ({ parameters }: SearchSummary) =>
+      ['cut', undefined].includes(latest.get(parametersKey(parameters))?.end);
+    const withOwner = <Entry>(all: Iterable<Entry>) =>
       Array.from(all, (one) => ({ ...one, ...this.#owner }));
-    const content: Content = {
+    const content: KeepFile = {
       format: FORMAT,
       program: this.#program,
       searches: [
         ...this.#others.searches,
         // Rejected settings cost no time, and are reported by every run.
-        ...owned(latest.values()).filter(({ end }) => end !== 'refused'),
+        ...withOwner(latest.values()).filter(({ end }) => end !== 'refused'),
       ],
-      earlier: [...this.#others.earlier, ...owned(this.earlier.filter(isOpen))],
-      guided: [...this.#others.guided, ...owned(guided)],
+      earlier: [...this.#others.earlier, ...withOwner(this.earlier.filter(isOpen))],
+      guided: [...this.#others.guided, ...withOwner(guided)],
     };
     try {
       this.#files.write(this.#path, `${JSON.stringify(content)}\n`);
@@ -108,16 +108,16 @@ export class KeptSearches {
 }
 
 /** The entries of another program that are still useful. Of its guided searches, these are only the rounds that found a violation. */
-const outdated = ({ searches, earlier, guided }: Entries): Entries => ({
+const asOutdated = ({ searches, earlier, guided }: Entries): Entries => ({
   searches: [],
   earlier: [...earlier, ...searches],
   guided: guided.flatMap((one) =>
-    one.violatedIn === undefined ? [] : { ...one, ...unsearched(one.parameters, one.seed) },
+    one.violatedIn === undefined ? [] : { ...one, ...initialProgress(one.parameters, one.seed) },
   ),
 });
 
 /** Reads the file of `--keep`, which may be empty or missing. @throws UsageError if it contains anything else */
-export function keptIn(path: string, files: Pick<Files, 'read'>): Content {
+export function readSavedSearches(path: string, files: Pick<Files, 'read'>): KeepFile {
   const text = files.read(path) ?? '';
   if (text.trim() === '')
     return { format: FORMAT, program: '', searches: [], earlier: [], guided: [] };
@@ -129,12 +129,12 @@ export function keptIn(path: string, files: Pick<Files, 'read'>): Content {
   }
   if (isObject(content) && content['format'] === FIRST_FORMAT)
     content = { ...content, format: FORMAT, guided: [] };
-  if (isContent(content)) return content;
+  if (isKeepFile(content)) return content;
   throw new UsageError(
     `--keep ${path} would overwrite a file that does not contain saved searches. Choose another file, or delete this one.`,
   );
 }
 
 /** Only Holds writes this format, and it does so atomically. */
-const isContent = (value: unknown): value is Content =>
+const isKeepFile = (value: unknown): value is KeepFile =>
   isObject(value) && value['format'] === FORMAT;

@@ -13,43 +13,43 @@ import { runAttributed } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
-import type { Searched } from './results.ts';
+import type { SearchSummary } from './results.ts';
 
 /** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
-export interface Subject extends Pick<Selection, 'variant' | 'removal'> {
+export interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
   readonly spec: Spec;
   /** Whether the scopes of a variant violate the spec's `assume` on purpose, so that it cannot restrict larger settings. */
   readonly breaksAssumption?: boolean;
 }
 
 /** Everything that a search needs besides its settings. */
-export interface SearchContext extends Subject {
+export interface SearchContext extends SearchedModel {
   readonly runSearch: SearchRunner;
   readonly options: SearchOptions;
 }
 
 /** The settings of a search. `scope` and `set` select the same parameters in the terms of a command line. */
-export interface Chosen extends Pick<Selection, 'scope' | 'set'> {
+export interface SearchSettings extends Pick<Selection, 'scope' | 'set'> {
   readonly parameters: ParameterValues;
 }
 
 /** A search with its time limit. It is breadth-first unless it names a round of guided search. */
-export interface PlannedSearch extends Chosen {
+export interface PlannedSearch extends SearchSettings {
   readonly seconds: number;
   readonly guided?: { readonly seed: number; readonly round: number };
 }
 
 /** The outcome of a planned search. */
-export interface Ended {
-  readonly searched: Searched;
+export interface PlannedOutcome {
+  readonly searched: SearchSummary;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;
   /** The reason why the model cannot be checked with these settings, although it can be built. */
-  readonly fault?: string;
+  readonly error?: string;
 }
 
 /** Whether parameters satisfy the spec's `assume`. One that throws is not satisfied. */
-export function isAssumed(spec: Spec, parameters: ParameterValues): boolean {
+export function satisfiesAssumption(spec: Spec, parameters: ParameterValues): boolean {
   try {
     return checkAssumption(spec, parameters) === undefined;
   } catch {
@@ -58,11 +58,11 @@ export function isAssumed(spec: Spec, parameters: ParameterValues): boolean {
 }
 
 /** Configures the model, or returns undefined if `assume` or the model rejects the settings. */
-export function configured(
-  { spec, variant, removal, breaksAssumption }: Subject,
-  { parameters, scope, set = parameters }: Chosen,
+export function tryConfigure(
+  { spec, variant, removal, breaksAssumption }: SearchedModel,
+  { parameters, scope, set = parameters }: SearchSettings,
 ): Configuration | undefined {
-  if (!breaksAssumption && !isAssumed(spec, parameters)) return undefined;
+  if (!breaksAssumption && !satisfiesAssumption(spec, parameters)) return undefined;
   try {
     const configuration = runAttributed(`${spec.name}: the definition of the model`, () =>
       configure(spec, { variant, removal, scope, set }),
@@ -79,33 +79,33 @@ export function configured(
 export async function runPlannedSearch(
   context: SearchContext,
   search: PlannedSearch,
-): Promise<Ended> {
+): Promise<PlannedOutcome> {
   const { runSearch, options } = context;
   const { parameters, seconds, guided } = search;
-  const none = { parameters, states: 0, seconds: 0, cuts: {} };
-  const configuration = configured(context, search);
-  if (configuration === undefined) return { searched: { ...none, end: 'refused' } };
+  const empty = { parameters, states: 0, seconds: 0, cuts: {} };
+  const configuration = tryConfigure(context, search);
+  if (configuration === undefined) return { searched: { ...empty, end: 'refused' } };
   try {
     const result = await runSearch(configuration, {
       ...options,
       ...(guided === undefined ? { strategy: 'bfs' } : { strategy: 'guided', ...guided }),
       limits: { ...options.limits, seconds },
     });
-    const searched = { ...searchedOf(result), parameters };
+    const searched = { ...summariseSearch(result), parameters };
     // A search that ran out of memory would gain nothing from another attempt with the same time.
-    const isSpent = searched.end === 'cut' && result.stopped !== 'interrupted';
-    return { searched: isSpent ? { ...searched, seconds } : searched, result };
+    const reachedLimit = searched.end === 'cut' && result.stopped !== 'interrupted';
+    return { searched: reachedLimit ? { ...searched, seconds } : searched, result };
   } catch (error) {
     if (error instanceof LimitReached || options.signal?.aborted)
-      return { searched: { ...none, seconds, end: 'cut' } };
+      return { searched: { ...empty, seconds, end: 'cut' } };
     if (error instanceof ModelError)
-      return { searched: { ...none, end: 'refused' }, fault: error.message };
+      return { searched: { ...empty, end: 'refused' }, error: error.message };
     throw error;
   }
 }
 
 /** The parts of a result on which the choice of later searches depends. */
-export const searchedOf = (result: CheckResult): Searched => ({
+export const summariseSearch = (result: CheckResult): SearchSummary => ({
   scope: result.scope,
   parameters: result.parameters,
   end: endOf(result),
@@ -114,7 +114,7 @@ export const searchedOf = (result: CheckResult): Searched => ({
   cuts: Object.fromEntries(result.limits.map(({ name, cut }) => [name, cut])),
 });
 
-function endOf({ outcome, complete }: CheckResult): Searched['end'] {
+function endOf({ outcome, complete }: CheckResult): SearchSummary['end'] {
   if (outcome === 'violated') return 'violated';
   return complete && outcome === 'holds' ? 'complete' : 'cut';
 }

@@ -1,33 +1,33 @@
 /** The exhaustive part of `check --for`: chooses the settings and the time limit of the next search above the declared scopes. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { type Raisable, raised } from './raisable.ts';
-import { isChoked, keyOf, Results, type Searched } from './results.ts';
+import { increment, type RaisableSetting } from './raisable.ts';
+import { isOverconstrained, parametersKey, type SearchSummary, SummaryIndex } from './results.ts';
 
 /** Everything on which the choice of the next exhaustive search depends. */
-export interface Situation {
-  readonly raisable: readonly Raisable[];
+export interface ExhaustiveSearches {
+  readonly raisable: readonly RaisableSetting[];
   /** The results of the scopes, all complete. */
-  readonly scopes: readonly Searched[];
+  readonly scopes: readonly SearchSummary[];
   /** The results of larger searches. */
-  readonly searched: readonly Searched[];
+  readonly searched: readonly SearchSummary[];
   /** The results of an earlier version of the model, which serve only as estimates. */
-  readonly earlier: readonly Searched[];
+  readonly earlier: readonly SearchSummary[];
   /** The parameters of the running searches. */
   readonly running: readonly ParameterValues[];
 }
 
 /** A larger search that is not complete. */
-export interface Open {
+export interface OpenSearch {
   readonly parameters: ParameterValues;
   /** The number of increments that lead to it from a scope. */
-  readonly ring: number;
+  readonly distance: number;
   /** Whether the last increment added a process. */
   readonly isSize: boolean;
   /** The estimated number of states, for ordering searches. */
   readonly expected: number;
   /** Its summary, if a limit stopped it. */
-  readonly cut: Searched | undefined;
+  readonly unfinished: SearchSummary | undefined;
 }
 
 /** The estimated factor by which one increment multiplies the states. */
@@ -60,30 +60,34 @@ export interface NextSearch {
  * @param concurrency the number of searches that run at the same time
  * @returns undefined if no search is worth the time that is left
  */
-export function nextSearch(
-  situation: Situation,
+export function chooseNextSearch(
+  state: ExhaustiveSearches,
   seconds: number,
-  lanes: number,
+  concurrency: number,
 ): NextSearch | undefined {
   if (seconds < 1) return undefined;
-  const running = new Set(situation.running.map(keyOf));
-  const known = new Results(situation.searched, []);
-  const violated = situation.earlier.find(
+  const running = new Set(state.running.map(parametersKey));
+  const known = new SummaryIndex(state.searched, []);
+  const violated = state.earlier.find(
     ({ end, parameters }) =>
-      end === 'violated' && !running.has(keyOf(parameters)) && known.at(parameters) === undefined,
+      end === 'violated' &&
+      !running.has(parametersKey(parameters)) &&
+      known.get(parameters) === undefined,
   );
   if (violated !== undefined)
     return {
       parameters: violated.parameters,
       seconds: Math.min(seconds, Math.max(MIN_RECHECK_SECONDS, 4 * violated.seconds)),
     };
-  const open = openSearches(situation);
-  const isWaiting = ({ parameters }: Open) => !running.has(keyOf(parameters));
-  const shareOf = (parts: number) => Math.min(seconds, (seconds * lanes) / parts);
-  for (const ring of new Set(open.map((one) => one.ring).toSorted((one, other) => one - other))) {
-    const all = open.filter((one) => one.ring === ring);
+  const open = openSearches(state);
+  const isWaiting = ({ parameters }: OpenSearch) => !running.has(parametersKey(parameters));
+  const shareOf = (parts: number) => Math.min(seconds, (seconds * concurrency) / parts);
+  for (const distance of new Set(
+    open.map((one) => one.distance).toSorted((one, other) => one - other),
+  )) {
+    const all = open.filter((one) => one.distance === distance);
     // The running searches need their share of the time, too.
-    const unfinished = all.filter(({ cut }) => cut === undefined);
+    const unfinished = all.filter(({ unfinished: cut }) => cut === undefined);
     const [fresh] = unfinished.filter(isWaiting).toSorted(byOrder);
     if (fresh !== undefined) {
       const share = shareOf(Math.max(MIN_PARTS, unfinished.length));
@@ -92,64 +96,64 @@ export function nextSearch(
         seconds: Math.min(seconds, Math.max(MIN_SECONDS, share)),
       };
     }
-    const again = retryOf(all.filter(isWaiting), shareOf(all.length));
-    if (again !== undefined) return again;
+    const retry = nextRetry(all.filter(isWaiting), shareOf(all.length));
+    if (retry !== undefined) return retry;
   }
-  return retryOf(open.filter(isWaiting), seconds);
+  return nextRetry(open.filter(isWaiting), seconds);
 }
 
 /** The first of some unfinished searches, unless it would not get much more time than before. */
-function retryOf(cut: readonly Open[], seconds: number): NextSearch | undefined {
+function nextRetry(cut: readonly OpenSearch[], seconds: number): NextSearch | undefined {
   const [first] = cut.toSorted(byOrder);
-  return first?.cut !== undefined && seconds > RETRY_FACTOR * first.cut.seconds
+  return first?.unfinished !== undefined && seconds > RETRY_FACTOR * first.unfinished.seconds
     ? { parameters: first.parameters, seconds }
     : undefined;
 }
 
-const byOrder = (one: Open, other: Open): number =>
+const byOrder = (one: OpenSearch, other: OpenSearch): number =>
   Number(other.isSize) - Number(one.isSize) || one.expected - other.expected;
 
 /** The searches that are one increment above a complete one, and not complete themselves. */
-export function openSearches(situation: Situation): readonly Open[] {
-  const results = new Results([...situation.scopes, ...situation.searched], situation.raisable);
-  const earlier = new Results(situation.earlier, []);
-  const open = new Map<string, Open>();
-  for (const scope of situation.scopes)
-    for (const one of openAbove(scope, situation.raisable, results)) {
-      const key = keyOf(one.parameters);
+export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
+  const results = new SummaryIndex([...state.scopes, ...state.searched], state.raisable);
+  const earlier = new SummaryIndex(state.earlier, []);
+  const open = new Map<string, OpenSearch>();
+  for (const scope of state.scopes)
+    for (const one of openAbove(scope, state.raisable, results)) {
+      const key = parametersKey(one.parameters);
       const known = open.get(key);
-      const expected = earlier.at(one.parameters)?.states ?? one.expected;
-      if (known === undefined || known.ring > one.ring) open.set(key, { ...one, expected });
+      const expected = earlier.get(one.parameters)?.states ?? one.expected;
+      if (known === undefined || known.distance > one.distance) open.set(key, { ...one, expected });
     }
   return [...open.values()];
 }
 
 function openAbove(
-  scope: Searched,
-  raisable: readonly Raisable[],
-  results: Results,
-): readonly Open[] {
+  scope: SearchSummary,
+  raisable: readonly RaisableSetting[],
+  results: SummaryIndex,
+): readonly OpenSearch[] {
   const first = { parameters: scope.parameters, ring: 0, isSize: false, expected: 0 };
-  const all: (Omit<Open, 'cut'> & { readonly result: Searched | undefined })[] = [
+  const all: (Omit<OpenSearch, 'cut'> & { readonly result: SearchSummary | undefined })[] = [
     { ...first, result: scope },
   ];
   const seen = new Set<string>();
   // The list grows while it is read.
-  for (const { result: lower, ring } of all) {
+  for (const { result: lower, distance } of all) {
     if (lower?.end !== 'complete') continue;
-    const isChokedBelow = isChoked(lower, scope, raisable);
-    for (const { parameters, isSize } of raisesAbove(lower, raisable)) {
-      const key = keyOf(parameters);
+    const isLowerOverconstrained = isOverconstrained(lower, scope, raisable);
+    for (const { parameters, isSize } of incrementsOf(lower, raisable)) {
+      const key = parametersKey(parameters);
       // The bounds would overconstrain a still larger system, too.
-      if (seen.has(key) || (isChokedBelow && isSize)) continue;
+      if (seen.has(key) || (isLowerOverconstrained && isSize)) continue;
       seen.add(key);
-      const result = results.at(parameters);
+      const result = results.get(parameters);
       all.push({
         parameters,
         isSize,
         result,
         // Raising the bounds that overconstrain a larger system counts as part of adding its process.
-        ring: ring + (isChokedBelow && !isSize ? 0 : 1),
+        distance: distance + (isLowerOverconstrained && !isSize ? 0 : 1),
         expected: Math.max(result?.states ?? 0, lower.states * GROWTH),
       });
     }
@@ -160,14 +164,14 @@ function openAbove(
 }
 
 /** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
-const raisesAbove = (
-  { parameters: own, cuts }: Searched,
-  raisable: readonly Raisable[],
-): readonly Pick<Open, 'parameters' | 'isSize'>[] =>
-  raisable.flatMap((raise) => {
-    const isSize = raise.kind === 'size';
-    const parameters = raised(own, raise);
-    return parameters === undefined || (!isSize && cuts[raise.name] === 0)
+const incrementsOf = (
+  { parameters: own, cuts }: SearchSummary,
+  raisable: readonly RaisableSetting[],
+): readonly Pick<OpenSearch, 'parameters' | 'isSize'>[] =>
+  raisable.flatMap((setting) => {
+    const isSize = setting.kind === 'size';
+    const parameters = increment(own, setting);
+    return parameters === undefined || (!isSize && cuts[setting.name] === 0)
       ? []
       : [{ parameters, isSize }];
   });

@@ -1,10 +1,10 @@
 /** Records which settings `check --for` has searched exhaustively, so that it does not search what a larger search has already covered. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { covers, type Raisable } from './raisable.ts';
+import { type RaisableSetting, subsumes } from './raisable.ts';
 
 /** The summary of an exhaustive search. `--keep` files and the JSON report have these fields. */
-export interface Searched {
+export interface SearchSummary {
   /** The name of the scope, for a search with declared settings. */
   readonly scope?: string | undefined;
   readonly parameters: ParameterValues;
@@ -17,27 +17,29 @@ export interface Searched {
   readonly cuts: Readonly<Record<string, number>>;
 }
 
-export const keyOf = (parameters: ParameterValues): string => JSON.stringify(parameters);
+export const parametersKey = (parameters: ParameterValues): string => JSON.stringify(parameters);
 
 /** The results of searches so far, by their parameters. */
-export class Results {
-  readonly #byKey: ReadonlyMap<string, Searched>;
-  readonly #complete: readonly Searched[];
-  readonly #raisable: readonly Raisable[];
+export class SummaryIndex {
+  readonly #byKey: ReadonlyMap<string, SearchSummary>;
+  readonly #complete: readonly SearchSummary[];
+  readonly #raisable: readonly RaisableSetting[];
 
   /** @param all if several have the same parameters, the last one counts */
-  constructor(all: readonly Searched[], raisable: readonly Raisable[]) {
-    this.#byKey = new Map(all.map((one) => [keyOf(one.parameters), one]));
+  constructor(all: readonly SearchSummary[], raisable: readonly RaisableSetting[]) {
+    this.#byKey = new Map(all.map((one) => [parametersKey(one.parameters), one]));
     this.#complete = [...this.#byKey.values()].filter(({ end }) => end === 'complete');
     this.#raisable = raisable;
   }
 
   /** The result for these parameters, or that of a complete search that includes all their executions. */
-  at(parameters: ParameterValues): Searched | undefined {
-    const own = this.#byKey.get(keyOf(parameters));
-    if (own !== undefined && own.end !== 'cut') return own;
-    const larger = this.#complete.find((one) => covers(this.#raisable, one.parameters, parameters));
-    return larger ?? own;
+  get(parameters: ParameterValues): SearchSummary | undefined {
+    const exact = this.#byKey.get(parametersKey(parameters));
+    if (exact !== undefined && exact.end !== 'cut') return exact;
+    const larger = this.#complete.find((one) =>
+      subsumes(this.#raisable, one.parameters, parameters),
+    );
+    return larger ?? exact;
   }
 }
 
@@ -45,7 +47,11 @@ export class Results {
  * Whether a system with more processes has fewer states than its scope, because a bound is too low for it: the messages of four servers may
  * not fit into a network for three. Such a search is complete, but vacuous.
  */
-export const isChoked = (one: Searched, scope: Searched, raisable: readonly Raisable[]): boolean =>
+export const isOverconstrained = (
+  one: SearchSummary,
+  scope: SearchSummary,
+  raisable: readonly RaisableSetting[],
+): boolean =>
   one.states < scope.states &&
   raisable.some(
     ({ name, kind }) => kind === 'size' && one.parameters[name] !== scope.parameters[name],
@@ -54,12 +60,12 @@ export const isChoked = (one: Searched, scope: Searched, raisable: readonly Rais
 /** Whether one of the complete searches has visited every state of a configuration. A bound that pruned nothing might as well be infinite. */
 export const isCovered = (
   parameters: ParameterValues,
-  searches: readonly Searched[],
-  raisable: readonly Raisable[],
+  searches: readonly SearchSummary[],
+  raisable: readonly RaisableSetting[],
 ): boolean =>
-  searches.some(({ end, parameters: own, cuts }) => {
+  searches.some(({ end, parameters: exact, cuts }) => {
     if (end !== 'complete') return false;
-    const idle = raisable.filter(({ name, kind }) => kind === 'bound' && cuts[name] === 0);
-    const unlimited = Object.fromEntries(idle.map(({ name }) => [name, Infinity]));
-    return covers(raisable, { ...own, ...unlimited }, parameters);
+    const nonPruning = raisable.filter(({ name, kind }) => kind === 'bound' && cuts[name] === 0);
+    const unlimited = Object.fromEntries(nonPruning.map(({ name }) => [name, Infinity]));
+    return subsumes(raisable, { ...exact, ...unlimited }, parameters);
   });

@@ -6,27 +6,27 @@
 import { violates } from '../engine/combined-result.ts';
 import { type CheckResult, RESULT_NOT_NEEDED } from '../engine/result.ts';
 import type { GuidedPlan } from './guided-plan.ts';
-import { type Ended, runPlannedSearch, type SearchContext } from './larger-search.ts';
-import { type NextSearch, nextSearch, type Situation } from './plan.ts';
-import type { Searched } from './results.ts';
+import { type PlannedOutcome, runPlannedSearch, type SearchContext } from './larger-search.ts';
+import { chooseNextSearch, type ExhaustiveSearches, type NextSearch } from './plan.ts';
+import type { SearchSummary } from './results.ts';
 
 /** The number of searches that can run at the same time. */
-export interface Lanes {
-  readonly most: number;
+export interface Concurrency {
+  readonly max: number;
   /** Returns the number of processors that are available now. Of a queue's workers, only the busy ones are known. */
-  served(): number;
+  available(): number;
 }
 
 /** The time budget, and the processors on which it is spent. */
-export interface Budget {
-  readonly lanes: Lanes;
+export interface TimeBudget {
+  readonly concurrency: Concurrency;
   /** Returns the seconds that are left. */
-  left(): number;
+  secondsLeft(): number;
 }
 
 /** The searches to choose from. The scheduler appends the results of exhaustive searches to `exhaustive.searched`. */
 interface Plans {
-  readonly situation: Situation & { readonly searched: Searched[] };
+  readonly exhaustive: ExhaustiveSearches & { readonly searched: SearchSummary[] };
   readonly guided: GuidedPlan;
   /** Called after each search. */
   onResult(): void;
@@ -42,15 +42,15 @@ const HEAD_START = { share: 0.1, seconds: 10 };
 const MIN_SECONDS = 1;
 
 /** Divides a time budget between exhaustive searches and rounds of guided search, until one of them finds a violation. */
-export class Schedule {
+export class SearchScheduler {
   /** The reasons why the model cannot be checked with some settings. */
-  readonly faults = new Set<string>();
+  readonly errors = new Set<string>();
   /** The search that violated the expected property or, failing that, the first that violated another. */
   violation: { readonly result: CheckResult; readonly seed: number } | undefined;
   readonly #context: SearchContext;
   readonly #plans: Plans;
-  readonly #budget: Budget;
-  readonly #wanted: string | undefined;
+  readonly #budget: TimeBudget;
+  readonly #expected: string | undefined;
   readonly #total: number;
   readonly #done = new AbortController();
   readonly #timeout: AbortSignal;
@@ -59,15 +59,15 @@ export class Schedule {
   #exhaustiveSeconds = 0;
 
   /** @param expected the property that a variant must violate. Other violations do not end the search */
-  constructor(context: SearchContext, plans: Plans, budget: Budget, wanted?: string) {
-    this.#total = budget.left();
+  constructor(context: SearchContext, plans: Plans, budget: TimeBudget, expected?: string) {
+    this.#total = budget.secondsLeft();
     this.#timeout = AbortSignal.timeout(Math.ceil(1000 * Math.max(0, this.#total)));
     const signals = [context.options.signal ?? [], this.#done.signal, this.#timeout].flat();
     const options = { ...context.options, signal: AbortSignal.any(signals) };
     this.#context = { ...context, options };
     this.#plans = plans;
     this.#budget = budget;
-    this.#wanted = wanted;
+    this.#expected = expected;
   }
 
   /** Starts searches until the time is up or nothing is left to search. After a violation, the running searches are abandoned. */
@@ -75,7 +75,7 @@ export class Schedule {
     const running = new Set<Promise<void>>();
     try {
       while (!this.#isDecided) {
-        const search = running.size < this.#budget.lanes.most ? this.#start() : undefined;
+        const search = running.size < this.#budget.concurrency.max ? this.#start() : undefined;
         if (search !== undefined) {
           const tracked: Promise<void> = search.then(() => void running.delete(tracked));
           running.add(tracked);
@@ -88,14 +88,14 @@ export class Schedule {
   }
 
   get #isDecided(): boolean {
-    return this.violation !== undefined && violates(this.violation.result, this.#wanted);
+    return this.violation !== undefined && violates(this.violation.result, this.#expected);
   }
 
   /** Starts a search of the kind that is behind its share of the time, or else of the other kind. */
   #start(): Promise<void> | undefined {
     if (this.#context.options.signal?.aborted) return undefined;
     const { guided } = this.#plans;
-    const elapsed = this.#total - this.#budget.left();
+    const elapsed = this.#total - this.#budget.secondsLeft();
     const isEarly = elapsed < Math.min(HEAD_START.share * this.#total, HEAD_START.seconds);
     const isBehind = guided.seconds < GUIDED_SHARE * (guided.seconds + this.#exhaustiveSeconds);
     return guided.isUrgent || (isBehind && !isEarly)
@@ -104,35 +104,38 @@ export class Schedule {
   }
 
   #startExhaustive(): Promise<void> | undefined {
-    const { situation, guided } = this.#plans;
-    const lanes = this.#budget.lanes.served() * (guided.hasWork ? 1 - GUIDED_SHARE : 1);
+    const { exhaustive, guided } = this.#plans;
+    const processors =
+      this.#budget.concurrency.available() * (guided.hasWork ? 1 - GUIDED_SHARE : 1);
     const running = Array.from(this.#running, ({ parameters }) => parameters);
-    const seconds = this.#budget.left() * Math.min(1, lanes);
-    const search = nextSearch({ ...situation, running }, seconds, Math.max(1, lanes));
+    const seconds = this.#budget.secondsLeft() * Math.min(1, processors);
+    const search = chooseNextSearch({ ...exhaustive, running }, seconds, Math.max(1, processors));
     if (search === undefined) return undefined;
     this.#running.add(search);
     this.#exhaustiveSeconds += search.seconds;
-    return runPlannedSearch(this.#context, search).then((ended) =>
-      this.#finish(ended, this.#context.options.seed, () => {
+    return runPlannedSearch(this.#context, search).then((outcome) =>
+      this.#finish(outcome, this.#context.options.seed, () => {
         this.#running.delete(search);
-        this.#exhaustiveSeconds += (ended.result ?? ended.searched).seconds - search.seconds;
-        situation.searched.push(ended.searched);
-        return ended.result;
+        this.#exhaustiveSeconds += (outcome.result ?? outcome.searched).seconds - search.seconds;
+        exhaustive.searched.push(outcome.searched);
+        return outcome.result;
       }),
     );
   }
 
   #startRound(): Promise<void> | undefined {
     const { guided } = this.#plans;
-    const left = this.#budget.left();
-    const lanes = this.#budget.lanes.served();
+    const secondsLeft = this.#budget.secondsLeft();
+    const processors = this.#budget.concurrency.available();
     // Rounds never run out, so they would crowd a queue that has few workers.
-    if (left < MIN_SECONDS || guided.running > lanes) return undefined;
-    const round = guided.start(Math.min(left, GUIDED_SHARE * this.#total * Math.max(1, lanes)));
+    if (secondsLeft < MIN_SECONDS || guided.running > processors) return undefined;
+    const round = guided.start(
+      Math.min(secondsLeft, GUIDED_SHARE * this.#total * Math.max(1, processors)),
+    );
     if (round === undefined) return undefined;
-    return runPlannedSearch(this.#context, round).then((ended) =>
-      this.#finish(ended, round.guided.seed, () => {
-        guided.record(round, ended);
+    return runPlannedSearch(this.#context, round).then((outcome) =>
+      this.#finish(outcome, round.guided.seed, () => {
+        guided.record(round, outcome);
         return guided.resultIn(round);
       }),
     );
@@ -142,11 +145,15 @@ export class Schedule {
    * Records the end of a search, unless it was abandoned.
    * @param record returns the result to report, which for a round includes the earlier rounds
    */
-  #finish({ fault }: Ended, seed: number, record: () => CheckResult | undefined): void {
+  #finish(
+    { error: fault }: PlannedOutcome,
+    seed: number,
+    record: () => CheckResult | undefined,
+  ): void {
     if (this.#isDecided || this.#done.signal.aborted) return;
     const result = record();
-    if (fault !== undefined) this.faults.add(fault);
-    if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#wanted)))
+    if (fault !== undefined) this.errors.add(fault);
+    if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#expected)))
       this.violation = { result, seed };
     this.#plans.onResult();
   }

@@ -13,24 +13,24 @@ type Measurement = Pick<SearchProgress, 'seconds' | 'frontier'>;
  * reached its time limit.
  * @param secondsLeft returns the remainder of the budget
  */
-export function stoppingIfHopeless(
+export function withEarlyStop(
   runSearch: SearchRunner,
   budget: number,
-  left: () => number,
+  secondsLeft: () => number,
 ): SearchRunner {
   // Once one scope has been stopped, the time that is left belongs to guided search.
   let hasStopped = false;
   return async (configuration, options) => {
     if (options.strategy !== 'bfs') return runSearch(configuration, options);
-    const hopeless = new AbortController();
+    const earlyStop = new AbortController();
     let last: Measurement = { seconds: 0, frontier: 0 };
     const result = await runSearch(configuration, {
       ...options,
-      signal: AbortSignal.any([options.signal ?? [], hopeless.signal].flat()),
+      signal: AbortSignal.any([options.signal ?? [], earlyStop.signal].flat()),
       onProgress(now) {
         options.onProgress?.(now);
         if (now.isCheckingLiveness || now.seconds - last.seconds < budget / MEASUREMENTS) return;
-        if (isHopeless(last, now, hasStopped ? 0 : left())) hopeless.abort();
+        if (isUnlikelyToFinish(last, now, hasStopped ? 0 : secondsLeft())) earlyStop.abort();
         last = now;
       },
     });
@@ -44,9 +44,9 @@ export function stoppingIfHopeless(
  * The frontier of a finite search grows for about the first half of its time, and then shrinks faster and faster. So a search whose frontier
  * is not shrinking needs at least as long again, and late in a search a linear extrapolation overestimates the rest by less than half.
  */
-function isHopeless(before: Measurement, now: Measurement, left: number): boolean {
+function isUnlikelyToFinish(before: Measurement, now: Measurement, secondsLeft: number): boolean {
   if (now.frontier === 0) return false;
   const decline = (before.frontier - now.frontier) / (now.seconds - before.seconds);
-  if (decline <= 0) return now.seconds >= left;
-  return now.seconds >= 3 * left && now.frontier / decline > 2 * left;
+  if (decline <= 0) return now.seconds >= secondsLeft;
+  return now.seconds >= 3 * secondsLeft && now.frontier / decline > 2 * secondsLeft;
 }

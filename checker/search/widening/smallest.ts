@@ -8,7 +8,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { runPlannedSearch, type SearchContext } from './larger-search.ts';
-import type { Situation } from './plan.ts';
+import type { ExhaustiveSearches } from './plan.ts';
 
 /** The minimum time limit of a search with smaller settings than those of a violation, in seconds. */
 const MIN_SECONDS = 10;
@@ -26,40 +26,40 @@ const ALL_SHORT_ATTEMPTS = 8;
  * @param expected the property that must stay violated; by default any
  * @returns the result of the smallest search that found a violation, which may be `first`
  */
-export async function smallestViolation(
+export async function shrinkViolation(
   context: SearchContext,
   first: CheckResult,
-  situation: Pick<Situation, 'scopes' | 'raisable'>,
-  wanted?: string,
+  state: Pick<ExhaustiveSearches, 'scopes' | 'raisable'>,
+  expected?: string,
 ): Promise<CheckResult> {
   let smallest = first;
-  let patience = ALL_SHORT_ATTEMPTS;
+  let shortAttemptSecondsLeft = ALL_SHORT_ATTEMPTS;
   const attempt = async (parameters: ParameterValues): Promise<boolean> => {
     const isDeep = smallest.strategy === 'guided';
-    if (context.options.signal?.aborted || (isDeep && patience <= 0)) return false;
+    if (context.options.signal?.aborted || (isDeep && shortAttemptSecondsLeft <= 0)) return false;
     const taken = first.strategy === 'guided' ? 0 : first.seconds;
     const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * taken);
     const { result, searched } = await runPlannedSearch(context, { parameters, seconds });
-    patience -= searched.seconds;
-    if (result === undefined || !violates(result, wanted)) return false;
+    shortAttemptSecondsLeft -= searched.seconds;
+    if (result === undefined || !violates(result, expected)) return false;
     smallest = result;
     return true;
   };
   // Breadth-first search would give a shortest counterexample.
   if (first.strategy === 'guided') await attempt(first.parameters);
-  for (const name of [...FAULTS, ...situation.raisable.map((one) => one.name)]) {
-    const least = leastOf(name, context.spec, situation);
-    for (let value = least; value < Number(smallest.parameters[name]); value++)
+  for (const name of [...FAULTS, ...state.raisable.map((one) => one.name)]) {
+    const min = minValue(name, context.spec, state);
+    for (let value = min; value < Number(smallest.parameters[name]); value++)
       if (await attempt({ ...smallest.parameters, [name]: value })) break;
   }
   return smallest;
 }
 
 /** The lowest value to try: the fewest processes of any scope, or the default of another setting. */
-const leastOf = (
+const minValue = (
   name: string,
   spec: Spec,
-  { scopes, raisable }: Pick<Situation, 'scopes' | 'raisable'>,
+  { scopes, raisable }: Pick<ExhaustiveSearches, 'scopes' | 'raisable'>,
 ): number =>
   raisable.some((one) => one.name === name && one.kind === 'size')
     ? Math.min(...scopes.map(({ parameters }) => Number(parameters[name])))

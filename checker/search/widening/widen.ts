@@ -8,40 +8,40 @@ import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
-import { largerTargets, type Target, unfinishedTargets } from './guided-targets.ts';
-import type { KeptSearches } from './kept-searches.ts';
+import { type GuidedTarget, largerTargets, unfinishedTargets } from './guided-targets.ts';
+import type { SavedSearches } from './kept-searches.ts';
 import {
-  type Chosen,
-  configured,
-  isAssumed,
   runPlannedSearch,
   type SearchContext,
-  searchedOf,
+  type SearchSettings,
+  satisfiesAssumption,
+  summariseSearch,
+  tryConfigure,
 } from './larger-search.ts';
-import type { Situation } from './plan.ts';
-import { raisableIn } from './raisable.ts';
+import type { ExhaustiveSearches } from './plan.ts';
+import { raisableSettings } from './raisable.ts';
 import { isCovered } from './results.ts';
-import { type Budget, Schedule } from './schedule.ts';
-import { smallestViolation } from './smallest.ts';
+import { SearchScheduler, type TimeBudget } from './schedule.ts';
+import { shrinkViolation } from './smallest.ts';
 
 /** The outcome of the exhaustive search of the declared scopes. */
-export interface Scopes {
+export interface ScopeProgress {
   /** The results of the scopes that finished. In mutation testing they are those of the original model. */
   readonly complete: readonly CheckResult[];
   /** The scopes in which the search stopped, and those that it never reached. */
-  readonly unfinished: readonly Chosen[];
+  readonly unfinished: readonly SearchSettings[];
   /** Whether a variant has already violated another property than the one that it declares. Only that one is then reported. */
   readonly isViolated?: boolean;
 }
 
 /** The findings of the searches after those of the declared scopes. */
-export interface Widened {
-  readonly scopes: Scopes;
+export interface WideningResult {
+  readonly scopes: ScopeProgress;
   /** The exhaustive searches with larger settings. */
-  readonly situation: Situation;
-  readonly guided: readonly (Target & GuidedProgress)[];
+  readonly exhaustive: ExhaustiveSearches;
+  readonly guided: readonly (GuidedTarget & GuidedProgress)[];
   /** The reasons why the model cannot be checked with some settings. */
-  readonly faults: readonly string[];
+  readonly errors: readonly string[];
   readonly seconds: number;
   /** The numbers of exhaustive searches and of guided rounds that earlier runs saved with `--keep`. */
   readonly resumed: { readonly searches: number; readonly rounds: number };
@@ -60,15 +60,15 @@ export interface Widened {
  * with larger settings, and otherwise to guided search of the unfinished scopes.
  */
 export async function widen(
-  given: SearchContext,
-  declared: Scopes,
-  budget: Budget,
-  kept?: KeptSearches,
-): Promise<Widened> {
-  const { spec, variant, options } = given;
-  const total = budget.left();
+  initial: SearchContext,
+  declared: ScopeProgress,
+  budget: TimeBudget,
+  saved?: SavedSearches,
+): Promise<WideningResult> {
+  const { spec, variant, options } = initial;
+  const total = budget.secondsLeft();
   // Guided search, and the estimates of how a search grows, do not apply to a covering search.
-  const isOrdinary = ({ parameters }: Chosen) => !hasAnyNetwork(spec, parameters);
+  const isOrdinary = ({ parameters }: SearchSettings) => !hasAnyNetwork(spec, parameters);
   const scopes = {
     ...declared,
     complete: declared.complete.filter(isOrdinary),
@@ -76,65 +76,75 @@ export async function widen(
   };
   const isWithinScopes = scopes.unfinished.length > 0;
   const breaksAssumption = [...scopes.complete, ...scopes.unfinished].some(
-    ({ parameters }) => !isAssumed(spec, parameters),
+    ({ parameters }) => !satisfiesAssumption(spec, parameters),
   );
-  const context = { ...given, breaksAssumption };
-  const { situation, guided } = plansFor(context, scopes, kept);
+  const context = { ...initial, breaksAssumption };
+  const { situation: exhaustive, guided } = createPlans(context, scopes, saved);
   const rounds = guided.searched.reduce((sum, one) => sum + one.rounds, 0);
-  const resumed = { searches: situation.searched.length, rounds };
-  const wanted = variant === undefined ? undefined : spec.variants[variant]?.violates;
-  const onResult = () => kept?.save(situation.searched, guided.progress);
-  const schedule = new Schedule(context, { situation, guided, onResult }, budget, wanted);
-  await schedule.run();
-  const { result, seed = options.seed } = schedule.violation ?? {};
+  const resumed = { searches: exhaustive.searched.length, rounds };
+  const expected = variant === undefined ? undefined : spec.variants[variant]?.violates;
+  const onResult = () => saved?.save(exhaustive.searched, guided.progress);
+  const scheduler = new SearchScheduler(
+    context,
+    { exhaustive, guided, onResult },
+    budget,
+    expected,
+  );
+  await scheduler.run();
+  const { result, seed = options.seed } = scheduler.violation ?? {};
   const found = {
     scopes,
-    situation,
+    situation: exhaustive,
     guided: guided.searched,
-    faults: [...schedule.faults],
-    seconds: total - budget.left(),
+    faults: [...scheduler.errors],
+    seconds: total - budget.secondsLeft(),
     resumed,
-    isOutdated: kept?.isOutdated ?? false,
+    isOutdated: saved?.isOutdated ?? false,
     seed,
   };
-  const isWanted = result !== undefined && violates(result, wanted);
-  if (scopes.isViolated && !isWanted) return { ...found, violated: undefined };
+  const isExpected = result !== undefined && violates(result, expected);
+  if (scopes.isViolated && !isExpected) return { ...found, violated: undefined };
   if (result === undefined || isWithinScopes) return { ...found, violated: result };
-  const property = isWanted ? wanted : undefined;
-  const violated = await smallestViolation(context, result, situation, property);
-  const others = situation.searched.filter(({ end }) => end !== 'violated');
-  if (violated.strategy === 'bfs') kept?.save([...others, searchedOf(violated)], guided.progress);
+  const property = isExpected ? expected : undefined;
+  const violated = await shrinkViolation(context, result, exhaustive, property);
+  const others = exhaustive.searched.filter(({ end }) => end !== 'violated');
+  if (violated.strategy === 'bfs')
+    saved?.save([...others, summariseSearch(violated)], guided.progress);
   if (context.removal === undefined) return { ...found, violated };
-  const again = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
-  const original = await runPlannedSearch({ ...context, removal: undefined }, again);
+  const repetition = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
+  const original = await runPlannedSearch({ ...context, removal: undefined }, repetition);
   return { ...found, violated, failsAnyway: original.searched.end === 'violated' };
 }
 
-function plansFor(context: SearchContext, { complete, unfinished }: Scopes, kept?: KeptSearches) {
+function createPlans(
+  context: SearchContext,
+  { complete, unfinished }: ScopeProgress,
+  saved?: SavedSearches,
+) {
   const isWithinScopes = unfinished.length > 0;
   const scopes = isWithinScopes ? [] : complete;
-  const raisable = raisableIn(
+  const raisable = raisableSettings(
     context.spec,
     scopes.map(({ parameters }) => parameters),
   );
-  const situation = {
-    scopes: scopes.map((result) => ({ ...searchedOf(result), end: 'complete' }) as const),
+  const exhaustive = {
+    scopes: scopes.map((result) => ({ ...summariseSearch(result), end: 'complete' }) as const),
     raisable,
-    searched: [...(kept?.searched ?? [])],
-    earlier: isWithinScopes ? [] : (kept?.earlier ?? []),
+    searched: [...(saved?.searched ?? [])],
+    earlier: isWithinScopes ? [] : (saved?.earlier ?? []),
     running: [],
   };
   const isValid = (parameters: ParameterValues) =>
-    configured(context, { parameters }) !== undefined;
+    tryConfigure(context, { parameters }) !== undefined;
   // Mutation testing looks for a scope to add to the spec, which an exhaustive search must be able to finish.
   const larger = context.removal === undefined ? largerTargets(scopes, raisable, isValid) : [];
   const guided = new GuidedPlan(
     [...unfinishedTargets(unfinished), ...larger],
-    kept?.guided ?? [],
+    saved?.guided ?? [],
     context.options.seed,
     (parameters) =>
       !isWithinScopes &&
-      isCovered(parameters, [...situation.scopes, ...situation.searched], raisable),
+      isCovered(parameters, [...exhaustive.scopes, ...exhaustive.searched], raisable),
   );
-  return { situation, guided };
+  return { situation: exhaustive, guided };
 }

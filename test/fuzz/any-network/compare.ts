@@ -1,6 +1,6 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { combinationsOf } from '../../../checker/language/values/combinations.ts';
-import { replay } from '../../../checker/search/confirm.ts';
+import { confirmDecisions } from '../../../checker/search/confirm.ts';
 import { compile } from '../../../checker/search/engine/fast/compile.ts';
 import { buildExploration } from '../../../checker/search/engine/fast/covering/index.ts';
 import { CoveringSearch, tuning } from '../../../checker/search/engine/fast/covering/search.ts';
@@ -64,7 +64,7 @@ export function differencesFrom(
   if (!search.isComplete) return ['The covering search does not end.'];
   const views = viewsOf(search, compiled);
   const exploration = buildExploration(search, compiled, configuration, options, 0, false);
-  const results = replay(configuration, exploration, new Deadline());
+  const results = confirmDecisions(configuration, exploration, new Deadline());
   return [
     ...[...expected.views].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),
     ...[...views].flatMap((view) => (expected.views.has(view) ? [] : `It invents ${view}`)),

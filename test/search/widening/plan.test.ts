@@ -1,23 +1,26 @@
 import { expect, test } from 'vitest';
 import { behaviour, integer, spec, system, vocabulary } from '../../../checker/index.ts';
 import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
-import { frontierOf, unfinishedIn } from '../../../checker/search/widening/frontier.ts';
+import { searchedExtents, smallestUnfinished } from '../../../checker/search/widening/frontier.ts';
 import {
+  chooseNextSearch,
+  type ExhaustiveSearches,
   type NextSearch,
-  nextSearch,
-  type Situation,
 } from '../../../checker/search/widening/plan.ts';
-import { optionBeyond, type Raisable } from '../../../checker/search/widening/raisable.ts';
-import type { Searched } from '../../../checker/search/widening/results.ts';
+import {
+  largerSettingsOption,
+  type RaisableSetting,
+} from '../../../checker/search/widening/raisable.ts';
+import type { SearchSummary } from '../../../checker/search/widening/results.ts';
 
-const raisable: readonly Raisable[] = [
-  { name: 'servers', kind: 'size', most: 5 },
-  { name: 'term', kind: 'bound', most: 9 },
-  { name: 'inFlight', kind: 'bound', most: 9 },
+const raisable: readonly RaisableSetting[] = [
+  { name: 'servers', kind: 'size', max: 5 },
+  { name: 'term', kind: 'bound', max: 9 },
+  { name: 'inFlight', kind: 'bound', max: 9 },
 ];
 
 /** A protocol whose messages fit into the network only if there is room for one to each server. */
-function search({ parameters, seconds }: NextSearch): Searched {
+function search({ parameters, seconds }: NextSearch): SearchSummary {
   const [servers = 0, term = 0, inFlight = 0] = ['servers', 'term', 'inFlight'].map((name) =>
     Number(parameters[name]),
   );
@@ -34,7 +37,7 @@ const scope = (name: string, parameters: ParameterValues) => ({
   scope: name,
 });
 
-const start: Situation = {
+const start: ExhaustiveSearches = {
   raisable,
   scopes: [
     scope('small', { servers: 3, term: 1, inFlight: 3, crash: 0 }),
@@ -44,10 +47,10 @@ const start: Situation = {
 };
 
 /** Searches one after the other until the time is over. */
-function searchedWithin(seconds: number, from = start): Situation {
+function searchedWithin(seconds: number, from = start): ExhaustiveSearches {
   const searched = [...from.searched];
   for (let left = seconds; ; ) {
-    const choice = nextSearch({ ...from, searched }, left, 1);
+    const choice = chooseNextSearch({ ...from, searched }, left, 1);
     if (choice === undefined) return { ...from, searched };
     const result = search(choice);
     searched.push(result);
@@ -61,8 +64,8 @@ const inShort = ({ parameters }: Pick<NextSearch, 'parameters'>) =>
     .join(' ');
 
 /** For each scope the highest values of the settings. */
-const frontier = (situation: Situation) =>
-  frontierOf(situation).map((reaches) =>
+const frontier = (situation: ExhaustiveSearches) =>
+  searchedExtents(situation).map((reaches) =>
     Object.fromEntries(reaches.map(({ setting, to }) => [setting, to])),
   );
 
@@ -82,8 +85,8 @@ test('first every scope with one setting higher: larger systems, then the smalle
 
 test('with the same results the order is the same, and searches that run are not begun again', () => {
   expect(searchedWithin(60)).toEqual(searchedWithin(60));
-  const first = nextSearch(start, 60, 2)!;
-  const second = nextSearch({ ...start, running: [first.parameters] }, 60, 2)!;
+  const first = chooseNextSearch(start, 60, 2)!;
+  const second = chooseNextSearch({ ...start, running: [first.parameters] }, 60, 2)!;
   expect(inShort(second)).not.toBe(inShort(first));
 });
 
@@ -94,7 +97,7 @@ test('a run that is continued ends at the same frontier as one that was not inte
 });
 
 test('a larger system without room counts only with the bound that gives it room', () => {
-  const [reaches] = frontierOf(searchedWithin(100));
+  const [reaches] = searchedExtents(searchedWithin(100));
   expect(reaches?.[0]).toMatchObject({ setting: 'servers', own: 3, to: 5, with: { inFlight: 5 } });
 });
 
@@ -109,19 +112,19 @@ test('what was cut is tried again with more time, and the smallest of it is name
   const { searched } = searchedWithin(300);
   const tries = searched.filter(({ end }) => end === 'cut').map(inShort);
   expect(new Set(tries).size).toBeLessThan(tries.length);
-  const unfinished = unfinishedIn({ ...start, searched });
+  const unfinished = smallestUnfinished({ ...start, searched });
   expect(unfinished?.end).toBe('cut');
 });
 
 test('what an earlier program violated goes first, once', () => {
-  const violated: Searched = {
+  const violated: SearchSummary = {
     parameters: { servers: 5, term: 1, inFlight: 5, crash: 0 },
     ...{ end: 'violated', states: 9, seconds: 1, cuts: {} },
   };
   const earlier = { ...start, earlier: [violated] };
-  const first = nextSearch(earlier, 100, 1)!;
+  const first = chooseNextSearch(earlier, 100, 1)!;
   expect(first).toEqual({ parameters: violated.parameters, seconds: 10 });
-  const next = nextSearch({ ...earlier, searched: [search(first)] }, 100, 1);
+  const next = chooseNextSearch({ ...earlier, searched: [search(first)] }, 100, 1);
   expect(next?.parameters).not.toEqual(violated.parameters);
 });
 
@@ -133,7 +136,7 @@ test('the option that looks beyond the scopes raises what there is', () => {
   const tills = spec(protocol({ name: 'tills', parameters, roles }), { about: '', properties: [] });
   const define = () => behaviour({ paid: 0 }, {});
   const shop = spec(system({ name: 'shop', parameters, define }), { about: '', properties: [] });
-  expect(optionBeyond(tills, [{ tills: 1 }])).toBe('--for 10m');
-  expect(optionBeyond(shop, [{ tills: 1 }])).toBe('--set tills=2');
-  expect(optionBeyond(shop, [{ tills: 1 }, { tills: 2 }])).toBeUndefined();
+  expect(largerSettingsOption(tills, [{ tills: 1 }])).toBe('--for 10m');
+  expect(largerSettingsOption(shop, [{ tills: 1 }])).toBe('--set tills=2');
+  expect(largerSettingsOption(shop, [{ tills: 1 }, { tills: 2 }])).toBeUndefined();
 });

@@ -5,8 +5,8 @@ import { configure, configureScopes } from '../../../checker/language/spec/confi
 import { selectionOf } from '../../../checker/language/spec/selection.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
 import type { SearchRunner } from '../../../checker/search/search-runner.ts';
-import { KeptSearches } from '../../../checker/search/widening/kept-searches.ts';
-import { stoppingIfHopeless } from '../../../checker/search/widening/scope-time.ts';
+import { SavedSearches } from '../../../checker/search/widening/kept-searches.ts';
+import { withEarlyStop } from '../../../checker/search/widening/scope-time.ts';
 import { widen } from '../../../checker/search/widening/widen.ts';
 
 const { protocol, role } = vocabulary<never, 'server'>();
@@ -96,13 +96,13 @@ async function spend(budget: number, setup: Setup = {}) {
   };
   const kept =
     files &&
-    new KeptSearches('kept.json', { spec: spec.name, variant }, program, {
+    new SavedSearches('kept.json', { spec: spec.name, variant }, program, {
       read: (path) => files.get(path),
       write: (path, text) => void files.set(path, text),
     });
   const lanes = { most: 1, served: () => 1 };
   const context = { spec, variant, check, options: OPTIONS };
-  const widened = await widen(context, scopes, { lanes, left }, kept);
+  const widened = await widen(context, scopes, { concurrency: lanes, secondsLeft: left }, kept);
   return { ...widened, calls, rounds: calls.filter(({ strategy }) => strategy === 'guided') };
 }
 
@@ -249,7 +249,7 @@ test('a file in the first format is resumed, and rewritten in the second', async
   const { guided: _, ...content } = JSON.parse(files.get('kept.json') ?? '');
   files.set('kept.json', JSON.stringify({ ...content, format: 'holds-searches/1' }));
   const second = await spend(100, { files, outcome });
-  expect(second.resumed).toEqual({ searches: first.situation.searched.length, rounds: 0 });
+  expect(second.resumed).toEqual({ searches: first.exhaustive.searched.length, rounds: 0 });
   expect(second.calls.map(inShort)).not.toContain(inShort(first.calls[0]!));
   expect(JSON.parse(files.get('kept.json') ?? '').format).toBe('holds-searches/2');
 });
@@ -265,7 +265,7 @@ async function searchOfScope(frontierAt: (seconds: number) => number) {
     const stopped = signal?.aborted ? 'interrupted' : seconds < 100 ? undefined : 'time';
     return resultOf(configuration, { stopped, seconds });
   };
-  return stoppingIfHopeless(check, 100, () => 100 - seconds)(configure(clusterSpec()), OPTIONS);
+  return withEarlyStop(check, 100, () => 100 - seconds)(configure(clusterSpec()), OPTIONS);
 }
 
 const finishingAt = (end: number) => (seconds: number) => seconds * (end - seconds);
