@@ -2,7 +2,6 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
-import { combineScopeResults } from '../search/check-scopes.ts';
 import { violates } from '../search/engine/combined-result.ts';
 import { Deadline } from '../search/engine/limits/deadline.ts';
 import {
@@ -11,6 +10,7 @@ import {
   type SearchLimits,
   type SearchOptions,
 } from '../search/engine/result.ts';
+import { combineScopeResults } from '../search/scope-results.ts';
 import type { SearchRunner } from '../search/search-runner.ts';
 import { startAll } from './batch.ts';
 

@@ -14,14 +14,14 @@ import {
 import { createColours } from '../../output/report/colours.ts';
 import { duration } from '../../output/report/numbers.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
-import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import { findStartingPoint, withTraceName } from '../../search/continuation/starting-point.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
+import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/scope-results.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { withEarlyStop } from '../../search/widening/early-stop.ts';
 import { nextSeed } from '../../search/widening/guided-plan.ts';
-import { readSavedSearches, SavedSearches } from '../../search/widening/kept-searches.ts';
-import { withEarlyStop } from '../../search/widening/scope-time.ts';
+import { readSavedSearches, SavedSearches } from '../../search/widening/saved-searches.ts';
 import { type ScopeProgress, widen } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
 import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';

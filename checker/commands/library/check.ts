@@ -28,7 +28,6 @@ import {
   missesDeclaredLimit,
   missingWitnesses,
 } from '../../output/report/outcome.ts';
-import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
 import {
   findStartingPoint,
   type StartingPoint,
@@ -46,6 +45,7 @@ import {
   SYMMETRY,
 } from '../../search/engine/result.ts';
 import { STRATEGIES, type StrategyName } from '../../search/engine/strategies.ts';
+import { rejectOptionsForAnyNetwork } from '../../search/scope-results.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { checkSpec } from '../check-spec.ts';
 import { files } from '../outside/files.ts';

@@ -4,7 +4,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
-import { combineRounds } from './result-of-rounds.ts';
+import { combineRounds } from './combine-rounds.ts';
 import { optionsOfRound } from './schedule.ts';
 
 /** Clears the fields that describe a search stopped by a limit. */

@@ -14,7 +14,7 @@ import {
   type Stop,
 } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
-import { combineRounds } from './result-of-rounds.ts';
+import { combineRounds } from './combine-rounds.ts';
 import { roundAt } from './schedule.ts';
 
 /** A round that waited for a worker has an outdated time limit. It is aborted this many seconds after the real one. */

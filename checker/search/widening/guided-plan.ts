@@ -5,10 +5,10 @@
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CheckResult } from '../engine/result.ts';
-import { combineRounds } from '../guided/result-of-rounds.ts';
+import { combineRounds } from '../guided/combine-rounds.ts';
 import type { GuidedTarget } from './guided-targets.ts';
-import type { PlannedOutcome, PlannedSearch } from './larger-search.ts';
-import { parametersKey } from './results.ts';
+import type { PlannedOutcome, PlannedSearch } from './planned-search.ts';
+import { parametersKey } from './summaries.ts';
 
 /** The time for which guided search stays with one target, in seconds. A deep bug typically takes 10 to 30. */
 const SLICE_SECONDS = 40;

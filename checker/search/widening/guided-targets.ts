@@ -1,9 +1,9 @@
 /** Chooses the configurations in which `check --for` runs guided search: unfinished scopes, or scopes with raised bounds. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import type { SearchSettings } from './larger-search.ts';
+import type { SearchSettings } from './planned-search.ts';
 import { increment, isFault, type RaisableSetting } from './raisable.ts';
-import { parametersKey } from './results.ts';
+import { parametersKey } from './summaries.ts';
 
 /** A configuration for guided search. */
 export interface GuidedTarget extends SearchSettings {

@@ -7,9 +7,9 @@ import type { ParameterValues } from '../../language/model/parameters.ts';
 import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
+import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
 import { type GuidedTarget, largerTargets, unfinishedTargets } from './guided-targets.ts';
-import type { SavedSearches } from './kept-searches.ts';
 import {
   runPlannedSearch,
   type SearchContext,
@@ -17,12 +17,12 @@ import {
   satisfiesAssumption,
   summariseSearch,
   tryConfigure,
-} from './larger-search.ts';
-import type { ExhaustiveSearches } from './plan.ts';
+} from './planned-search.ts';
 import { raisableSettings } from './raisable.ts';
-import { isCovered } from './results.ts';
-import { SearchScheduler, type TimeBudget } from './schedule.ts';
-import { shrinkViolation } from './smallest.ts';
+import type { SavedSearches } from './saved-searches.ts';
+import { SearchScheduler, type TimeBudget } from './scheduler.ts';
+import { shrinkViolation } from './shrink.ts';
+import { isCovered } from './summaries.ts';
 
 /** The outcome of the exhaustive search of the declared scopes. */
 export interface ScopeProgress {

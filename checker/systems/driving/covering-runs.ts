@@ -5,7 +5,7 @@ import { type Configuration, configureScopes } from '../../language/spec/configu
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { checkConfiguration } from '../../search/check.ts';
-import { rejectOptionsForAnyNetwork } from '../../search/check-scopes.ts';
+import { rejectOptionsForAnyNetwork } from '../../search/scope-results.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { replayPath, traceOfExecution } from '../../search/trace/build-trace.ts';

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { behaviour, integer, spec, system, vocabulary } from '../../../checker/index.ts';
 import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
-import { searchedExtents, smallestUnfinished } from '../../../checker/search/widening/frontier.ts';
 import {
   chooseNextSearch,
   type ExhaustiveSearches,
   type NextSearch,
-} from '../../../checker/search/widening/plan.ts';
+} from '../../../checker/search/widening/exhaustive-plan.ts';
+import { searchedExtents, smallestUnfinished } from '../../../checker/search/widening/extent.ts';
 import {
   largerSettingsOption,
   type RaisableSetting,
 } from '../../../checker/search/widening/raisable.ts';
-import type { SearchSummary } from '../../../checker/search/widening/results.ts';
+import type { SearchSummary } from '../../../checker/search/widening/summaries.ts';
 
 const raisable: readonly RaisableSetting[] = [
   { name: 'servers', kind: 'size', max: 5 },

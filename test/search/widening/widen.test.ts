@@ -5,8 +5,8 @@ import { configure, configureScopes } from '../../../checker/language/spec/confi
 import { selectionOf } from '../../../checker/language/spec/selection.ts';
 import type { CheckResult, SearchOptions } from '../../../checker/search/engine/result.ts';
 import type { SearchRunner } from '../../../checker/search/search-runner.ts';
-import { SavedSearches } from '../../../checker/search/widening/kept-searches.ts';
-import { withEarlyStop } from '../../../checker/search/widening/scope-time.ts';
+import { withEarlyStop } from '../../../checker/search/widening/early-stop.ts';
+import { SavedSearches } from '../../../checker/search/widening/saved-searches.ts';
 import { widen } from '../../../checker/search/widening/widen.ts';
 
 const { protocol, role } = vocabulary<never, 'server'>();

@@ -1,9 +1,9 @@
 /** Summarises for the report how far `--for` has searched exhaustively with settings larger than those of the declared scopes. */
 
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
-import { type ExhaustiveSearches, openSearches } from './plan.ts';
+import { type ExhaustiveSearches, openSearches } from './exhaustive-plan.ts';
 import { increment, type RaisableSetting, subsumes } from './raisable.ts';
-import { isOverconstrained, type SearchSummary, SummaryIndex } from './results.ts';
+import { isOverconstrained, type SearchSummary, SummaryIndex } from './summaries.ts';
 
 /** How far one setting was raised above a scope, with the others unchanged. The JSON report has these fields. */
 export interface SettingExtent {

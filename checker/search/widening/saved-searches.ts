@@ -5,7 +5,7 @@ import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
 import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
 import { type GuidedProgress, initialProgress } from './guided-plan.ts';
-import { parametersKey, type SearchSummary } from './results.ts';
+import { parametersKey, type SearchSummary } from './summaries.ts';
 
 const FORMAT = 'holds-searches/2';
 

@@ -2,7 +2,7 @@
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { increment, type RaisableSetting } from './raisable.ts';
-import { isOverconstrained, parametersKey, type SearchSummary, SummaryIndex } from './results.ts';
+import { isOverconstrained, parametersKey, type SearchSummary, SummaryIndex } from './summaries.ts';
 
 /** Everything on which the choice of the next exhaustive search depends. */
 export interface ExhaustiveSearches {

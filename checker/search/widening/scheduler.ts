@@ -5,10 +5,10 @@
 
 import { violates } from '../engine/combined-result.ts';
 import { type CheckResult, RESULT_NOT_NEEDED } from '../engine/result.ts';
+import { chooseNextSearch, type ExhaustiveSearches, type NextSearch } from './exhaustive-plan.ts';
 import type { GuidedPlan } from './guided-plan.ts';
-import { type PlannedOutcome, runPlannedSearch, type SearchContext } from './larger-search.ts';
-import { chooseNextSearch, type ExhaustiveSearches, type NextSearch } from './plan.ts';
-import type { SearchSummary } from './results.ts';
+import { type PlannedOutcome, runPlannedSearch, type SearchContext } from './planned-search.ts';
+import type { SearchSummary } from './summaries.ts';
 
 /** The number of searches that can run at the same time. */
 export interface Concurrency {

@@ -18,7 +18,7 @@ import { replayPath } from '../trace/build-trace.ts';
 import { statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
 import type { SearchPath } from '../trace/trace.ts';
-import { evaluatePrefix } from './decided-by-prefix.ts';
+import { evaluatePrefix } from './evaluate-prefix.ts';
 import { obligationAfter } from './open-obligations.ts';
 
 /**

@@ -7,8 +7,8 @@ import { FAULTS } from '../../language/spec/faults.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
-import { runPlannedSearch, type SearchContext } from './larger-search.ts';
-import type { ExhaustiveSearches } from './plan.ts';
+import type { ExhaustiveSearches } from './exhaustive-plan.ts';
+import { runPlannedSearch, type SearchContext } from './planned-search.ts';
 
 /** The minimum time limit of a search with smaller settings than those of a violation, in seconds. */
 const MIN_SECONDS = 10;

@@ -13,7 +13,7 @@ import { runAttributed } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
-import type { SearchSummary } from './results.ts';
+import type { SearchSummary } from './summaries.ts';
 
 /** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
 export interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
