@@ -3,7 +3,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { encodingFlaw } from './encoding.mjs';
+import { describeEncodingError } from './encoding.mjs';
 import { scriptFrom } from './finish-script.mjs';
 import { buildProgram } from './modules/program-bundle.mjs';
 import { validateBundle } from './validate-bundle.mjs';
@@ -15,7 +15,7 @@ const CHECKER = fileURLToPath(new URL('../', import.meta.url));
  * @param known errors that are already known, in the form of a BuildFailure's
  * @returns the script and its source files; or errors instead of the script, if the main module or Holds itself is broken
  */
-export async function bundleDespiteFaults(program, known = []) {
+export async function bundleWithBrokenModules(program, known = []) {
   const file = realpathSync(program);
   /** The error message of each broken module, by path. */
   const broken = new Map();
@@ -70,7 +70,7 @@ function messageOf(module, { text, location }) {
 
 function encodingErrorOf(module) {
   try {
-    return encodingFlaw(readFileSync(module));
+    return describeEncodingError(readFileSync(module));
   } catch {
     return undefined;
   }

@@ -7,7 +7,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { KeptScripts } from './script-cache.mjs';
+import { ScriptCache } from './script-cache.mjs';
 import { validateBundle } from './validate-bundle.mjs';
 
 const PROJECT = fileURLToPath(new URL('../../', import.meta.url));
@@ -16,7 +16,7 @@ const load = createRequire(import.meta.url);
 
 /** The command writes its main module into the cache folder of the user's project, and its bundle is cached there too. */
 const isInCache = (file) => dirname(file).endsWith(sep + CACHE);
-const cacheOf = (file) => new KeptScripts(isInCache(file) ? dirname(file) : join(PROJECT, CACHE));
+const cacheOf = (file) => new ScriptCache(isInCache(file) ? dirname(file) : join(PROJECT, CACHE));
 
 /** The files of the bundler itself, which invalidate the cache when they change. */
 const bundlerFiles = (folder = fileURLToPath(new URL('.', import.meta.url))) =>
@@ -41,7 +41,7 @@ async function bundle(file) {
   const sources = result.isSingleBuild ? await sourcesOf(file, result.metafile.inputs) : undefined;
   const bundler = [...bundlerFiles(), load.resolve('esbuild/package.json')];
   if (sources !== undefined)
-    cacheOf(file).keep(
+    cacheOf(file).store(
       file,
       script,
       [...sources.files, ...bundler],
@@ -59,12 +59,12 @@ async function sourcesOf(program, inputs) {
   if (!(isInCache(program) || program.startsWith(PROJECT)) || realpathSync(program) !== program)
     return undefined;
   const { BUILT_IN } = await import('./modules/program-bundle.mjs');
-  const { placesOf } = await import('./modules/lookup-paths.mjs');
+  const { lookupPathsOf } = await import('./modules/lookup-paths.mjs');
   const paths = Object.keys(inputs).filter((path) => !path.startsWith(BUILT_IN));
   // esbuild gives paths relative to the working directory.
   const files = paths.map((path) => resolve(path));
   const lookupPaths = paths.flatMap((path) =>
-    inputs[path].imports.flatMap((imported) => placesOf(resolve(path), imported)),
+    inputs[path].imports.flatMap((imported) => lookupPathsOf(resolve(path), imported)),
   );
   if (lookupPaths.includes(undefined) || !files.every(existsSync)) return undefined;
   // The command has just written its main module, whose name contains a digest of its source.

@@ -4,7 +4,7 @@ import { isUtf8 } from 'node:buffer';
  * Explains why a file is not valid UTF-8, and how to fix it; undefined if it is valid. Invalid bytes would be decoded silently to a
  * replacement character, which could make different strings in a model or a log equal.
  */
-export function encodingFlaw(bytes) {
+export function describeEncodingError(bytes) {
   const [first, second] = bytes;
   const isUtf16 = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
   // Without a byte-order mark, one byte of the first character is zero.

@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Probes, probeFunction } from './coverage/probes.mjs';
-import { commonJsModules, relocated } from './modules/relocation.mjs';
+import { commonJsModules, relocate } from './modules/relocation.mjs';
 import { withSourceMaps } from './source-maps.mjs';
 
 /** The folder of Holds's own modules. */
@@ -27,7 +27,7 @@ export function scriptFrom({ outputFiles, metafile: { inputs } }) {
   const [bundled, map] = ['.js', '.map'].map(
     (type) => outputFiles.find(({ path }) => path.endsWith(type)).text,
   );
-  const code = withNames(relocated(bundled, inputs, ownUrl), inputs);
+  const code = withNames(relocate(bundled, inputs, ownUrl), inputs);
   const modules = modulesIn(code, inputs);
   const { script, entries } = instrument(code, modules);
   const api = {
@@ -68,7 +68,8 @@ function instrument(code, modules) {
 
 function countLines(code) {
   let rows = 0;
-  for (let at = code.indexOf('\n'); at >= 0; at = code.indexOf('\n', at + 1)) rows++;
+  for (let offset = code.indexOf('\n'); offset >= 0; offset = code.indexOf('\n', offset + 1))
+    rows++;
   return rows;
 }
 
@@ -77,24 +78,24 @@ function modulesIn(code, inputs) {
   const comments = Array.from(code.matchAll(/^\/\/ (.+)$/gm)).filter(([, path]) =>
     Object.hasOwn(inputs, path),
   );
-  return comments.map(({ 1: path, index: start }, at) => ({
+  return comments.map(({ 1: path, index: start }, index) => ({
     path,
     start,
-    code: code.slice(start, comments[at + 1]?.index),
+    code: code.slice(start, comments[index + 1]?.index),
   }));
 }
 
 /** The name of one of Holds's functions, to which the bundler adds a number if another module has the same one. */
 function nameInBundle(modules, module, name) {
-  const own = modules.find(({ path }) =>
+  const found = modules.find(({ path }) =>
     resolve(path).startsWith(join(HOLDS_FOLDER, `${module}.`)),
   );
-  return new RegExp(`\\b(${name}\\d*)( =|\\()`).exec(own?.code ?? '')?.[1];
+  return new RegExp(`\\b(${name}\\d*)( =|\\()`).exec(found?.code ?? '')?.[1];
 }
 
 function applyInsertions(code, insertions) {
-  const sorted = insertions.toSorted(([one], [other]) => one - other);
-  const parts = sorted.map(([end, text], at) => code.slice(sorted[at - 1]?.[0], end) + text);
+  const sorted = insertions.toSorted(([a], [b]) => a - b);
+  const parts = sorted.map(([end, text], index) => code.slice(sorted[index - 1]?.[0], end) + text);
   return parts.join('') + code.slice(sorted.at(-1)?.[0]);
 }
 
@@ -132,12 +133,16 @@ function variablesFunction(text, inputs) {
   for (const [, path, names = ''] of text.matchAll(MODULES_AND_VARIABLES)) {
     if (path !== undefined && Object.hasOwn(inputs, path)) module = readUserModule(path);
     if (module === undefined) continue;
-    for (const name of names.split(', ').filter((one) => one !== '' && !GENERATED_NAME.test(one))) {
-      const own = module.source.includes(name) ? name : name.replace(/\d+$/, '');
+    for (const name of names
+      .split(', ')
+      .filter((declared) => declared !== '' && !GENERATED_NAME.test(declared))) {
+      const sourceName = module.source.includes(name) ? name : name.replace(/\d+$/, '');
       // A line in a template literal can look like a declaration.
       const value = `typeof ${name} === 'undefined' ? undefined : ${name}`;
       const { stringify } = JSON;
-      variables.push(`${stringify(name)}: [${value}, ${stringify(`${own} in ${module.path}`)}]`);
+      variables.push(
+        `${stringify(name)}: [${value}, ${stringify(`${sourceName} in ${module.path}`)}]`,
+      );
     }
   }
   return `\nfunction $holdsVariables() { return { ${variables.join(', ')} }; }\n`;

@@ -44,8 +44,8 @@ export class MappingReader {
     const mappings = this.#mappings;
     const fields = this.#fields;
     fields[0] = 0;
-    for (let at = this.offset, field = 0, value = 0, shift = 0; at <= end; at++) {
-      const code = at < end ? mappings.charCodeAt(at) : COMMA;
+    for (let offset = this.offset, field = 0, value = 0, shift = 0; offset <= end; offset++) {
+      const code = offset < end ? mappings.charCodeAt(offset) : COMMA;
       if (code === COMMA) {
         if (field > 1) visit?.(row, fields[0], fields[1], fields[2], fields[3]);
         field = 0;

@@ -16,7 +16,7 @@ import { dirname, join, sep } from 'node:path';
 const MIN_AGE = 1000;
 
 /** An entry is valid as long as none of its source files has changed. If the folder cannot be written, nothing is cached. */
-export class KeptScripts {
+export class ScriptCache {
   #folder;
 
   /** @param folder the path of the cache folder, which is created when needed */
@@ -43,7 +43,7 @@ export class KeptScripts {
    * @param startedAt the time before the first of them was read, in milliseconds since 1970
    * @param lookupPaths further paths that affect the bundle, which may be missing or be links to folders
    */
-  keep(name, script, files, startedAt, lookupPaths = []) {
+  store(name, script, files, startedAt, lookupPaths = []) {
     const file = this.#fileOf(name);
     // Renamed when complete, because other processes may read or write the same entry.
     const temporary = `${file}.${process.pid}.${performance.now()}`;
@@ -113,7 +113,9 @@ function changedAt(path) {
   const stat = statOf(path);
   // Changes inside `node_modules` show in the files that are read from it.
   if (stat !== undefined)
-    return Math.max(...[stat, lstatSync(path)].map((one) => (one.isDirectory() ? 0 : one.ctimeMs)));
+    return Math.max(
+      ...[stat, lstatSync(path)].map((info) => (info.isDirectory() ? 0 : info.ctimeMs)),
+    );
   const folder = dirname(path);
   return folder === path ? 0 : (statOf(folder)?.ctimeMs ?? changedAt(folder));
 }

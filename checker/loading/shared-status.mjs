@@ -4,18 +4,18 @@
 /** The number of calls of the user's functions that have started. */
 export const CALLS = 0;
 /** The id of the running function, or 0 if none is running. */
-export const PLACE = 1;
+export const RUNNING_FUNCTION = 1;
 /**
  * The effect of a signal: 0 ends the program, `STOPS_SEARCH` stops a search, and `CANCELS_FINAL_CHECKS` cancels the work after a stopped
  * search.
  */
 export const ON_SIGNAL = 2;
 export const STOPS_SEARCH = 1;
-export const ENDS_LAST_WORK = 2;
+export const CANCELS_FINAL_CHECKS = 2;
 /** The id of the checker's current activity, or 0 if it is only waiting. */
 export const ACTIVITY = 3;
 /** The number of heartbeats. Each new activity and each progress report of a search is one. */
-export const SIGNS = 4;
+export const HEARTBEATS = 4;
 /** 1 if a signal has asked the current search to stop. */
 export const INTERRUPTED = 5;
 

@@ -26,7 +26,7 @@ export class UserCode {
 
   linesWithCode(file) {
     const entries = this.#entries.filter(({ sources }) =>
-      Object.values(sources).some((one) => one.file === file),
+      Object.values(sources).some((source) => source.file === file),
     );
     const segments = entries.flatMap((entry) => this.#moduleOf(entry).segments);
     return [...new Set(segments.flatMap(({ source, line }) => (source.file === file ? line : [])))];
@@ -38,11 +38,11 @@ export class UserCode {
     );
     const moduleProbes = entries.map((entry) => this.#probesOf(entry));
     let syntax;
-    return entries.flatMap((entry, at) => {
+    return entries.flatMap((entry, index) => {
       const module = this.#moduleOf(entry);
       const spanOf = (code) => module.spanOf([code].flat()[0].start, [code].flat().at(-1).end);
       const { path } = entry;
-      return moduleProbes[at].all.map((probe) => ({
+      return moduleProbes[index].all.map((probe) => ({
         id: probe.id,
         module: path,
         kind: probe.fn === undefined ? 'branch' : probe.guard ? 'callback' : 'function',

@@ -42,10 +42,17 @@ export class UserModule {
     const { mappings, state, rows, sources } = this.#entry;
     const starts = lineStarts(this.code);
     const segments = [];
-    new MappingReader(mappings, state).read(rows, (row, at, index, line, column) => {
+    new MappingReader(mappings, state).read(rows, (row, generatedColumn, index, line, column) => {
       const source = sources[index];
       if (source)
-        segments.push({ offset: starts[row] + at, row, at, source, line: line + 1, column });
+        segments.push({
+          offset: starts[row] + generatedColumn,
+          row,
+          generatedColumn,
+          source,
+          line: line + 1,
+          column,
+        });
     });
     this.#segments = segments;
     return segments;
@@ -53,9 +60,10 @@ export class UserModule {
 
   /** The file and line of a position in the instrumented code, counted from 0. */
   locate(row, column) {
-    const at = columnWithoutProbes(this.#instrumented.split('\n', row + 1)[row], column);
-    const inRow = this.segments.filter((one) => one.row === row);
-    const segment = inRow.findLast((one) => one.at <= at) ?? inRow[0];
+    const bundledColumn = columnWithoutProbes(this.#instrumented.split('\n', row + 1)[row], column);
+    const inRow = this.segments.filter((segment) => segment.row === row);
+    const segment =
+      inRow.findLast((candidate) => candidate.generatedColumn <= bundledColumn) ?? inRow[0];
     return segment && { file: segment.source.file, line: segment.line };
   }
 
@@ -64,8 +72,8 @@ export class UserModule {
     const segments = this.segments.slice(this.#indexAt(start), this.#indexAt(end));
     const [first] = segments;
     if (first === undefined) return undefined;
-    const last = segments.reduce((one, other) =>
-      (other.line - one.line || other.column - one.column) > 0 ? other : one,
+    const last = segments.reduce((latest, segment) =>
+      (segment.line - latest.line || segment.column - latest.column) > 0 ? segment : latest,
     );
     const source = this.#sourceOf(first);
     const offsetOf = ({ line, column }) => source.starts[line - 1] + column;
@@ -84,7 +92,7 @@ export class UserModule {
 
   /** The index of the first segment at or after an offset. */
   #indexAt(offset) {
-    const index = this.segments.findIndex((one) => one.offset >= offset);
+    const index = this.segments.findIndex((segment) => segment.offset >= offset);
     return index < 0 ? this.segments.length : index;
   }
 
@@ -100,5 +108,5 @@ export class UserModule {
 
 const lineStarts = (text) => [
   0,
-  ...Array.from(text.matchAll(/\r\n?|[\n\u2028\u2029]/g), (one) => one.index + one[0].length),
+  ...Array.from(text.matchAll(/\r\n?|[\n\u2028\u2029]/g), (match) => match.index + match[0].length),
 ];

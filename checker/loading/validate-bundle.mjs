@@ -4,7 +4,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { encodingFlaw } from './encoding.mjs';
+import { describeEncodingError } from './encoding.mjs';
 import { isInPackage } from './modules/fallbacks.mjs';
 
 /** The warning of the bundler about comparisons like `mode === { kind: 'idle' }`, which are false for all values. */
@@ -26,7 +26,7 @@ const encodingErrors = ({ inputs }, known) =>
   Object.keys(inputs).flatMap((file) => {
     // Some inputs are made by the bundler itself. The user cannot fix a package, and Node.js reads it in the same way.
     if (known.has(resolve(file)) || isInPackage(resolve(file)) || !existsSync(file)) return [];
-    const text = encodingFlaw(readFileSync(file));
+    const text = describeEncodingError(readFileSync(file));
     return text === undefined ? [] : [{ text, location: { file } }];
   });
 

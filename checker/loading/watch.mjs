@@ -5,7 +5,7 @@ import { watchFile } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatMessages } from 'esbuild';
-import { bundleDespiteFaults } from './broken-modules.mjs';
+import { bundleWithBrokenModules } from './broken-modules.mjs';
 import { tsconfigCandidates } from './modules/decorators.mjs';
 import { BUILT_IN } from './modules/program-bundle.mjs';
 
@@ -33,7 +33,7 @@ export async function watch(programOf, args, extraPaths, isServer) {
     const before = watched.size;
     for (const path of extraPaths()) watchPath(resolve(path));
     const program = programOf();
-    const { script, errors, files } = await bundleDespiteFaults(program);
+    const { script, errors, files } = await bundleWithBrokenModules(program);
     // Nobody edits the program itself, which may be in a folder that other programs use.
     const sources = files
       .filter((file) => !file.startsWith(BUILT_IN))

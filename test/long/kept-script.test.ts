@@ -81,11 +81,11 @@ test('an unchanged program is not bundled again', async () => {
 function keptAfter(code: string): string {
   const program = `
     import { rmSync, utimesSync } from 'node:fs';
-    import { KeptScripts } from './checker/loading/script-cache.mjs';
-    const scripts = new KeptScripts(${JSON.stringify(inProject('kept'))});
+    import { ScriptCache } from './checker/loading/script-cache.mjs';
+    const scripts = new ScriptCache(${JSON.stringify(inProject('kept'))});
     const begun = Date.now();
     ${code};
-    scripts.keep('name', 'text', [${JSON.stringify(inProject('models/answer.ts'))}], begun);
+    scripts.store('name', 'text', [${JSON.stringify(inProject('models/answer.ts'))}], begun);
     console.log(scripts.find('name'));`;
   const args = ['--input-type=module', '-e', program];
   return spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8' }).stdout;

@@ -44,7 +44,7 @@ else {
     const others = words.filter((word) => word !== WATCH);
     const folders = () => (named === undefined ? [...specFolders(), 'models'] : [dirname(named)]);
     await watch(program, others, () => [...folders(), 'tsconfig.json'], command === 'explore');
-  } else await start(program(), words, { catchesFaults: true });
+  } else await start(program(), words, { toleratesBrokenModules: true });
 }
 
 /** Whether this is `npx holds` in a clone. It runs the built package, but the specs there import the sources, and the two do not mix. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, Option } from 'commander';
-import { encodingFlaw } from '../../loading/encoding.mjs';
+import { describeEncodingError } from '../../loading/encoding.mjs';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { withAgentsSection } from './agents-section.mjs';
 import { writeAll } from './write-all.mjs';
@@ -110,7 +110,7 @@ function allowsImportsOfTypeScript() {
 function textOf(path, missing) {
   if (!existsSync(path)) return missing;
   const bytes = readFileSync(path);
-  const flaw = encodingFlaw(bytes);
+  const flaw = describeEncodingError(bytes);
   if (flaw !== undefined) throw new Error(`${path} cannot be read: ${flaw}.`);
   return bytes.toString().replace(/^\uFEFF/, '');
 }

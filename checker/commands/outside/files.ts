@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { encodingFlaw } from '../../loading/encoding.mjs';
+import { describeEncodingError } from '../../loading/encoding.mjs';
 import { ifExisting, linesOf } from './lines.ts';
 
 /** File access, with paths relative to the project folder. */
@@ -63,7 +63,7 @@ export const files: Files = {
       if (!stat.isFile()) throw new Error('it is not a regular file');
       if (stat.size > MOST_BYTES) throw new Error(`it is larger than ${MOST_BYTES / 2 ** 20} MB`);
       const bytes = readFileSync(path);
-      const flaw = encodingFlaw(bytes);
+      const flaw = describeEncodingError(bytes);
       if (flaw !== undefined) throw new Error(flaw);
       // Without what Windows adds: a byte-order mark, and a second character at the end of each line.
       return bytes

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../../language/errors.ts';
-import { encodingFlaw } from '../../loading/encoding.mjs';
+import { describeEncodingError } from '../../loading/encoding.mjs';
 import { LINE_END } from '../../systems/log/entries.ts';
 
 /** The size of the parts in which a file is read, in bytes. */
@@ -14,7 +14,7 @@ export function* linesOf(path: string): Generator<string> {
   let number = 0;
   let isWhole = true;
   for (const lines of wholeLinesOf(path)) {
-    const flaw = encodingFlaw(lines);
+    const flaw = describeEncodingError(lines);
     if (flaw !== undefined)
       throw new UsageError(`${path} cannot be read after line ${number}: ${flaw}.`);
     const texts = lines.toString().split(LINE_END);

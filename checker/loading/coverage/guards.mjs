@@ -15,7 +15,7 @@ export function guardOf({ code, guard }, context) {
   const span = spanOf(label ?? (isCallback ? node.callee : kind === 'rest' ? headOf(node) : node));
   if (span === undefined) return undefined;
   const deciding = isCallback
-    ? [node.callee, ...node.arguments.filter((one) => !isFunction(one))]
+    ? [node.callee, ...node.arguments.filter((argument) => !isFunction(argument))]
     : [node];
   return {
     kind: needs === undefined ? kind : String(needs),

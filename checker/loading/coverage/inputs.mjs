@@ -40,7 +40,7 @@ function sourcesOf(variable, owner, syntax) {
   }
   const calls = syntax.callsOf(owner);
   if (calls === undefined || definition.rest) return undefined;
-  const writes = variable.references.filter((one) => one.isWrite());
+  const writes = variable.references.filter((reference) => reference.isWrite());
   const argumentNodes = calls.flatMap(({ arguments: args }) =>
     args.some(({ type }) => type === 'SpreadElement') ? args : (args[definition.index] ?? []),
   );

@@ -11,7 +11,7 @@ export function childrenOf(node) {
   for (const key in node) {
     const value = node[key];
     if (typeof value !== 'object' || value === null || key === 'range') continue;
-    if (Array.isArray(value)) children.push(...value.filter((one) => one?.type !== undefined));
+    if (Array.isArray(value)) children.push(...value.filter((child) => child?.type !== undefined));
     else if (value.type !== undefined) children.push(value);
   }
   return children;
@@ -27,7 +27,7 @@ export const isLoop = ({ type }) => /^(For|ForIn|ForOf|While|DoWhile)Statement$/
 export const isStatement = ({ type }) => type.endsWith('Statement') || type.endsWith('Declaration');
 
 export const statementsOf = (branch) =>
-  [branch].flat().flatMap((one) => (one.type === 'BlockStatement' ? one.body : one));
+  [branch].flat().flatMap((node) => (node.type === 'BlockStatement' ? node.body : node));
 
 /** Whether a statement may return, or jump out of itself. @param inner the jumps that stay inside */
 export function mayExit(node, inner = []) {

@@ -21,11 +21,11 @@ export const resultsOf = (branch) =>
  * @param because the name that Holds's function `because` has in the bundle
  */
 export function onlyFails(branch, syntax, because, callers = []) {
-  const fails = (one, outer = callers) => onlyFails(one, syntax, because, outer);
+  const fails = (node, outer = callers) => onlyFails(node, syntax, because, outer);
   if (Array.isArray(branch)) {
-    const last = branch.findIndex((one) => fails(one));
+    const last = branch.findIndex((statement) => fails(statement));
     const before = branch.slice(0, last);
-    return last >= 0 && resultsOf(before).every((one) => fails(one));
+    return last >= 0 && resultsOf(before).every((result) => fails(result));
   }
   switch (branch.type) {
     case 'ThrowStatement':
@@ -53,7 +53,7 @@ const DATA = new Set(['ArrayExpression', 'Literal', 'ObjectExpression', 'Templat
 
 /** Whether a branch of a property tests something, rather than giving a fixed verdict or describing a violation. */
 export const testsSomething = (branch) =>
-  resultsOf(branch).some((one) => !DATA.has(one.type) && !isNullish(one)) ||
+  resultsOf(branch).some((result) => !DATA.has(result.type) && !isNullish(result)) ||
   nodesIn(branch).some(({ type }) => type === 'IfStatement');
 
 /** The bundler writes `undefined` as `void 0`. */

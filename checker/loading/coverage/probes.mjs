@@ -126,9 +126,9 @@ export class Probes {
     const guard = isNaming(node) ? undefined : { kind: 'callback', node };
     // In `items.filter(f).map(g)`, an empty collection explains both callbacks.
     const after = this.#lastCallbackIn(node.callee.object) ?? within;
-    for (const one of node.arguments)
-      if (isFunction(one)) this.#visitFunction(one, within, guard, after);
-      else this.#visit(one, within);
+    for (const argument of node.arguments)
+      if (isFunction(argument)) this.#visitFunction(argument, within, guard, after);
+      else this.#visit(argument, within);
   }
 
   #lastCallbackIn(chain) {
@@ -164,7 +164,7 @@ export class Probes {
   }
 
   #visitLoop({ init, left, right, test, update, body }, within) {
-    for (const one of [init, left, right, test]) if (one) this.#visit(one, within);
+    for (const child of [init, left, right, test]) if (child) this.#visit(child, within);
     const probe = test
       ? this.#addIf(body, within, test, true, 'then')
       : this.#add(body, within, right && { kind: 'loop', node: right });
@@ -174,10 +174,11 @@ export class Probes {
 
   /** The statements after an early exit are a branch. */
   #visitStatements(statements, within) {
-    for (const [at, statement] of statements.entries()) {
+    for (const [index, statement] of statements.entries()) {
       this.#visit(statement, within);
-      if (at === statements.length - 1 || !mayExit(statement) || alwaysExits(statement)) continue;
-      const rest = statements.slice(at + 1);
+      if (index === statements.length - 1 || !mayExit(statement) || alwaysExits(statement))
+        continue;
+      const rest = statements.slice(index + 1);
       const { type, test, consequent, alternate } = statement;
       const isGuard = type === 'IfStatement' && !alternate && alwaysExits(consequent);
       return this.#enter(

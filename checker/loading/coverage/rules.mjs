@@ -16,7 +16,7 @@ export function needsOtherRule({ node, needs, label }, syntax, rulebook) {
   if (label) return results.every(({ value }) => value !== label.value);
   const outcomeOf = ({ value }) =>
     compared ? (value === compared.value) === (node.operator === '===') : Boolean(value);
-  return results.every((one) => outcomeOf(one) === !needs);
+  return results.every((result) => outcomeOf(result) === !needs);
 }
 
 const isLiteral = ({ type }) => type === 'Literal';

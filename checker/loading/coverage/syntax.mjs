@@ -15,7 +15,7 @@ export class Syntax {
     const options = { ecmaVersion: 2022, sourceType: 'module', fallback: 'iteration' };
     this.#scopes = analyze(program, options);
     for (const { references } of this.#scopes.scopes)
-      for (const one of references) this.#references.set(one.identifier, one);
+      for (const reference of references) this.#references.set(reference.identifier, reference);
     const link = (parent) => {
       for (const child of childrenOf(parent)) {
         this.#parents.set(child, parent);
@@ -45,7 +45,7 @@ export class Syntax {
   valueOf(variable) {
     const [definition] = variable.defs;
     if (definition?.type === 'FunctionName') return definition.node;
-    const writes = variable.references.filter((one) => one.isWrite());
+    const writes = variable.references.filter((reference) => reference.isWrite());
     const value = definition?.type === 'Variable' && writes.length === 1 && writes[0].writeExpr;
     return isNaming(value) ? value.arguments[0] : value || undefined;
   }
@@ -60,7 +60,7 @@ export class Syntax {
   /** All calls of a function; undefined if it may have others, because it is also used as a value. */
   callsOf(fn) {
     const uses = this.#variableHolding(fn)
-      ?.references.filter((one) => one.isRead())
+      ?.references.filter((reference) => reference.isRead())
       .map(({ identifier }) => [identifier, this.parentOf(identifier)])
       .filter(([, parent]) => !isNaming(parent));
     const isOnlyCalled = uses?.length > 0 && uses.every(([name, parent]) => parent.callee === name);

@@ -28,7 +28,7 @@ export async function buildModules(settings) {
   }
 }
 
-/** The settings of every bundle that runs in Node.js. `relocated` must be applied to its code. */
+/** The settings of every bundle that runs in Node.js. `relocate` must be applied to its code. */
 export const NODE_SETTINGS = {
   bundle: true,
   write: false,

@@ -125,7 +125,7 @@ function compilerFor(tsconfig) {
 /** Without a compiler, esbuild's code is good enough unless the project asks for metadata. */
 function withoutMetadata(tsconfig, files, remedy) {
   const lines = readFileSync(tsconfig, 'utf8').split('\n');
-  const line = lines.findIndex((one) => /^[^/]*"emitDecoratorMetadata"\s*:\s*true/.test(one)) + 1;
+  const line = lines.findIndex((text) => /^[^/]*"emitDecoratorMetadata"\s*:\s*true/.test(text)) + 1;
   if (line === 0) return [];
   const text = `emitDecoratorMetadata in ${tsconfig}:${line} needs the project's TypeScript compiler. ${remedy}`;
   const errors = files.map((file) => ({ text, location: { file } }));

@@ -19,7 +19,7 @@ const NO_LOADER = /^No loader is configured for "[^"]*" files: (.+)$/;
 /** A filter of esbuild that matches exactly these strings. */
 export const filterOf = (strings) =>
   new RegExp(
-    `^(${[...strings].map((one) => one.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')})$`,
+    `^(${[...strings].map((string) => string.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')})$`,
   );
 
 /** Handles the imports and files on which earlier builds have failed, although Node.js or a test runner would accept them. */

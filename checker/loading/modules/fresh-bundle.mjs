@@ -3,7 +3,7 @@
 import { dirname, resolve } from 'node:path';
 import { buildModules, esbuild, NODE_SETTINGS } from './build-modules.mjs';
 import { isInPackage } from './fallbacks.mjs';
-import { commonJsModules, REPLACED, relocated } from './relocation.mjs';
+import { commonJsModules, REPLACED, relocate } from './relocation.mjs';
 
 const [entry, ...names] = process.argv.slice(2);
 
@@ -69,7 +69,7 @@ async function bundle() {
   const outputOf = (type) => outputFiles.find(({ path }) => path.endsWith(type)).text;
   const { inputs } = metafile;
   return {
-    code: adaptHelpers(relocated(outputOf('.js'), inputs)).replace(/^#!.*/, ''),
+    code: adaptHelpers(relocate(outputOf('.js'), inputs)).replace(/^#!.*/, ''),
     map: outputOf('.map'),
     files: Object.keys(inputs).map((path) => resolve(path)),
     unused: unusedNames(inputs),

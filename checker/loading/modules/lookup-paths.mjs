@@ -16,7 +16,7 @@ const EXTENSIONS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs'
  * pattern, or a link to the user's own code.
  * @param imported an entry of `imports` in esbuild's metafile
  */
-export function placesOf(importer, { path, original = path, external }) {
+export function lookupPathsOf(importer, { path, original = path, external }) {
   if (isBuiltin(original) || original === '<runtime>') return [];
   const file = resolve(path);
   if (!original.startsWith('.') && !isAbsolute(original)) {

@@ -20,7 +20,7 @@ const MODULES_AND_PLACEHOLDERS =
  * @param inputs those of esbuild's metafile
  * @param urlOf returns the expression for the URL of a file, unless it is to be a literal
  */
-export function relocated(code, inputs, urlOf = () => undefined) {
+export function relocate(code, inputs, urlOf = () => undefined) {
   let file;
   // Unless esbuild declares this name before the first module, it belongs to a package.
   let hasRequire = false;

@@ -50,7 +50,7 @@ export const collectArrows = (
       ? []
       : [arrowTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
     ...sends
-      .filter(({ arrivesNextIteration: isForNextRound }) => isForNextRound)
+      .filter(({ arrivesNextIteration }) => arrivesNextIteration)
       .map((send) => arrowTo(steps.length + 1, send, 'next round')),
   ]);
 };

@@ -77,11 +77,11 @@ export class AuditedGraph {
   /** Adds the initial states, as many as the budget allows. Returns whether those are all. */
   start(searched: readonly SearchedState[] | undefined, budget: number): boolean {
     const counterparts = searched && new Counterparts(searched);
-    for (const [at, state] of this.#system.initial.entries()) {
+    for (const [index, state] of this.#system.initial.entries()) {
       if (this.work >= budget) return false;
       const key = this.#keyOf(state);
       if (this.nodes.has(key)) continue;
-      const node = this.#add(key, { state, view: this.#system.view(state) }, counterparts, at);
+      const node = this.#add(key, { state, view: this.#system.view(state) }, counterparts, index);
       this.#check('step', node, { state: node.view, isStart: true });
       this.initial.push(node);
     }
@@ -148,38 +148,42 @@ export class AuditedGraph {
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(by: DecidedBy, at: ReachedState, input: PredicateInput): void {
+  #check(by: DecidedBy, reached: ReachedState, input: PredicateInput): void {
     for (const property of this.#unrefuted) {
       const { kind, name } = property;
       if (DECIDED_BY[kind] !== by) continue;
       const describe = () => `property "${name}"`;
       // An exception on a step belongs to the state in which the step is taken.
-      const source = by === 'step' ? (at.incoming?.from ?? at) : at;
+      const source = by === 'step' ? (reached.incoming?.from ?? reached) : reached;
       const reason = this.catchFailure(source, () =>
         callNamed(describe, () => reasonOf(property, input)),
       );
       if (reason === undefined) continue;
-      if (isWitness(kind)) this.#disagree(at, `a witness of "${name}", which the engine missed`);
-      else this.missed ??= { execution: executionTo(this.#system, at), cause: property };
+      if (isWitness(kind))
+        this.#disagree(reached, `a witness of "${name}", which the engine missed`);
+      else this.missed ??= { execution: executionTo(this.#system, reached), cause: property };
     }
   }
 
   /** Calls `work` for the last state of an execution. An exception of the model there is a violation that the engine has missed. */
-  catchFailure<Result>(at: ReachedState | ModelExecution, work: () => Result): Result | undefined {
+  catchFailure<Result>(
+    reached: ReachedState | ModelExecution,
+    work: () => Result,
+  ): Result | undefined {
     try {
       return work();
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
       this.missed ??= {
-        execution: 'steps' in at ? at : executionTo(this.#system, at),
+        execution: 'steps' in reached ? reached : executionTo(this.#system, reached),
         cause: error,
       };
       return undefined;
     }
   }
 
-  #disagree(at: ReachedState, description: string): void {
-    this.disagreement ??= { execution: executionTo(this.#system, at), description };
+  #disagree(reached: ReachedState, description: string): void {
+    this.disagreement ??= { execution: executionTo(this.#system, reached), description };
   }
 }
 
@@ -195,7 +199,7 @@ class Counterparts {
   find(form: StateForm, position: number): SearchedState | undefined {
     const likely = this.#byForm ? undefined : this.#states[position];
     if (likely && areEqualForms(likely.form(), form)) return likely;
-    this.#byForm ??= new Map(this.#states.map((one) => [stringifyForm(one.form()), one]));
+    this.#byForm ??= new Map(this.#states.map((state) => [stringifyForm(state.form()), state]));
     return this.#byForm.get(stringifyForm(form));
   }
 }

@@ -34,7 +34,7 @@ export function auditCoveringSearch(
     const useful = successors.filter(
       ({ transition: { kind }, step, sent = [] }) =>
         step !== undefined ||
-        sent.some((one) => !inFlight.has(canonicalKey(one))) ||
+        sent.some((envelope) => !inFlight.has(canonicalKey(envelope))) ||
         kind === 'restart' ||
         ((kind === 'duplication' || kind === 'crash') && random(4) === 0),
     );
@@ -59,13 +59,13 @@ export function auditCoveringSearch(
         if (execution.steps.push(step) >= length) break;
     });
     graph.follow(execution);
-    for (const [at, state] of statesOf(execution).entries()) {
+    for (const [index, state] of statesOf(execution).entries()) {
       work += system.key(state).length;
       checked.add(system.key(state));
       // Only a protocol has a network.
       if (!isCovered(state as ProtocolState))
         graph.disagreement ??= {
-          execution: { ...execution, steps: execution.steps.slice(0, at) },
+          execution: { ...execution, steps: execution.steps.slice(0, index) },
           description: 'local states that no covering state stands for',
         };
     }

@@ -24,8 +24,8 @@ export function callFunctions(
   const model = wrapHistory(wrapModelFunctions(configuration.model, wrapFor()), wrapFor());
   const system = transitionSystemOf({ ...configuration, model });
   const predicates = configuration.properties.flatMap((property) =>
-    predicatesOf(property).map((one) =>
-      wrapPredicate(one, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
+    predicatesOf(property).map((predicate) =>
+      wrapPredicate(predicate, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
     ),
   );
   const stepPredicates = predicates.filter(({ over }) => STEP_PREDICATES.includes(over));

@@ -86,16 +86,18 @@ function diagnosticOf(finding: Finding, configurations: readonly Configuration[]
 const isPartial = (configurations: readonly Configuration[]): boolean =>
   configurations.some(({ variant, isOneOfSeveral }) => variant !== undefined || isOneOfSeveral);
 
-const bySeverityAndLocation = (one: Diagnostic, other: Diagnostic): number =>
-  Number(one.severity === 'note') - Number(other.severity === 'note') ||
-  Number((one.file ?? '') > (other.file ?? '')) - Number((one.file ?? '') < (other.file ?? '')) ||
-  (one.line ?? 0) - (other.line ?? 0);
+const bySeverityAndLocation = (a: Diagnostic, b: Diagnostic): number =>
+  Number(a.severity === 'note') - Number(b.severity === 'note') ||
+  Number((a.file ?? '') > (b.file ?? '')) - Number((a.file ?? '') < (b.file ?? '')) ||
+  (a.line ?? 0) - (b.line ?? 0);
 
 /** Repeats the findings about a property in its own result. */
 function withFindings(property: PropertyResult, findings: readonly Finding[]): PropertyResult {
   const related = findings.filter((finding) => finding.property === property.name);
   const vacuous = related.find(({ code }) => code === 'vacuous-property');
-  const notes = related.filter((one) => one.code !== 'vacuous-property').map(({ seen }) => seen);
+  const notes = related
+    .filter((finding) => finding.code !== 'vacuous-property')
+    .map(({ seen }) => seen);
   return {
     ...(vacuous && property.status === 'holds' && { untested: vacuous.seen }),
     ...property,

@@ -33,8 +33,8 @@ export interface Examination extends DiagnosticEvidence {
 export function examine(configuration: Configuration, exploration: Exploration): Examination {
   const { model, properties } = configuration;
   const { decisions, samples = [], complete, sent = new Receivers() } = exploration;
-  const violations = decisions.flatMap((decision, at) =>
-    decision.kind === 'found' && !isWitness(properties[at]!.kind) ? decision.path : [],
+  const violations = decisions.flatMap((decision, index) =>
+    decision.kind === 'found' && !isWitness(properties[index]!.kind) ? decision.path : [],
   );
   const starts = startsOfPaths(configuration, [...violations, ...samples]);
   const replay = (path: SearchPath) => replayPath(configuration, path, starts)[0]!;
@@ -48,7 +48,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
   const system = transitionSystemOf(configuration);
   const view = states[0] && system.view(states[0]);
   const held = properties.filter(
-    ({ kind }, at) => !isWitness(kind) && decisions[at]?.kind === 'nothing',
+    ({ kind }, index) => !isWitness(kind) && decisions[index]?.kind === 'nothing',
   );
   const whyVacuous = ({ kind, predicate }: Property<Subject>) => {
     if (view && readsNothing(predicate, view)) return 'it reads nothing of the state';
@@ -60,7 +60,8 @@ export function examine(configuration: Configuration, exploration: Exploration):
   // In an incomplete search a later value may have the field, but it may also explain a violation.
   const isViolated = (name?: string) =>
     properties.some(
-      (one, at) => one.name === name && !isWitness(one.kind) && decisions[at]?.kind === 'found',
+      (property, index) =>
+        property.name === name && !isWitness(property.kind) && decisions[index]?.kind === 'found',
     );
   const findings = [
     ...fields.filter(({ property }) => complete || property === undefined || isViolated(property)),

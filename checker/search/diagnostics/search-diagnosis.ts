@@ -71,7 +71,7 @@ export class SearchDiagnosis {
     const lost = await deadline.run(() => this.#findLostUpdates(examined.states));
     const first = this.configuration.properties.length - this.#premises.length;
     const missing = this.#premises.filter(
-      (_, at) => exploration.decisions[first + at]?.kind === 'nothing',
+      (_, index) => exploration.decisions[first + index]?.kind === 'nothing',
     );
     const whyVacuous = (name: string) =>
       missing.find(({ witness }) => witness.name === name)?.otherwise ??

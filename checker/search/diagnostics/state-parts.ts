@@ -49,7 +49,7 @@ function flattenParts(name: string, form: Json): readonly Part[] {
   const collection = (members: readonly Json[]) => [
     { name, form, size: members.length },
     // Messages in flight are only counted.
-    ...(name === 'network' ? [] : members.flatMap((one) => flattenParts(`${name}[]`, one))),
+    ...(name === 'network' ? [] : members.flatMap((member) => flattenParts(`${name}[]`, member))),
   ];
   switch (shape.is) {
     case 'atom':

@@ -70,7 +70,8 @@ const EMPTY_DRAFT: Draft = {
 export function* buildAutomaton(formula: Formula, name: string): Generator<void, Automaton, void> {
   const predicates = predicatesIn(formula);
   const encoder: Encoder = {
-    keyOf: (one) => formatFormula(one, (predicate) => `${predicates.indexOf(predicate)}`),
+    keyOf: (subformula) =>
+      formatFormula(subformula, (predicate) => `${predicates.indexOf(predicate)}`),
     literal: ({ predicate, wanted }) => ({ predicate: predicates.indexOf(predicate), wanted }),
   };
   const numbers = new Map<string, number>();
@@ -103,8 +104,11 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
             now,
             every,
             some,
-            postponed: postponed.map(eventuality).sort((one, other) => one - other),
-            awaited: awaited.map((one) => ({ ...one, eventuality: eventuality(one.eventuality) })),
+            postponed: postponed.map(eventuality).sort((a, b) => a - b),
+            awaited: awaited.map((entry) => ({
+              ...entry,
+              eventuality: eventuality(entry.eventuality),
+            })),
           })),
       ),
     );
@@ -114,8 +118,8 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
 
 /** Encodes subformulas as keys, and predicates as numbered literals. */
 interface Encoder {
-  readonly keyOf: (one: Formula) => string;
-  readonly literal: (one: AtomicFormula) => Literal;
+  readonly keyOf: (subformula: Formula) => string;
+  readonly literal: (atom: AtomicFormula) => Literal;
 }
 
 /** The tableau expansion: all extensions of a draft that make every formula of a list true. */
@@ -139,14 +143,14 @@ function expand(
     continueWith(rest, { ...draft, seen, next, postponed: [...draft.postponed, key] });
   const require = (
     part: 'now' | 'every' | 'some',
-    one: AtomicFormula,
+    atom: AtomicFormula,
     obligations = draft.next,
   ) => {
     const all = {
       ...draft,
       seen,
       next: obligations,
-      [part]: [...draft[part], encoder.literal(one)],
+      [part]: [...draft[part], encoder.literal(atom)],
     };
     return isConsistent(all) ? continueWith(rest, all) : [];
   };
@@ -160,7 +164,7 @@ function expand(
     case 'and':
       return continueWith([...first.of, ...rest], { ...draft, seen });
     case 'or':
-      return first.of.flatMap((one) => continueWith([one, ...rest], { ...draft, seen }));
+      return first.of.flatMap((disjunct) => continueWith([disjunct, ...rest], { ...draft, seen }));
     case 'always':
       return continueWith([first.of, ...rest], { ...draft, seen, next });
     case 'eventually':
@@ -171,13 +175,13 @@ function expand(
 /** Leaves out the awaited literals that a draft excludes. An eventuality without any is postponed. */
 function withoutImpossible(draft: Draft): Draft {
   const { now, every, some, postponed } = draft;
-  const all = draft.awaited.map((one) => ({
-    ...one,
-    now: one.now.filter((literal) => !contradicts([literal], now)),
-    some: one.some.filter((literal) => !contradicts([literal], [...some, ...every])),
+  const all = draft.awaited.map((entry) => ({
+    ...entry,
+    now: entry.now.filter((literal) => !contradicts([literal], now)),
+    some: entry.some.filter((literal) => !contradicts([literal], [...some, ...every])),
   }));
-  const isPossible = (one: Recurrence) => one.now.length + one.some.length > 0;
-  const others = all.filter((one) => !isPossible(one)).map(({ eventuality }) => eventuality);
+  const isPossible = (recurrence: Recurrence) => recurrence.now.length + recurrence.some.length > 0;
+  const others = all.filter((entry) => !isPossible(entry)).map(({ eventuality }) => eventuality);
   return { ...draft, awaited: all.filter(isPossible), postponed: [...postponed, ...others] };
 }
 
@@ -188,7 +192,7 @@ const isConsistent = ({ now, every, some }: Draft): boolean =>
 /** Whether some predicate must be true in one list and false in the other. */
 const contradicts = (left: readonly Literal[], others: readonly Literal[]): boolean =>
   left.some(({ predicate, wanted }) =>
-    others.some((other) => other.predicate === predicate && other.wanted !== wanted),
+    others.some((literal) => literal.predicate === predicate && literal.wanted !== wanted),
   );
 
 const distinct = (moves: readonly AutomatonMove[]): readonly AutomatonMove[] => [

@@ -37,7 +37,8 @@ export function findFairCycle(
     return (
       classesAt(graph, fairness, edge).includes(fairClass) ||
       isTriviallyFair(fairness, fairClass, risesIn(graph, edge)) ||
-      (!fairness.strong[fairClass] && !enables(graph, fairness, target, (one) => one === fairClass))
+      (!fairness.strong[fairClass] &&
+        !enables(graph, fairness, target, (candidate) => candidate === fairClass))
     );
   };
   const requirements: Requirement[] = [];

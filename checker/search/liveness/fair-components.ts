@@ -39,7 +39,7 @@ export function findFairComponents(
       setAll(fair, component, parts);
       return [];
     }
-    const isUnfair = (one: number) => unfair.has(one);
+    const isUnfair = (fairClass: number) => unfair.has(fairClass);
     const isRemoved = (state: number) => enables(graph, fairness, state, isUnfair);
     setAll(part, component.filter(isRemoved), 0);
     return [component.filter((state) => part[state] !== 0)];

@@ -109,8 +109,8 @@ class ProductBuilder {
     const valuation = this.#valuation;
     const unmet = awaited.filter(
       ({ now, some }) =>
-        !now.some((one) => valuation.now(one, state)) &&
-        !(edge !== STUTTER && some.some((one) => valuation.step(one, edge))),
+        !now.some((literal) => valuation.now(literal, state)) &&
+        !(edge !== STUTTER && some.some((literal) => valuation.step(literal, edge))),
     );
     return unmet.length === 0
       ? postponed
@@ -123,7 +123,7 @@ class ProductBuilder {
     const target = this.#graph.targets[edge]!;
     if (target < 0) return;
     for (const move of moves)
-      if ([...move.every, ...move.some].every((one) => this.#valuation.step(one, edge)))
+      if ([...move.every, ...move.some].every((literal) => this.#valuation.step(literal, edge)))
         this.#add(this.#numberOf(target, move.to), edge, this.#postponed(move, state, edge));
   }
 
@@ -182,7 +182,7 @@ class LabelTable {
 
   constructor(fairness: FairnessConstraints, eventualities: number) {
     this.#fairness = fairness;
-    this.#eventualities = Array.from({ length: eventualities }, (_, one) => one);
+    this.#eventualities = Array.from({ length: eventualities }, (_, index) => index);
   }
 
   /** @param postponed the eventualities that the move postpones; omitted if there is no move */
@@ -191,8 +191,11 @@ class LabelTable {
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
     const { classesOf, strong } = this.#fairness;
-    const met = this.#eventualities.filter((one) => !postponed.includes(one));
-    const classes = [...(classesOf[label] ?? []), ...met.map((one) => strong.length + one)];
+    const met = this.#eventualities.filter((eventuality) => !postponed.includes(eventuality));
+    const classes = [
+      ...(classesOf[label] ?? []),
+      ...met.map((eventuality) => strong.length + eventuality),
+    ];
     this.#ids.set(key, this.#classesOf.length);
     return this.#classesOf.push(classes) - 1;
   }
@@ -203,7 +206,7 @@ class LabelTable {
       classesOf: this.#classesOf,
       strong: [...strong, ...this.#eventualities.map(() => false)],
       families: [
-        ...strong.map((_, one) => families[one] ?? 0),
+        ...strong.map((_, fairClass) => families[fairClass] ?? 0),
         ...this.#eventualities.map(() => 0),
       ],
     };

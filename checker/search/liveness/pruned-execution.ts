@@ -83,7 +83,7 @@ export const prunedConclusion = (
   name,
   kind,
   isPruned: true,
-  reason: `the bound ${bound.name} ≤ ${bound.limit} prunes the next step (${descriptionOf(transition)})`,
+  reason: `the bound ${bound.label} ≤ ${bound.limit} prunes the next step (${descriptionOf(transition)})`,
 });
 
 /** For each process or pair, whether the property is pending. Only `eventually` and `leadsTo` can be settled by a finite execution. */
@@ -93,14 +93,15 @@ function pendingIn(
   before: readonly boolean[] | undefined,
 ): readonly boolean[] {
   if (kind !== 'eventually' && kind !== 'leads-to') return [true];
-  const truthOf = (one: Predicate) =>
-    Array.from(casesOf(one, { state }), ({ verdict }) => verdict === true);
+  const truthOf = (condition: Predicate) =>
+    Array.from(casesOf(condition, { state }), ({ verdict }) => verdict === true);
   const [met, triggered] = [
     truthOf(predicate),
     trigger ? truthOf(trigger) : [before === undefined],
   ];
   return Array.from(
     { length: Math.max(met.length, triggered.length) },
-    (_, at) => Boolean(before?.[at] || (triggered[at] ?? triggered[0])) && !(met[at] ?? met[0]),
+    (_, index) =>
+      Boolean(before?.[index] || (triggered[index] ?? triggered[0])) && !(met[index] ?? met[0]),
   );
 }

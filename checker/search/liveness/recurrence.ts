@@ -20,11 +20,11 @@ export interface Recurrence {
 /** The recurrence that a formula expresses, if it has the form `[]<>P \/ []<><<A>>_vars`; otherwise undefined. */
 export function recurrenceOf(
   formula: Formula,
-  literal: (one: AtomicFormula) => Literal,
+  literal: (atom: AtomicFormula) => Literal,
 ): Recurrence | undefined {
   if (formula.is === 'or') {
-    const parts = formula.of.map((one) => recurrenceOf(one, literal));
-    if (!parts.every((one) => one !== undefined)) return undefined;
+    const parts = formula.of.map((disjunct) => recurrenceOf(disjunct, literal));
+    if (!parts.every((part) => part !== undefined)) return undefined;
     return { now: parts.flatMap(({ now }) => now), some: parts.flatMap(({ some }) => some) };
   }
   if (formula.is !== 'always') return undefined;
@@ -44,10 +44,10 @@ export function mergePersistent(formula: Formula): Formula {
     case 'and': {
       const conjuncts = formula.of
         .map(mergePersistent)
-        .flatMap((one) => (one.is === 'and' ? one.of : one));
-      const persistent = conjuncts.flatMap((one) => persistentPart(one) ?? []);
+        .flatMap((part) => (part.is === 'and' ? part.of : part));
+      const persistent = conjuncts.flatMap((part) => persistentPart(part) ?? []);
       if (persistent.length < 2) return { is: 'and', of: conjuncts };
-      const others = conjuncts.filter((one) => persistentPart(one) === undefined);
+      const others = conjuncts.filter((part) => persistentPart(part) === undefined);
       const together: Formula = { is: 'always', of: { is: 'and', of: persistent } };
       return { is: 'and', of: [{ is: 'eventually', of: together }, ...others] };
     }

@@ -34,7 +34,7 @@ export function abstractFairnessFormula(
   const parts = fairness.flatMap(({ strength, terms: assumedTerms }) =>
     assumedTerms
       .flatMap((term) => classesOf(term, terms, actions))
-      .map((one) => fairnessFormula(refinement, one, strength)),
+      .map((fairClass) => fairnessFormula(refinement, fairClass, strength)),
   );
   return { is: 'and', of: parts };
 }
@@ -44,7 +44,7 @@ function classesOf(
   terms: FairTerms,
   actions: readonly Transition[],
 ): readonly AbstractClass[] {
-  const found = actions.flatMap((one) => terms.classOf(term, one) ?? []);
+  const found = actions.flatMap((action) => terms.classOf(term, action) ?? []);
   const labelsByKey = new Map(found.map(({ key, label }) => [key, label]));
   return Array.from(labelsByKey, ([key, label]) => ({
     name: `${termName(term)} ${label}`.trim(),

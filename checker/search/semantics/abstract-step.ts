@@ -44,7 +44,7 @@ export function findAbstractStep(
   const to = abstractForm(refinement, after);
   if (stringifyForm(from) === stringifyForm(to)) return 'stutters';
   const taken = enabledAbstractSteps(refinement, before).find(
-    (one) => stringifyForm(one.leadsTo) === stringifyForm(to),
+    (step) => stringifyForm(step.leadsTo) === stringifyForm(to),
   );
   return {
     ...(taken === undefined ? {} : { transition: taken.transition }),
@@ -82,7 +82,7 @@ export function checkStepRefinement(
   const step = findAbstractStep(refinement, before, after);
   if (step === 'stutters' || step.transition !== undefined) return undefined;
   const { name } = refinement.abstract;
-  const [from, to] = [before, after].map((one) => formatForm(abstractForm(refinement, one)));
+  const [from, to] = [before, after].map((input) => formatForm(abstractForm(refinement, input)));
   const actions = enabledAbstractSteps(refinement, before).map(({ transition }) =>
     briefDescriptionOf(transition),
   );

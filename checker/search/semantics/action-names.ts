@@ -20,7 +20,7 @@ export function actionNames({
     Object.keys(role.on ?? {}).map((kind) => `receive ${kind}`),
   );
   const recovers = processes.some(({ role }) => role.recover);
-  const faults = FAULTS.filter((one) => budget[one] > 0 || (one === 'restart' && recovers));
+  const faults = FAULTS.filter((fault) => budget[fault] > 0 || (fault === 'restart' && recovers));
   const environmentSteps = {
     heal: budget.partition > 0,
     resume: budget.pause > 0,

@@ -27,19 +27,21 @@ export function ticks(
   const running = state.processes.flatMap(({ timers }) => Object.values(timers));
   const hasExactClocks = environment.drift === 0 && state.processes.some(({ clock }) => clock);
   if (!hasExactClocks && !running.some((left) => left > 0)) return [];
-  const advance = (inboxOf: (own: ProcessState) => ProcessState['inbox']): ProtocolState => ({
+  const advance = (
+    inboxOf: (processState: ProcessState) => ProcessState['inbox'],
+  ): ProtocolState => ({
     ...state,
-    processes: state.processes.map((own) => ({
-      ...own,
-      timers: afterTicks(own.timers, 1),
-      ...(own.clock && environment.drift === 0 && { clock: own.clock.next }),
-      inbox: inboxOf(own),
+    processes: state.processes.map((processState) => ({
+      ...processState,
+      timers: afterTicks(processState.timers, 1),
+      ...(processState.clock && environment.drift === 0 && { clock: processState.clock.next }),
+      inbox: inboxOf(processState),
     })),
   });
   if (!environment.synchronous)
     return [{ transition: { kind: 'tick' }, target: advance(({ inbox }) => inbox) }];
-  const up = contexts.filter(({ processState: own }) => own.condition === 'up');
-  if (up.some(({ processState: own }) => Object.values(own.timers).includes(0))) return [];
+  const up = contexts.filter(({ processState }) => processState.condition === 'up');
+  if (up.some(({ processState }) => Object.values(processState.timers).includes(0))) return [];
   if (!up.some((context) => deliverable(context).length > 0)) {
     const target = advance(({ condition, inbox }) =>
       inbox.filter(
@@ -49,7 +51,7 @@ export function ticks(
     return [{ transition: { kind: 'tick' }, target }];
   }
   if (!isWithinBudget(state, environment, 'late')) return [];
-  const late = advance((own) => (isRunning(own) ? own.inbox : []));
+  const late = advance((processState) => (isRunning(processState) ? processState.inbox : []));
   return [{ transition: { kind: 'late' }, target: late }];
 }
 
@@ -62,7 +64,9 @@ export function clockTicks(
 ): Successors {
   if (drift === 0) return [];
   const isTooFast = (clock: Rising) =>
-    contexts.some(({ processState: own }) => own.clock && distance(own.clock, clock) >= 2 * drift);
+    contexts.some(
+      ({ processState }) => processState.clock && distance(processState.clock, clock) >= 2 * drift,
+    );
   return contexts.flatMap((context) => {
     const { clock } = context.processState;
     if (clock === undefined || isTooFast(clock)) return [];

@@ -93,9 +93,9 @@ export function formatViolatingState(
   input: PredicateInput,
 ): string | undefined {
   if (predicate.over === 'state' && predicate.checksItself) return undefined;
-  for (const one of casesOf(predicate, input))
-    if (one.verdict !== true)
-      return one.verdict instanceof Because ? one.detail || undefined : undefined;
+  for (const result of casesOf(predicate, input))
+    if (result.verdict !== true)
+      return result.verdict instanceof Because ? result.detail || undefined : undefined;
   return undefined;
 }
 
@@ -111,14 +111,14 @@ function firstCase(
   input: PredicateInput,
   wanted: boolean,
 ): string | undefined {
-  for (const one of casesOf(predicate, input)) {
-    const { verdict } = one;
+  for (const result of casesOf(predicate, input)) {
+    const { verdict } = result;
     if ((verdict === true) !== wanted) continue;
-    const { label } = one;
+    const { label } = result;
     if (verdict instanceof Because)
       return label === '' ? verdict.reason : `${label}: ${verdict.reason}`;
-    if (label !== '') return one.detail;
-    return `the condition is ${wanted} with ${one.detail}`;
+    if (label !== '') return result.detail;
+    return `the condition is ${wanted} with ${result.detail}`;
   }
   return undefined;
 }
@@ -173,7 +173,7 @@ function casesOfRefinement(
   ];
   return reasons
     .filter((reason) => reason !== undefined)
-    .map((reason) => ({ who: '', detail: '', verdict: because(reason) }));
+    .map((reason) => ({ label: '', detail: '', verdict: because(reason) }));
 }
 
 const withExplanation = (
@@ -190,7 +190,7 @@ function* casesOfEach({ role, holds }: EachProcess<Subject>, state: StateView) {
   for (const [self, local] of locals(role)) {
     yield {
       // The strings are computed lazily, because most cases need none.
-      get who() {
+      get label() {
         return `${self}`;
       },
       get detail() {
@@ -205,19 +205,23 @@ function* casesOfEach({ role, holds }: EachProcess<Subject>, state: StateView) {
 
 function* casesOfPairs({ role, holds }: EachPair<Subject>, state: StateView) {
   const { locals, world } = state;
-  for (const [first, one] of locals(role)) {
-    for (const [second, other] of locals(role)) {
+  for (const [first, firstLocal] of locals(role)) {
+    for (const [second, secondLocal] of locals(role)) {
       if (first === second) continue;
       yield {
-        get who() {
+        get label() {
           return `${first} and ${second}`;
         },
         get detail() {
           return formatReads(state, (_, trackedWorld, track) =>
-            holds(track(first, one), track(second, other), { first, second, world: trackedWorld }),
+            holds(track(first, firstLocal), track(second, secondLocal), {
+              first,
+              second,
+              world: trackedWorld,
+            }),
           ).join(' and ');
         },
-        verdict: holds(one, other, { first, second, world }),
+        verdict: holds(firstLocal, secondLocal, { first, second, world }),
       };
     }
   }

@@ -71,7 +71,8 @@ export class FairTerms {
 
   #includes(term: FairTerm, transition: Transition): boolean {
     const resolved = this.resolve(term);
-    if ('oneOf' in resolved) return resolved.oneOf.some((one) => this.#includes(one, transition));
+    if ('oneOf' in resolved)
+      return resolved.oneOf.some((alternative) => this.#includes(alternative, transition));
     if ('anyStep' in resolved) return !isFault(transition);
     const { kind } = transition;
     if ('role' in resolved)
@@ -92,15 +93,17 @@ export class FairTerms {
   }
 
   /** Whether `of` is the action's member, its process, or the role of its process. */
-  #belongsTo(transition: Transition, of: Json): boolean {
+  #belongsTo(transition: Transition, subject: Json): boolean {
     if (transition.kind === 'action')
       return (
-        transition.member !== undefined && stringifyForm(transition.member) === stringifyForm(of)
+        transition.member !== undefined &&
+        stringifyForm(transition.member) === stringifyForm(subject)
       );
     if (transition.kind !== 'act') return false;
     const { process } = transition;
     return (
-      of === this.#roles.get(process) || stringifyForm(of) === stringifyForm({ '#id': process })
+      subject === this.#roles.get(process) ||
+      stringifyForm(subject) === stringifyForm({ '#id': process })
     );
   }
 }
@@ -117,7 +120,7 @@ const actionsOf = (model: ModelInstance): readonly NamedAction[] => [
     subjects: member === undefined ? [] : [canonicalForm(member)],
   })),
   ...Object.entries(model.roles).flatMap(([roleName, { actions = {} }]) => {
-    const ids = model.processes.filter((one) => one.roleName === roleName);
+    const ids = model.processes.filter((process) => process.roleName === roleName);
     const subjects = [roleName, ...ids.map(({ id }) => canonicalForm(id))];
     return Object.keys(actions).map((name) => ({ name, subjects }));
   }),
@@ -158,7 +161,9 @@ export function validateFairnessTerms(
       return checkName('message, fault or timer', term.environment, environmentNames);
     if ('anyStep' in term) return undefined;
     const { action, of } = term;
-    const subjects = actions.flatMap((one) => (one.name === action ? one.subjects : []));
+    const subjects = actions.flatMap((candidate) =>
+      candidate.name === action ? candidate.subjects : [],
+    );
     return (
       checkName('action', action, names) ??
       (of === undefined
@@ -170,7 +175,7 @@ export function validateFairnessTerms(
     const problem = fairness
       .flatMap(({ terms }) => terms)
       .map(findProblem)
-      .find((one) => one !== undefined);
+      .find((message) => message !== undefined);
     if (problem !== undefined)
       throw new ModelError(`${model.name}: in the fairness of property "${name}": ${problem}`);
   }

@@ -34,7 +34,7 @@ import type { Successor } from './transition-system.ts';
 /** The network loses a message. */
 export const losses = (context: ProcessContext): Successors =>
   distinctInFlight(context).map((taken) => {
-    const inbox = context.processState.inbox.filter((one) => one !== taken);
+    const inbox = context.processState.inbox.filter((envelope) => envelope !== taken);
     return {
       transition: messageTransition('loss', taken),
       target: withProcess(context, { inbox }),
@@ -59,24 +59,25 @@ const distinctInFlight = ({
   environment,
 }: ProcessContext): readonly Envelope[] =>
   environment.network === 'fifo'
-    ? inbox.filter((one, position) => {
-        const before = inbox.slice(0, position).findLast(({ from }) => from === one.from);
-        return canonicalKey(before?.message) !== canonicalKey(one.message);
+    ? inbox.filter((envelope, position) => {
+        const before = inbox.slice(0, position).findLast(({ from }) => from === envelope.from);
+        return canonicalKey(before?.message) !== canonicalKey(envelope.message);
       })
     : distinctMessages(inbox);
 
 /** A process crashes. Its durable fields survive, and the rest of its local state is reset to one of its initial states. */
 export function crash(context: ProcessContext): Successors {
-  const { processState: own, process, protocol, index: at } = context;
-  if (!isRunning(own) || !isAmong(process.roleName, context.environment.crashing)) return [];
+  const { processState, process, protocol, index } = context;
+  if (!isRunning(processState) || !isAmong(process.roleName, context.environment.crashing))
+    return [];
   const { durable = [], durableTimers = [] } = process.role;
   const timers = Object.fromEntries(
-    Object.entries(own.timers).filter(([timer]) => durableTimers.includes(timer)),
+    Object.entries(processState.timers).filter(([timer]) => durableTimers.includes(timer)),
   );
   const down = withoutConnections(context, withProcess(context, { condition: 'down', timers }));
   const transition = { kind: 'crash', process: String(process.id) } as const;
-  return initialStepsOfProcess(protocol, at).map((start) => {
-    const next = afterCrash(own.local, start.next, durable);
+  return initialStepsOfProcess(protocol, index).map((start) => {
+    const next = afterCrash(processState.local, start.next, durable);
     const overruled = lostDurableFields(context, next);
     return {
       transition,
@@ -92,9 +93,9 @@ const withoutConnections = (
   state: ProtocolState,
 ): ProtocolState => ({
   ...state,
-  processes: state.processes.map((one) => ({
-    ...one,
-    inbox: one.inbox.filter(
+  processes: state.processes.map((process) => ({
+    ...process,
+    inbox: process.inbox.filter(
       (envelope) =>
         (envelope.from !== id && envelope.to !== id) || !isOverConnection(environment, envelope),
     ),
@@ -103,11 +104,11 @@ const withoutConnections = (
 
 /** The fields that a variant loses in a crash although they are durable in the original model, with both values. */
 const lostDurableFields = (
-  { processState: own, process, protocol }: ProcessContext,
+  { processState, process, protocol }: ProcessContext,
   next: unknown,
 ): readonly OverriddenCall[] =>
   (protocol.forgets?.[process.roleName] ?? []).flatMap((rule) => {
-    const [original, replacement] = [fieldOf(own.local, rule), fieldOf(next, rule)];
+    const [original, replacement] = [fieldOf(processState.local, rule), fieldOf(next, rule)];
     return canonicalKey(original) === canonicalKey(replacement)
       ? []
       : [{ rule, input: [], answer: original, replacement }];
@@ -115,10 +116,11 @@ const lostDurableFields = (
 
 /** A crashed process is up again, and recovers. */
 export function restart(context: ProcessContext): Successors {
-  const { processState: own, process, protocol, index: at } = context;
-  if (own.condition !== 'down') return [];
+  const { processState, process, protocol, index } = context;
+  if (processState.condition !== 'down') return [];
   const up = withoutConnections(context, withProcess(context, { condition: 'up' }));
-  const invoke = () => process.role.recover?.(own.local, contextOf(protocol, at, own));
+  const invoke = () =>
+    process.role.recover?.(processState.local, contextOf(protocol, index, processState));
   const transition = { kind: 'restart', process: String(process.id) } as const;
   return takeStepsOrStay(context, transition, 'restart', up, invoke);
 }
@@ -148,26 +150,26 @@ export const resume = (context: ProcessContext): Successors =>
 
 /** A clock jumps ahead, at most until all timers are due. */
 export function jumps(context: ProcessContext): Successors {
-  const { processState: own, process, environment } = context;
-  if (!isRunning(own) || !isAmong(process.roleName, environment.jumping)) return [];
-  const maxJump = Math.min(environment.jumpBy, Math.max(0, ...Object.values(own.timers)));
+  const { processState, process, environment } = context;
+  if (!isRunning(processState) || !isAmong(process.roleName, environment.jumping)) return [];
+  const maxJump = Math.min(environment.jumpBy, Math.max(0, ...Object.values(processState.timers)));
   return Array.from({ length: maxJump }, (_, index) => ({
     transition: { kind: 'jump', process: String(process.id), by: index + 1 },
-    target: withProcess(context, { timers: afterTicks(own.timers, index + 1) }),
+    target: withProcess(context, { timers: afterTicks(processState.timers, index + 1) }),
   }));
 }
 
 /** A clock gains or loses a tick, as long as it deviates by no more than `drift`. */
 export function drifts(context: ProcessContext): Successors {
-  const { processState: own, process, environment } = context;
+  const { processState, process, environment } = context;
   const isTimed = Object.keys(process.role.timers ?? {}).length > 0;
-  if (!isRunning(own) || !isTimed) return [];
+  if (!isRunning(processState) || !isTimed) return [];
   return [1, -1]
-    .map((by) => ({ by, ahead: own.ahead + by }))
+    .map((by) => ({ by, ahead: processState.ahead + by }))
     .filter(({ ahead }) => Math.abs(ahead) <= environment.drift)
     .map(({ by, ahead }) => ({
       transition: { kind: 'drift', process: String(process.id), by },
-      target: withProcess(context, { ahead, timers: afterTicks(own.timers, by) }),
+      target: withProcess(context, { ahead, timers: afterTicks(processState.timers, by) }),
     }));
 }
 
@@ -181,10 +183,10 @@ const NO_CLOCK = { timers: {}, ahead: 0, clock: undefined };
 
 /** A process stops following the protocol, forever. */
 export function byzantine(context: ProcessContext): Successors {
-  const { processState: own, process, protocol, index: at, environment } = context;
-  if (own.condition !== 'up' || process.role.alphabet === undefined) return [];
+  const { processState, process, protocol, index, environment } = context;
+  if (processState.condition !== 'up' || process.role.alphabet === undefined) return [];
   if (!isAmong(process.roleName, environment.lying)) return [];
-  const local = initialStepsOfProcess(protocol, at)[0]?.next;
+  const local = initialStepsOfProcess(protocol, index)[0]?.next;
   const target = withProcess(context, { condition: 'byzantine', local, ...NO_CLOCK });
   const transition = { kind: 'byzantine', process: String(process.id) } as const;
   return [{ transition, target }];
@@ -192,20 +194,24 @@ export function byzantine(context: ProcessContext): Successors {
 
 /** Each Byzantine process may send this process any message of its alphabet that is not already in the inbox. */
 export function lies(context: ProcessContext): Successors {
-  const { processState: own, protocol, process, state } = context;
-  if (own.condition === 'byzantine') return [];
+  const { processState, protocol, process, state } = context;
+  if (processState.condition === 'byzantine') return [];
   return protocol.processes.flatMap(({ id: from }, sender) => {
     if (state.processes[sender]?.condition !== 'byzantine') return [];
-    const known = own.inbox.filter((one) => one.from === from).map(({ message }) => message);
+    const known = processState.inbox
+      .filter((envelope) => envelope.from === from)
+      .map(({ message }) => message);
     return alphabetOf(context, sender)
-      .filter((message) => !known.some((one) => canonicalKey(one) === canonicalKey(message)))
+      .filter(
+        (message) => !known.some((existing) => canonicalKey(existing) === canonicalKey(message)),
+      )
       .map((message): Successor<ProtocolState> => {
         const lie = { from, to: process.id, message };
         const content = formOfMessage(message);
         return {
           transition: { kind: 'lie', process: String(from), to: String(process.id), content },
           target: withProcess(context, {
-            inbox: sortInbox(context.environment, [...own.inbox, lie]),
+            inbox: sortInbox(context.environment, [...processState.inbox, lie]),
           }),
           sent: [lie],
         };

@@ -28,9 +28,9 @@ export function withSent(
   sent: readonly Envelope[],
 ): readonly Envelope[] {
   const result = [...inbox];
-  for (const one of sent)
-    if (!isInFlight(environment, result, one) && !isFull(environment, result, one))
-      result.push(one);
+  for (const envelope of sent)
+    if (!isInFlight(environment, result, envelope) && !isFull(environment, result, envelope))
+      result.push(envelope);
   return result.length === inbox.length ? inbox : sortInbox(environment, result);
 }
 

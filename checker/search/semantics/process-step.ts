@@ -47,10 +47,10 @@ export const NO_TIME = { timers: {} } as const;
 /** The context argument for functions of a role. */
 export function contextOf(
   protocol: ProtocolInstance,
-  at: number,
+  index: number,
   { timers, clock }: Pick<ProcessState, 'timers' | 'clock'>,
 ): AnyContext {
-  const self = protocol.processes[at]!;
+  const self = protocol.processes[index]!;
   const all = (role: string) => idsOfRole(protocol, role);
   const remaining = (timer: string) => ticksOf(protocol, timers, timer);
   const context: Context<string, string> = {
@@ -66,12 +66,12 @@ export function contextOf(
 /** The initial steps of a process: each local state with its first messages and timers. */
 export function initialStepsOfProcess(
   protocol: ProtocolInstance,
-  at: number,
+  index: number,
 ): readonly Step<unknown>[] {
-  const { role, roleName } = protocol.processes[at]!;
+  const { role, roleName } = protocol.processes[index]!;
   return callNamed(
     () => `${protocol.name}: initial of role ${roleName}`,
-    () => initialStepsOf(role, contextOf(protocol, at, NO_TIME)).map(withStateValues),
+    () => initialStepsOf(role, contextOf(protocol, index, NO_TIME)).map(withStateValues),
   );
 }
 
@@ -79,15 +79,15 @@ export function initialStepsOfProcess(
 export const initialStepCombinations = (
   protocol: ProtocolInstance,
 ): readonly (readonly Step<unknown>[])[] =>
-  combinationsOf(protocol.processes.map((_, at) => initialStepsOfProcess(protocol, at)));
+  combinationsOf(protocol.processes.map((_, index) => initialStepsOfProcess(protocol, index)));
 
 /** The state with some fields of the process replaced. */
 export const withProcess = (
-  { state, index: at }: ProcessContext,
-  own: Partial<ProcessState>,
+  { state, index }: ProcessContext,
+  changes: Partial<ProcessState>,
 ): ProtocolState => ({
   ...state,
-  processes: state.processes.with(at, { ...state.processes[at]!, ...own }),
+  processes: state.processes.with(index, { ...state.processes[index]!, ...changes }),
 });
 
 /** Whether the budget allows one more transition of this kind. Only faults have one. */
@@ -135,26 +135,32 @@ export function takeStepsOrStay(
 
 /** Applies a step: sets the next local state, changes timers, sends messages and records the step in the history. */
 export function takeStep(
-  { protocol, environment, process, index: at, processState: own }: ProcessContext,
+  { protocol, environment, process, index, processState }: ProcessContext,
   kind: StepKind,
   from: ProtocolState,
   step: Step<unknown>,
 ): StepEffect {
   checkDeadline();
   const sent = sentBy(protocol, process, step);
-  const isChanged = canonicalKey(own.local) !== canonicalKey(step.next);
+  const isChanged = canonicalKey(processState.local) !== canonicalKey(step.next);
   const processStep: ProcessStep | undefined = isChanged
-    ? { self: process.id, role: process.roleName, kind, before: own.local, after: step.next }
+    ? {
+        self: process.id,
+        role: process.roleName,
+        kind,
+        before: processState.local,
+        after: step.next,
+      }
     : undefined;
   return {
     target: {
       ...from,
-      processes: from.processes.map((one, index) => {
-        const received = sent.filter(({ to }) => to === protocol.processes[index]?.id);
-        const inbox = withSent(environment, one.inbox, received);
-        if (index !== at) return received.length === 0 ? one : { ...one, inbox };
-        const timers = afterTimerChanges(one.timers, step.timers);
-        return { ...one, local: step.next, timers, inbox };
+      processes: from.processes.map((current, receiver) => {
+        const received = sent.filter(({ to }) => to === protocol.processes[receiver]?.id);
+        const inbox = withSent(environment, current.inbox, received);
+        if (receiver !== index) return received.length === 0 ? current : { ...current, inbox };
+        const timers = afterTimerChanges(current.timers, step.timers);
+        return { ...current, local: step.next, timers, inbox };
       }),
       history: processStep ? historyAfter(protocol, from.history, processStep) : from.history,
     },

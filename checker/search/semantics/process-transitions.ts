@@ -49,40 +49,45 @@ export const dueTimers = (context: ProcessContext): Successors =>
 export const deliveries = (context: ProcessContext): Successors =>
   context.processState.condition === 'paused'
     ? []
-    : deliverable(context).flatMap((one) => delivery(context, one));
+    : deliverable(context).flatMap((envelope) => delivery(context, envelope));
 
 function delivery(context: ProcessContext, taken: Envelope): Successors {
-  const { processState: own, process, protocol, index: at } = context;
-  const rest = withProcess(context, { inbox: own.inbox.filter((one) => one !== taken) });
-  if (own.condition !== 'up')
+  const { processState, process, protocol, index } = context;
+  const rest = withProcess(context, {
+    inbox: processState.inbox.filter((envelope) => envelope !== taken),
+  });
+  if (processState.condition !== 'up')
     return [{ transition: messageTransition('discard', taken), target: rest, taken }];
   const { from, message } = taken;
   const handler = process.role.on?.[message.kind];
-  const invoke = () => handler?.(own.local, { ...message, from }, contextOf(protocol, at, own));
+  const invoke = () =>
+    handler?.(processState.local, { ...message, from }, contextOf(protocol, index, processState));
   const transition = messageTransition('deliver', taken);
   return takeStepsOrStay(context, transition, 'deliver', rest, invoke)
-    .filter((one) => context.environment.ignored === 'received' || hasEffect(context, one))
-    .map((one) => ({ ...one, taken }));
+    .filter(
+      (successor) => context.environment.ignored === 'received' || hasEffect(context, successor),
+    )
+    .map((successor) => ({ ...successor, taken }));
 }
 
 /** Whether a delivery does more than remove the message. */
 const hasEffect = (
-  { processState: own, index: at }: ProcessContext,
+  { processState, index }: ProcessContext,
   { target, sent = [], step }: Successor<ProtocolState>,
 ) =>
   step !== undefined ||
   sent.length > 0 ||
-  canonicalKey(own.timers) !== canonicalKey(target.processes[at]?.timers);
+  canonicalKey(processState.timers) !== canonicalKey(target.processes[index]?.timers);
 
 /** The messages that a process may receive next: in a FIFO network the oldest of each sender, else each distinct one. */
 export function deliverable({
-  processState: own,
+  processState,
   environment,
   state,
 }: ProcessContext): readonly Envelope[] {
-  const open = own.inbox.filter(({ from, to }) => !isLinkCut(state.partition, from, to));
+  const open = processState.inbox.filter(({ from, to }) => !isLinkCut(state.partition, from, to));
   if (environment.network !== 'fifo') return distinctMessages(open);
-  return open.filter((one) => open.find(({ from }) => from === one.from) === one);
+  return open.filter((envelope) => open.find(({ from }) => from === envelope.from) === envelope);
 }
 
 /** The oldest of each set of equal messages. */

@@ -75,8 +75,8 @@ export function viewOfProtocolState(
   state: ProtocolState,
 ): StateView & { readonly world: World<unknown> } {
   const locals = (role: string) =>
-    protocol.processes.flatMap(({ id, roleName }, at) =>
-      roleName === role ? [[id, state.processes[at]?.local] as const] : [],
+    protocol.processes.flatMap(({ id, roleName }, index) =>
+      roleName === role ? [[id, state.processes[index]?.local] as const] : [],
     );
   const stateOf = (process: ProcessId) =>
     state.processes[indexOfProcess(protocol.processes, process)];
@@ -98,9 +98,9 @@ export function viewOfProtocolState(
   const roles = Object.keys(protocol.roles);
   const view = Object.fromEntries(roles.map((role) => [role, Map(locals(role))]));
   const listeners = () =>
-    protocol.processes.map(({ id, role }, at) => ({
+    protocol.processes.map(({ id, role }, index) => ({
       process: id,
-      condition: state.processes[at]!.condition,
+      condition: state.processes[index]!.condition,
       kinds: Object.keys(role.on ?? {}),
     }));
   return { view, world, inFlight, locals, listeners };
@@ -112,7 +112,10 @@ export function formOfProtocolState(
   { budget }: Environment,
   state: ProtocolState,
 ): StateForm {
-  const locals = state.processes.map((one, at) => [String(processes[at]?.id), formOfProcess(one)]);
+  const locals = state.processes.map((process, index) => [
+    String(processes[index]?.id),
+    formOfProcess(process),
+  ]);
   const network = state.processes.flatMap(({ inbox }) =>
     inbox.map(({ from, to, message }) => ({
       from: String(from),

@@ -53,9 +53,9 @@ export function protocolSystem(
     successors(state) {
       // `toStateValue` freezes values: functions of the model cannot change them, and their keys are cached.
       const successors = successorsOf(protocol, environment, state);
-      return successors.map((one) => {
+      return successors.map((successor) => {
         checkDeadline();
-        return { ...one, target: toStateValue(countFault(one, environment)) };
+        return { ...successor, target: toStateValue(countFault(successor, environment)) };
       });
     },
     key: canonicalKey,
@@ -70,7 +70,7 @@ function countFault(
   { transition, target }: Successor<ProtocolState>,
   { budget }: Environment,
 ): ProtocolState {
-  const fault = FAULTS.find((one) => one === transition.kind && budget[one] !== Infinity);
+  const fault = FAULTS.find((kind) => kind === transition.kind && budget[kind] !== Infinity);
   if (fault === undefined) return target;
   return { ...target, faults: { ...target.faults, [fault]: target.faults[fault] + 1 } };
 }
@@ -79,11 +79,11 @@ function countFault(
 const cloneState = (state: ProtocolState, history: unknown, cloner: Cloner): ProtocolState => ({
   faults: cloner.copyOf(state.faults),
   partition: cloner.copyOf(state.partition),
-  processes: state.processes.map((one) => ({
-    ...one,
-    local: cloner.copyOf(one.local),
-    timers: cloner.copyOf(one.timers),
-    inbox: one.inbox.map((sent) => ({ ...sent, message: cloner.copyOf(sent.message) })),
+  processes: state.processes.map((process) => ({
+    ...process,
+    local: cloner.copyOf(process.local),
+    timers: cloner.copyOf(process.timers),
+    inbox: process.inbox.map((sent) => ({ ...sent, message: cloner.copyOf(sent.message) })),
   })),
   history: cloneFields(state.history, history, cloner),
 });
@@ -118,13 +118,13 @@ function successorsOf(
   state: ProtocolState,
 ): Successors {
   const contexts = state.processes.map(
-    (own, at): ProcessContext => ({
+    (processState, index): ProcessContext => ({
       protocol,
       environment,
       state,
-      index: at,
-      processState: own,
-      process: protocol.processes[at]!,
+      index,
+      processState,
+      process: protocol.processes[index]!,
     }),
   );
   const possible = Object.entries(PROCESS_TRANSITIONS).flatMap(([kind, transitions]) =>
@@ -145,10 +145,10 @@ function initialState(
   starts: readonly Step<unknown>[],
 ): ProtocolState {
   const { processes, history } = protocol;
-  const sent = starts.flatMap((start, at) => sentBy(protocol, processes[at]!, start));
+  const sent = starts.flatMap((start, index) => sentBy(protocol, processes[index]!, start));
   return {
-    processes: starts.map((start, at) => {
-      const { id, role } = processes[at]!;
+    processes: starts.map((start, index) => {
+      const { id, role } = processes[index]!;
       return {
         local: start.next,
         condition: 'up',

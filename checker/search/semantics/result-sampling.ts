@@ -67,8 +67,8 @@ function* sampleWalk(
     const current = evaluateState(configuration, system, state, before);
     yield current;
     const { successors } = current;
-    const at = random(successors.length);
-    const next = [...successors.slice(at), ...successors.slice(0, at)].find(
+    const offset = random(successors.length);
+    const next = [...successors.slice(offset), ...successors.slice(0, offset)].find(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
     const isChanged = next !== undefined && system.key(next.target) !== system.key(state);

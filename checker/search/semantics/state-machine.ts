@@ -81,8 +81,8 @@ function alternativesOf(
       ),
   );
   return choices.flatMap(({ member, changes, words, reads }) =>
-    validateAlternatives(`${system}: action "${action.name}"`, changes).map((one) => ({
-      changes: one,
+    validateAlternatives(`${system}: action "${action.name}"`, changes).map((alternative) => ({
+      changes: alternative,
       choice: member === undefined ? undefined : canonicalForm(member),
       words,
       reads,
@@ -100,7 +100,7 @@ export function validateAlternatives(location: string, changes: unknown): readon
   const all = toAlternatives(changes);
   if (all.every(isChange)) return all;
   throw new ModelError(
-    `${location} returned ${describeValue(all.find((one) => !isChange(one)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
+    `${location} returned ${describeValue(all.find((alternative) => !isChange(alternative)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
   );
 }
 

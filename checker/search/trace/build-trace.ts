@@ -83,11 +83,11 @@ function reorder(
   { steps, ...start }: ModelExecution,
   order: readonly number[],
 ): ModelExecution | undefined {
-  if (order.every((step, at) => step === at)) return undefined;
-  const transitions = order.map((at) => steps[at]!.transition);
-  const isSame = (execution: ModelExecution, at: number) =>
-    at < steps.length - 2 ||
-    execution.system.key(lastStateOf(execution)) === execution.system.key(steps[at]!.target);
+  if (order.every((step, index) => step === index)) return undefined;
+  const transitions = order.map((index) => steps[index]!.transition);
+  const isSame = (execution: ModelExecution, index: number) =>
+    index < steps.length - 2 ||
+    execution.system.key(lastStateOf(execution)) === execution.system.key(steps[index]!.target);
   const executions = followTransitions(
     configuration,
     [{ ...start, steps: [] }],
@@ -136,8 +136,8 @@ export function replayPath(
   return executions;
 }
 
-const isSameForm = (one: StateForm, other: StateForm | undefined): boolean =>
-  other !== undefined && areEqualForms(one, other);
+const isSameForm = (a: StateForm, b: StateForm | undefined): boolean =>
+  b !== undefined && areEqualForms(a, b);
 
 /** The trace of a run. */
 export function traceOfExecution(
@@ -151,8 +151,8 @@ export function traceOfExecution(
   const calls = isWitness(kind) ? undefined : callsOf(configuration, name, execution);
   const frames = framesOf(configuration, execution);
   const starts = varyingInitialSlots(system);
-  const property = configuration.properties.find((one) => one.name === name);
-  const viewAt = (at: number) => system.view(steps.at(at)?.target ?? start);
+  const property = configuration.properties.find((candidate) => candidate.name === name);
+  const viewAt = (index: number) => system.view(steps.at(index)?.target ?? start);
   const reads =
     property && conclusion.reason !== ''
       ? readsOf(property, { state: viewAt(-1), before: viewAt(-2), step: steps.at(-1)?.step })
@@ -204,7 +204,7 @@ export function headingOf(
 }
 
 const predicateOf = ({ properties }: Configuration, name: string): Predicate | undefined =>
-  properties.find((one) => one.name === name)?.predicate;
+  properties.find((property) => property.name === name)?.predicate;
 
 /** The calls in a run; undefined if the property is not about the calls of a shared object. */
 function callsOf(
@@ -249,11 +249,11 @@ export function traceStep(
     sent: sent.map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
     ...(taken && { sentAt: findSendingStep(taken, execution, index) }),
     ...(lost.length > 0 && {
-      lost: lost.map((one) => ({
-        from: String(one.from),
-        to: String(one.to),
-        message: formOfMessage(one.message),
-        sentAt: findSendingStep(one, execution, index),
+      lost: lost.map((envelope) => ({
+        from: String(envelope.from),
+        to: String(envelope.to),
+        message: formOfMessage(envelope.message),
+        sentAt: findSendingStep(envelope, execution, index),
       })),
     }),
     ...(overruled && { overruled: overruledForms(overruled) }),
@@ -277,7 +277,7 @@ function rewrittenFields(written: object, before: StateForm): readonly string[] 
 
 /** The messages in flight in one state and not in the next. */
 const removedMessages = (before: StateView, after: StateView): readonly Envelope[] =>
-  before.inFlight.filter((one) => !after.inFlight.includes(one));
+  before.inFlight.filter((envelope) => !after.inFlight.includes(envelope));
 
 /**
  * The number of the step that sent a message, which leads to the first state that contains it; 0 if it was in flight initially.
@@ -302,10 +302,10 @@ function findSendingStep(
 /** The overruled decisions without repetitions. Short arguments of a rule are added to its name. */
 function overruledForms(all: NonNullable<Successor['overruled']>): readonly OverruledForm[] {
   const forms = all.map(({ rule, input, answer, replacement }) => {
-    const argumentForms = input.map((one) => formOfAnything(one));
+    const argumentForms = input.map((argument) => formOfAnything(argument));
     const isShort =
       argumentForms.length > 0 &&
-      input.every((one) => one !== undefined) &&
+      input.every((argument) => argument !== undefined) &&
       argumentForms.every((form) => shapeOf(form).is === 'atom');
     return {
       rule: isShort ? `${rule}(${argumentForms.map(formatForm).join(', ')})` : rule,

@@ -76,7 +76,7 @@ export function checkFairness(
       );
       const names = new Map(enabledKeys.flatMap((classes) => [...classes]));
       const classes = [...names].map(([key, label]) => ({
-        who: label,
+        label,
         isTaken: takenKeys.has(key),
         isTemporary: temporary.has(key),
         enabled: enabledKeys.filter((keys) => keys.has(key)).length,

@@ -37,13 +37,13 @@ export function columnsOf(trace: Trace): readonly Column[] {
     const records = states.map(fieldsIn);
     return [...new Set(records.flatMap(Object.keys))].map((field) => {
       const values = records.map((fields) => fields[field]);
-      const changes = values.flatMap((now, at) =>
-        at === 0 || isSame(values[at - 1], now) ? [] : at,
+      const changes = values.flatMap((now, index) =>
+        index === 0 || isSame(values[index - 1], now) ? [] : index,
       );
       return {
         owner,
         field,
-        place: ownerIndex,
+        ownerIndex,
         isRead: isRead(field),
         values,
         changes: new Set(changes),
@@ -56,8 +56,8 @@ export function columnsOf(trace: Trace): readonly Column[] {
   ];
 }
 
-const isSame = (one: Json = null, other: Json = null): boolean =>
-  one === other || stringifyForm(one) === stringifyForm(other);
+const isSame = (a: Json = null, b: Json = null): boolean =>
+  a === b || stringifyForm(a) === stringifyForm(b);
 
 /** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
 export const changesIn = (
@@ -173,8 +173,5 @@ export function stepsByImportance(
   }
   return steps
     .filter(({ isIdle }) => !isIdle)
-    .sort(
-      (one, other) =>
-        ranks[one.number - 1]! - ranks[other.number - 1]! || other.number - one.number,
-    );
+    .sort((a, b) => ranks[a.number - 1]! - ranks[b.number - 1]! || b.number - a.number);
 }

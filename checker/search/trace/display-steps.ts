@@ -59,9 +59,9 @@ export interface AbstractDisplayStep {
 export const effectsOf = ({
   changes,
   shared,
-  historyChanges: noted,
+  historyChanges,
   overruled,
-}: DisplayStep): readonly string[] => [...changes, ...shared, ...noted, ...overruled];
+}: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...overruled];
 
 /** The lanes of a trace: its processes, or the members of a plain system that act. */
 export const lanesOf = (trace: Trace): readonly string[] =>
@@ -74,8 +74,8 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const abstracts = abstractDisplaySteps(trace);
   const sentIn = List(lifetimes).groupBy(({ start }) => start);
   const takenIn = new Map(
-    lifetimes.flatMap((one) =>
-      [...one.duplicatedAt, one.end?.step].map((step) => [step, one] as const),
+    lifetimes.flatMap((lifetime) =>
+      [...lifetime.duplicatedAt, lifetime.end?.step].map((step) => [step, lifetime] as const),
     ),
   );
   let state: StateForm = trace.initial;
@@ -102,11 +102,11 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
       isByzantine:
         'process' in transition &&
         decodeProcess(before[transition.process]).condition === 'byzantine',
-      noted:
+      historyChanges:
         trace.calls === undefined && transition.kind !== 'action' && effects.changes.length === 0
-          ? historyChanges(before, changed)
+          ? describeHistoryChanges(before, changed)
           : [],
-      overruled: overruled.map((one) => describeOverruled(one, transition)),
+      overruled: overruled.map((decision) => describeOverruled(decision, transition)),
       sends,
       received,
       abstract: abstracts[index],
@@ -141,12 +141,13 @@ function idleSteps(
     number,
     transition,
     changes,
-    historyChanges: noted,
+    historyChanges,
     overruled,
     sends,
     abstract,
   } of displaySteps.slice(0, -1).toReversed()) {
-    const isQuiet = [...changes, ...noted, ...overruled].length === 0 && !callSteps.has(number);
+    const isQuiet =
+      [...changes, ...historyChanges, ...overruled].length === 0 && !callSteps.has(number);
     const sendsNothingEffective = sends.every(({ end }) => end === undefined || idle.has(end.step));
     const isUnseen = abstract === undefined || abstract.kind === 'stutters';
     if (transition.kind === 'deliver' && isQuiet && sendsNothingEffective && isUnseen)
@@ -159,12 +160,12 @@ function idleSteps(
 export const isIgnored = ({
   transition,
   changes,
-  historyChanges: noted,
+  historyChanges,
   overruled,
   sends,
 }: DisplayStep): boolean =>
   transition.kind === 'deliver' &&
-  [changes, noted, overruled, sends].every(({ length }) => length === 0);
+  [changes, historyChanges, overruled, sends].every(({ length }) => length === 0);
 
 /** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
 export function describeUndelivered({ sends }: DisplayStep): readonly string[] {
@@ -180,9 +181,9 @@ export function describeUndelivered({ sends }: DisplayStep): readonly string[] {
 }
 
 function describeUndeliveredStatus(messages: readonly MessageLifetime[]): string {
-  if (messages.every(({ arrivesNextIteration: isForNextRound }) => isForNextRound))
+  if (messages.every(({ arrivesNextIteration }) => arrivesNextIteration))
     return 'arrives in the next iteration';
-  const lostAt = new Set(messages.map((one) => one.lostAt));
+  const lostAt = new Set(messages.map((message) => message.lostAt));
   const [step] = lostAt;
   return lostAt.size === 1 && step !== undefined ? `lost in step ${step}` : 'still in flight';
 }
@@ -228,7 +229,7 @@ function changesOf(
   );
 }
 
-const historyChanges = (before: StateForm, { history }: StateForm): readonly string[] =>
+const describeHistoryChanges = (before: StateForm, { history }: StateForm): readonly string[] =>
   history === undefined ? [] : differences(before['history'] ?? null, history, 'history');
 
 function changesOfProcess(
@@ -248,10 +249,10 @@ function changesOfProcess(
   return [...local, ...timerChanges(old, now, transition)];
 }
 
-function hasSameHiddenFields(one: Json | undefined, other: Json | undefined): boolean {
+function hasSameHiddenFields(a: Json | undefined, b: Json | undefined): boolean {
   const hiddenIn = (form: Json | undefined): Json =>
     Object.fromEntries(Object.entries(form ?? {}).filter(([name]) => isHiddenField(name)));
-  return areEqualForms(hiddenIn(one), hiddenIn(other));
+  return areEqualForms(hiddenIn(a), hiddenIn(b));
 }
 
 const NOT_LOCAL: ReadonlySet<string> = new Set(['network', 'faults', 'partition', 'history']);

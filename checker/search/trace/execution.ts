@@ -102,7 +102,9 @@ export function followTransitions(
   }));
   for (const [index, transition] of transitions.entries()) {
     const possible = executions.flatMap((execution) => extensionsBy(execution, transition));
-    const allowed = possible.filter((one) => boundAfter(configuration, one) === undefined);
+    const allowed = possible.filter(
+      (extension) => boundAfter(configuration, extension) === undefined,
+    );
     const fitting = allowed.filter(({ execution, step }) => {
       checkDeadline();
       execution.steps.push(step);
@@ -130,9 +132,9 @@ export function followTransitions(
 
 /** Applies extensions, which are grouped by execution. The last of a group mutates the execution, and the others copy it. */
 const applyExtensions = (extensions: readonly Extension[]): readonly MutableExecution[] =>
-  extensions.map(({ execution, step }, at) => {
+  extensions.map(({ execution, step }, index) => {
     const extended =
-      extensions[at + 1]?.execution === execution
+      extensions[index + 1]?.execution === execution
         ? { ...execution, steps: [...execution.steps] }
         : execution;
     extended.steps.push(step);
@@ -152,7 +154,7 @@ function extensionsBy(execution: MutableExecution, transition: Transition): read
     .successors(lastStateOf(execution))
     .filter(({ transition: { kind } }) => kind === transition.kind)
     .filter((successor) => transitionKey(successor.transition) === expected)
-    .map((step) => ({ run: execution, step }));
+    .map((step) => ({ execution, step }));
 }
 
 const boundAfter = (configuration: Configuration, { execution, step: { target } }: Extension) =>
@@ -171,12 +173,15 @@ function explainObstacle(
   pruned: Extension | undefined,
 ): string {
   const bound = pruned && boundAfter(configuration, pruned);
-  if (bound !== undefined) return `it would exceed the bound ${bound.name}=${bound.limit}`;
+  if (bound !== undefined) return `it would exceed the bound ${bound.label}=${bound.limit}`;
   const process = 'process' in transition ? transition.process : undefined;
   const possible = execution.system
     .successors(lastStateOf(execution))
     .map((successor) => successor.transition)
-    .filter((one) => process === undefined || ('process' in one && one.process === process));
+    .filter(
+      (candidate) =>
+        process === undefined || ('process' in candidate && candidate.process === process),
+    );
   const descriptions = [...new Set(possible.map(descriptionOf))];
   return `${process ?? 'the model'} can do ${descriptions.length === 0 ? 'nothing' : `only this: ${descriptions.join('; ')}`}`;
 }

@@ -66,8 +66,8 @@ const STATE_PREDICATES: readonly Predicate['over'][] = ['state', 'each', 'pair']
 
 /** Evaluates all cases of a property, ignoring the verdicts. */
 function evaluateCases(property: Property<Subject>, inputs: readonly PredicateInput[]): void {
-  for (const one of predicatesOf(property))
-    for (const input of inputs) for (const _ of casesOf(one, input));
+  for (const predicate of predicatesOf(property))
+    for (const input of inputs) for (const _ of casesOf(predicate, input));
 }
 
 /** Why the last state of an execution violates `NO_TASK_FAILURE`, whatever the declared properties expect; undefined if it does not. */

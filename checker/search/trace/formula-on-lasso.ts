@@ -67,9 +67,9 @@ class FormulaEvaluator {
       case 'eventually':
         return this.#firstDecisive(subformula, position) !== undefined;
       case 'and':
-        return subformula.of.every((one) => this.isTrue(one, position));
+        return subformula.of.every((operand) => this.isTrue(operand, position));
       case 'or':
-        return subformula.of.some((one) => this.isTrue(one, position));
+        return subformula.of.some((operand) => this.isTrue(operand, position));
     }
   }
 
@@ -96,14 +96,14 @@ class FormulaEvaluator {
       }
       case 'and':
         return this.explainFailure(
-          subformula.of.find((one) => !this.isTrue(one, position)) ?? subformula,
+          subformula.of.find((operand) => !this.isTrue(operand, position)) ?? subformula,
           position,
         );
       case 'or': {
         const last = subformula.of.at(-1);
         if (last === undefined) return 'an empty disjunction is always false';
         // The premise of the implication is true, and its conclusion fails.
-        const others = subformula.of.slice(0, -1).map((one) => this.#format(negate(one)));
+        const others = subformula.of.slice(0, -1).map((operand) => this.#format(negate(operand)));
         const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
         return `${though}${this.explainFailure(last, position)}`;
       }
@@ -163,7 +163,7 @@ class FormulaEvaluator {
   }
 
   #format(subformula: Formula): string {
-    return formatFormula(subformula, (one) => this.#nameOf(one));
+    return formatFormula(subformula, (predicate) => this.#nameOf(predicate));
   }
 
   /** The name of a predicate. One without a unique name is called `P1`, `P2` and so on, by its position in the formula. */

@@ -21,10 +21,10 @@ export function selectKeySteps<Step extends Candidate>(steps: readonly Step[]): 
   const weightOf = ({ step, isOverruled, isMilestone }: Step) =>
     step === steps.length || step === firstWrong ? 3 : isOverruled ? 2 : Number(isMilestone);
   return steps
-    .filter((one) => weightOf(one) > 0)
-    .toSorted((one, other) => weightOf(other) - weightOf(one) || other.step - one.step)
+    .filter((candidate) => weightOf(candidate) > 0)
+    .toSorted((a, b) => weightOf(b) - weightOf(a) || b.step - a.step)
     .slice(0, MAX_FRAMES)
-    .toSorted((one, other) => one.step - other.step);
+    .toSorted((a, b) => a.step - b.step);
 }
 
 export const isLong = ({ length }: readonly unknown[]): boolean => length > MAX_SHORT_STEPS;

@@ -70,7 +70,7 @@ export function confirmLasso(
           states: isStop ? views : views.slice(0, -1),
           loop,
           changes: states.map(
-            (state, at) => system.key(states[at + 1] ?? state) !== system.key(state),
+            (state, index) => system.key(states[index + 1] ?? state) !== system.key(state),
           ),
         })
       : explainLivenessViolation(property, views, loop);

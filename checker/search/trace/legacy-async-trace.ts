@@ -62,19 +62,17 @@ function isMatch(
 
 /** Takes the next step of the trace, leaves it out, or adds a step of the task that acted last or acts next. */
 function extensionsOf({ execution, matched, loop }: Match, { steps }: Trace): readonly Match[] {
-  const [last, next] = [steps[matched - 1], steps[matched]].map((one) => one?.transition);
+  const [last, next] = [steps[matched - 1], steps[matched]].map((step) => step?.transition);
   const successors = execution.system.successors(lastStateOf(execution));
   const extendBy = (wanted: Transition | undefined, count: number) =>
     successors
       .filter(({ transition }) => wanted !== undefined && actorOf(transition) === actorOf(wanted))
-      .toSorted(
-        (one, other) => distance(one.transition, wanted) - distance(other.transition, wanted),
-      )
-      .map((successor) => ({ run: withStep(execution, successor), matched: count, loop }));
+      .toSorted((a, b) => distance(a.transition, wanted) - distance(b.transition, wanted))
+      .map((successor) => ({ execution: withStep(execution, successor), matched: count, loop }));
   return [
     ...extendBy(next, matched + 1),
-    ...(isTaskStep(next) ? [{ run: execution, matched: matched + 1, loop }] : []),
-    ...[next, last].filter(isTaskStep).flatMap((one) => extendBy(one, matched)),
+    ...(isTaskStep(next) ? [{ execution, matched: matched + 1, loop }] : []),
+    ...[next, last].filter(isTaskStep).flatMap((transition) => extendBy(transition, matched)),
   ];
 }
 
@@ -96,7 +94,7 @@ function resembles(saved: Json, current: Json | undefined): boolean {
     return (
       isList(current) &&
       saved.length === current.length &&
-      saved.every((item, at) => resembles(item, current[at]))
+      saved.every((item, index) => resembles(item, current[index]))
     );
   if (!isObject(saved)) return maskVolatile(saved) === maskVolatile(current);
   // A restart used to erase the results of a server's requests.
@@ -107,8 +105,8 @@ function resembles(saved: Json, current: Json | undefined): boolean {
       name === HIDDEN_FIELD ||
       (name === 'error' && saved['at'] === 'failed') ||
       Object.entries(current).some(
-        ([other, currentValue]) =>
-          maskVolatile(other) === maskVolatile(name) && resembles(value, currentValue),
+        ([currentName, currentValue]) =>
+          maskVolatile(currentName) === maskVolatile(name) && resembles(value, currentValue),
       ),
   );
 }

@@ -28,9 +28,9 @@ export function explainLivenessViolation(
     const triggered = triggers.map((cases) => caseOfSubject(cases)?.verdict === true);
     const violation = describeViolation(property.kind, satisfied, triggered, loop);
     if (violation === undefined) continue;
-    const at = satisfied.indexOf(false, loop);
-    const failing = caseOfSubject(goals[at] ?? []);
-    const when = at === states.length - 1 ? 'at the end' : describePosition(at);
+    const index = satisfied.indexOf(false, loop);
+    const failing = caseOfSubject(goals[index] ?? []);
+    const when = index === states.length - 1 ? 'at the end' : describePosition(index);
     if (failing !== undefined)
       return `${violation}${describeCase(failing, violation.endsWith(when) ? '' : `${when}: `)}`;
   }
@@ -86,8 +86,8 @@ export const describePosition = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 
 /** The process, and the author's reason or else its state. */
-function describeCase({ label: who, detail, verdict }: PredicateCase, when: string): string {
-  const suffix = who === '' ? '' : ` for ${who}`;
+function describeCase({ label, detail, verdict }: PredicateCase, when: string): string {
+  const suffix = label === '' ? '' : ` for ${label}`;
   return verdict instanceof Because
     ? `${suffix}: ${verdict.reason}`
     : `${suffix} (${when}${detail})`;

@@ -25,22 +25,22 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
   if (processes.length > 0) return { names: [], fields: new Set() };
   const keys = Object.keys(initial).map((field) => {
     const states = [initial, ...steps.map(({ changed }) => changed)];
-    return { field, own: keysOf(states.map((state) => state[field] ?? null)) };
+    return { field, owners: keysOf(states.map((state) => state[field] ?? null)) };
   });
   const isActing = (form: Json) =>
     isId(form) ||
-    keys.some(({ own }) => own.has(nameOf(form))) ||
+    keys.some(({ owners }) => owners.has(nameOf(form))) ||
     Object.hasOwn(initial, nameOf(form));
   const acting = steps.flatMap(({ transition }) => {
     const member = candidatesOf(transition).find(isActing);
     return member === undefined ? [] : [nameOf(member)];
   });
-  const perMember = keys.filter(({ own }) => acting.some((name) => own.has(name)));
-  const names = new Set([...acting, ...perMember.flatMap(({ own }) => [...own])]);
+  const perMember = keys.filter(({ owners }) => acting.some((name) => owners.has(name)));
+  const names = new Set([...acting, ...perMember.flatMap(({ owners }) => [...owners])]);
   return names.size > MAX_LANES
     ? { names: [], fields: new Set() }
     : {
-        names: [...names].sort((one, other) => one.localeCompare(other, 'en', { numeric: true })),
+        names: [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
         fields: new Set(perMember.map(({ field }) => field)),
       };
 }
@@ -49,7 +49,9 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
  * The keys of a field's values throughout a trace, where null means unchanged. The indices of a list count only if its length is constant.
  */
 function keysOf(forms: readonly Json[]): ReadonlySet<string> {
-  const lengths = forms.map(shapeOf).flatMap((one) => (one.is === 'list' ? one.items.length : []));
+  const lengths = forms
+    .map(shapeOf)
+    .flatMap((shape) => (shape.is === 'list' ? shape.items.length : []));
   return new Set(
     new Set(lengths).size > 1 ? [] : forms.flatMap((form) => [...entriesByName(form).keys()]),
   );
@@ -63,15 +65,15 @@ export const memberIn = (transition: Transition, { names }: ActingMembers): stri
 
 /** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
 export function ownFields(state: StateForm, member: string, { fields }: ActingMembers): JsonObject {
-  const own = [...fields].flatMap((field) => {
+  const parts = [...fields].flatMap((field) => {
     const part = entriesByName(state[field] ?? null).get(member);
     return part === undefined ? [] : [[field, part] as const];
   });
   const whole = state[member];
-  if (whole !== undefined) own.push([member, whole]);
+  if (whole !== undefined) parts.push([member, whole]);
   const isSingle = fields.size + (whole === undefined ? 0 : 1) === 1;
-  const shape = isSingle && own[0] !== undefined ? shapeOf(own[0][1]) : undefined;
-  return shape?.is === 'record' ? shape.fields : Object.fromEntries(own);
+  const shape = isSingle && parts[0] !== undefined ? shapeOf(parts[0][1]) : undefined;
+  return shape?.is === 'record' ? shape.fields : Object.fromEntries(parts);
 }
 
 /** The fields of a state that belong to no member. */

@@ -31,8 +31,8 @@ export function messageLifetimes(trace: Trace): readonly MessageLifetime[] {
   const byStart: (readonly MutableLifetime[])[] = [initialLifetimes(trace)];
   for (const [index, step] of trace.steps.entries()) {
     const number = index + 1;
-    for (const { sentAt, ...one } of step.lost ?? []) {
-      const lost = findInFlight(byStart[sentAt] ?? [], one);
+    for (const { sentAt, ...envelope } of step.lost ?? []) {
+      const lost = findInFlight(byStart[sentAt] ?? [], envelope);
       if (lost !== undefined) lost.lostAt = number;
     }
     const copies = removeOrDuplicate(byStart[step.sentAt ?? -1] ?? [], step, number);
@@ -45,9 +45,9 @@ export function messageLifetimes(trace: Trace): readonly MessageLifetime[] {
   const { loop } = trace;
   return loop === undefined
     ? lifetimes
-    : lifetimes.map((one) => ({
-        ...one,
-        isForNextRound: arrivesNextIteration(one, lifetimes, loop),
+    : lifetimes.map((lifetime) => ({
+        ...lifetime,
+        arrivesNextIteration: arrivesNextIteration(lifetime, lifetimes, loop),
       }));
 }
 
@@ -62,13 +62,13 @@ const arrivesNextIteration = (
   end === undefined &&
   start > loop &&
   lifetimes.some(
-    (one) =>
-      one.start <= loop &&
-      one.end !== undefined &&
-      one.end.step > loop &&
-      one.from === from &&
-      one.to === to &&
-      one.message.kind === message.kind,
+    (earlier) =>
+      earlier.start <= loop &&
+      earlier.end !== undefined &&
+      earlier.end.step > loop &&
+      earlier.from === from &&
+      earlier.to === to &&
+      earlier.message.kind === message.kind,
   );
 
 /**
@@ -98,12 +98,12 @@ const findInFlight = (
   { from, to, message }: Omit<LostMessage, 'sentAt'>,
 ): MutableLifetime | undefined =>
   lifetimes.find(
-    (one) =>
-      one.end === undefined &&
-      one.lostAt === undefined &&
-      one.from === from &&
-      one.to === to &&
-      stringifyForm(one.message) === stringifyForm(message),
+    (lifetime) =>
+      lifetime.end === undefined &&
+      lifetime.lostAt === undefined &&
+      lifetime.from === from &&
+      lifetime.to === to &&
+      stringifyForm(lifetime.message) === stringifyForm(message),
   );
 
 const createLifetime = (
@@ -133,8 +133,8 @@ const initialLifetimes = ({ initial, processes }: Trace): readonly MutableLifeti
 
 /** The messages in the slot `network` of a state. */
 export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sentAt'>[] =>
-  (isList(network) ? network : []).flatMap((one) => {
-    const { from, to, message } = isObject(one) ? one : {};
+  (isList(network) ? network : []).flatMap((envelope) => {
+    const { from, to, message } = isObject(envelope) ? envelope : {};
     return isObject(message) && 'kind' in message
       ? [{ from: `${from}`, to: `${to}`, message: { ...message, kind: `${message['kind']}` } }]
       : [];

@@ -25,8 +25,7 @@ export function findMismatches(trace: Json, model: Json, path: string): readonly
 /** The shortest list of mismatches, which belongs to the most similar value; undefined if there are no lists. */
 export const fewestMismatches = (
   lists: readonly (readonly TraceMismatch[])[],
-): readonly TraceMismatch[] | undefined =>
-  lists.toSorted((one, other) => one.length - other.length)[0];
+): readonly TraceMismatch[] | undefined => lists.toSorted((a, b) => a.length - b.length)[0];
 
 function compareObjects(
   trace: JsonObject,

@@ -40,7 +40,7 @@ export function describeEnding({
 /** The numbers that are higher after each cycle: `, with every term 1 higher`. */
 const describeRises = (rises: Trace['rises'] = {}): string =>
   Object.entries(rises)
-    .map(([family, by], at) => `${at === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
+    .map(([family, by], index) => `${index === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
     .join('');
 
 /** Why an infinite run is fair, in a sentence; undefined for other traces. */

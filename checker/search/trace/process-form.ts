@@ -22,7 +22,7 @@ interface ProcessForm {
 
 /** Reads a process's state from a trace. */
 export function decodeProcess(form: Json = null): ProcessForm {
-  const condition = CONDITIONS.find((one) => isObject(form) && `#${one}` in form);
+  const condition = CONDITIONS.find((name) => isObject(form) && `#${name}` in form);
   const inner = (isObject(form) ? form[`#${condition}`] : undefined) ?? form;
   if (!isObject(inner) || inner['#timed'] === undefined)
     return { condition, local: inner, timers: {}, ahead: 0, clock: null };

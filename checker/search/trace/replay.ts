@@ -176,7 +176,7 @@ function replayProperty(
           traceOfExecution(configuration, execution, { name, kind: 'invariant', reason }),
         );
   }
-  const property = configuration.properties.find((one) => one.name === name);
+  const property = configuration.properties.find((candidate) => candidate.name === name);
   if (property === undefined)
     return differenceAt('property', `there is no property named "${name}"`);
   if (trace.property.shows === 'pruned')
@@ -240,7 +240,7 @@ function replayLiveness(
 function compare(trace: Trace, model: Trace): ReplayResult {
   const found = trace.outline ? [] : findMismatches(verdictOf(trace), verdictOf(model), '');
   if (found.length === 0) return { verdict: 'confirmed', trace: model };
-  const isInProperty = found.every(({ path: place }) => place.startsWith('property'));
+  const isInProperty = found.every(({ path }) => path.startsWith('property'));
   return differenceFrom(isInProperty ? 'property' : 'heading', found);
 }
 
@@ -287,8 +287,8 @@ const differenceFrom = (
   differenceAt(
     at,
     ...found.map(
-      ({ path: place, trace, model }) =>
-        `${prefix}${place} is ${trace} in the trace, but the model gives ${model}`,
+      ({ path, trace, model }) =>
+        `${prefix}${path} is ${trace} in the trace, but the model gives ${model}`,
     ),
   );
 

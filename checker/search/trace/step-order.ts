@@ -29,9 +29,9 @@ interface Prefix {
  */
 export function readableOrder(steps: readonly TraceStep[], fixedSteps = 0): readonly number[] {
   if (steps.length > MAX_STEPS) return [...steps.keys()];
-  const order = Array.from({ length: fixedSteps }, (_, at) => at);
+  const order = Array.from({ length: fixedSteps }, (_, index) => index);
   for (let from = fixedSteps; from < steps.length; from = order.length) {
-    const fixed = steps.findIndex((step, at) => at >= from && processOf(step) === undefined);
+    const fixed = steps.findIndex((step, index) => index >= from && processOf(step) === undefined);
     const end = Math.min(fixed < 0 ? steps.length : fixed, steps.length - 1);
     order.push(...bestOrder(steps, from, end), end);
   }
@@ -45,32 +45,32 @@ const processOf = ({ transition }: TraceStep): string | undefined =>
 /** The best order of neighbouring steps, each of one process, by dynamic programming over the sets of steps that can come first. */
 function bestOrder(steps: readonly TraceStep[], from: number, end: number): readonly number[] {
   const indices = Array.from({ length: end - from }, (_, index) => from + index);
-  const processAt = (at: number) => processOf(steps[at]!);
+  const processAt = (index: number) => processOf(steps[index]!);
   /** The steps of each process. */
-  const chains = [...new Set(indices.map(processAt))].map((one) =>
-    indices.filter((at) => processAt(at) === one),
+  const chains = [...new Set(indices.map(processAt))].map((process) =>
+    indices.filter((index) => processAt(index) === process),
   );
   /** Whether the message that a step takes, if it takes one, was sent before. */
-  const isSent = (at: number, taken: readonly number[]) =>
+  const isSent = (index: number, taken: readonly number[]) =>
     chains.every((chain, process) => {
-      const indexInChain = chain.indexOf((steps[at]!.sentAt ?? 0) - 1);
+      const indexInChain = chain.indexOf((steps[index]!.sentAt ?? 0) - 1);
       return indexInChain < 0 || indexInChain < taken[process]!;
     });
   /** The contribution of a step at a position to the waiting time of messages, in steps from sending to delivery. */
-  const waiting = (at: number, position: number) => {
-    const sent = steps.filter(({ sentAt }) => sentAt === at + 1).length;
-    return position * ((steps[at]!.sentAt === undefined ? 0 : 1) - sent);
+  const waiting = (index: number, position: number) => {
+    const sent = steps.filter(({ sentAt }) => sentAt === index + 1).length;
+    return position * ((steps[index]!.sentAt === undefined ? 0 : 1) - sent);
   };
   /** Extends a prefix by the next step of each process that can take one. */
   const extend = ({ taken, last, order, cost }: Prefix): readonly Prefix[] =>
     chains.flatMap((chain, process) => {
-      const at = chain[taken[process]!];
-      if (at === undefined || !isSent(at, taken)) return [];
+      const index = chain[taken[process]!];
+      if (index === undefined || !isSent(index, taken)) return [];
       return {
         taken: taken.with(process, taken[process]! + 1),
         last: process,
-        order: [...order, at],
-        cost: cost + (process === last ? 0 : 1) + waiting(at, from + order.length),
+        order: [...order, index],
+        cost: cost + (process === last ? 0 : 1) + waiting(index, from + order.length),
       };
     });
   let prefixes: readonly Prefix[] = [{ taken: chains.map(() => 0), last: -1, order: [], cost: 0 }];
@@ -79,16 +79,16 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
     prefixes = cheapestOfEach(prefixes.flatMap(extend));
     if (prefixes.length > MAX_PREFIXES) return indices;
   }
-  return prefixes.reduce((best, one) => (one.cost < best.cost ? one : best)).order;
+  return prefixes.reduce((best, prefix) => (prefix.cost < best.cost ? prefix : best)).order;
 }
 
 /** Keeps the cheapest of all prefixes with the same steps and the same last process. */
 function cheapestOfEach(prefixes: readonly Prefix[]): readonly Prefix[] {
   const cheapest = new Map<string, Prefix>();
-  for (const one of prefixes) {
-    const key = `${one.taken} ${one.last}`;
+  for (const prefix of prefixes) {
+    const key = `${prefix.taken} ${prefix.last}`;
     const known = cheapest.get(key);
-    if (known === undefined || one.cost < known.cost) cheapest.set(key, one);
+    if (known === undefined || prefix.cost < known.cost) cheapest.set(key, prefix);
   }
   return [...cheapest.values()];
 }

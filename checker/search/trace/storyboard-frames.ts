@@ -27,7 +27,7 @@ export function framesOf(
   );
   const chosen = selectKeySteps(
     steps.map(({ overruled }, index) => {
-      const reaches = reached.flatMap((at) => at[index] ?? []);
+      const reaches = reached.flatMap((byStep) => byStep[index] ?? []);
       return {
         step: index + 1,
         reaches,
@@ -52,8 +52,8 @@ interface ReachedMilestone {
 /** The milestones of a step as a sentence: `server-1 has a new entry and commits an entry`. */
 const describeMilestones = (milestones: readonly ReachedMilestone[]): string =>
   milestones
-    .map(({ process, name }, at) =>
-      process === milestones[at - 1]?.process ? name : `${process} ${name}`.trim(),
+    .map(({ process, name }, index) =>
+      process === milestones[index - 1]?.process ? name : `${process} ${name}`.trim(),
     )
     .join(' and ');
 
@@ -72,8 +72,8 @@ function findMilestones(
   return execution.steps.map(({ step }, index) => {
     const now = satisfyingProcesses({ state: views[index + 1]!, before: views[index], step });
     const before = isStepPredicate ? [] : satisfyingProcesses({ state: views[index]! });
-    const process = now.find((one) => !before.includes(one));
-    return process === undefined ? undefined : { who: process, name };
+    const process = now.find((candidate) => !before.includes(candidate));
+    return process === undefined ? undefined : { process, name };
   });
 }
 
@@ -90,7 +90,7 @@ function displayedPartsAfter(
   return Object.fromEntries(
     processes.flatMap(({ id, roleName }): [string, readonly StoryboardPart[]][] => {
       const show = shows[roleName];
-      const entry = view.locals(roleName).find(([one]) => one === id);
+      const entry = view.locals(roleName).find(([processId]) => processId === id);
       if (show === undefined || entry === undefined) return [];
       const condition = !world.isUp(id) ? 'down' : world.isPaused(id) ? 'paused' : undefined;
       const badge = condition === undefined ? [] : [{ badge: condition }];

@@ -50,7 +50,7 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
   const propertyBranches = [...names].flatMap((property) => {
     const ownHits = results.flatMap(({ coverage }) => coverage?.properties[property] ?? []);
     const missed = missedBy(ownHits, (id) => inHelpers.has(id));
-    return missed.flatMap((one) => (one.guard.isVerdict ? [] : { ...one, property }));
+    return missed.flatMap((branch) => (branch.guard.isVerdict ? [] : { ...branch, property }));
   });
   const modelHits = results.flatMap(({ coverage }) => coverage?.model ?? []);
   return [...missedBy(modelHits, () => true), ...propertyBranches];

@@ -44,7 +44,7 @@ function callAndRecordReads(
 ): readonly [answer: unknown, reads: Reads] {
   const reads = new Map<object, Set<string>>();
   const inputs = new Set(
-    args.flatMap((one) => [one, ...Object.values(Object(one))]).filter(isInput),
+    args.flatMap((argument) => [argument, ...Object.values(Object(argument))]).filter(isInput),
   );
   let isRunning = true;
   const watch = createFieldWatcher(
@@ -56,7 +56,7 @@ function callAndRecordReads(
       if (field !== undefined) reads.set(owner, (reads.get(owner) ?? new Set()).add(field));
     },
   );
-  const result = fn(...args.map((one) => watch(one) as never));
+  const result = fn(...args.map((argument) => watch(argument) as never));
   isRunning = false;
   return [result, reads];
 }
@@ -67,7 +67,7 @@ const isInput = (value: unknown): value is object =>
   (typeof value === 'object' &&
     value !== null &&
     isPlain(value) &&
-    !Object.values(value).some((one) => typeof one === 'function'));
+    !Object.values(value).some((field) => typeof field === 'function'));
 
 /** The name under which a read of a field or method is recorded; undefined if it reveals nothing about the state. */
 function fieldRead(owner: object, name: string | symbol): string | undefined {

@@ -46,10 +46,10 @@ export function watchVariables({ model, properties }: Configuration) {
     const changedInputNames = changedInputs().slice(inputChangesBefore);
     return [...changed, ...changedInputNames.map((name) => ({ name, reader: undefined }))];
   };
-  const own = [...before.keys()].filter(
+  const userFunctions = [...before.keys()].filter(
     (object) => typeof object === 'function' && !isOpaque(object),
   );
-  return { functions: own, changes };
+  return { functions: userFunctions, changes };
 }
 
 /** The functions, and every object that they can reach outside the state, with their contents. */
@@ -68,9 +68,9 @@ const reachableFrom = (functions: readonly object[]): ReadonlyMap<object, Conten
         const others = [...valuesFor(found.keys(), object), ...inner];
         const next = [...contents, ...others.map((value) => [value, variable] as const)];
         const mutable = next.flatMap(([value, via]) =>
-          mutableIn(value).map((own) => [own, via] as const),
+          mutableIn(value).map((part) => [part, via] as const),
         );
-        for (const [other, via] of mutable) if (!found.has(other)) found.set(other, via);
+        for (const [reached, via] of mutable) if (!found.has(reached)) found.set(reached, via);
       }
       return all;
     },
@@ -144,8 +144,8 @@ function mutableIn(value: unknown): readonly object[] {
   if (isImmutable(value) && !isMutable(value)) return [];
   // Their classes list every instance, including those of other models.
   if (value instanceof ProcessId || isRising(value)) return [];
-  const own = unwrapFunction(value);
-  return typeof own === 'function' && isRecord(own.prototype) ? [] : [own];
+  const original = unwrapFunction(value);
+  return typeof original === 'function' && isRecord(original.prototype) ? [] : [original];
 }
 
 /** Whether a value of Immutable.js was made by `asMutable` or is inside of `withMutations`. */
@@ -164,5 +164,5 @@ const shallowContents = (object: object): readonly unknown[] =>
 /** The variables whose values differ. */
 function changesIn(before: Contents, now: Contents = before): readonly OuterVariable[] {
   if (before.length !== now.length) return [(before[0] ?? now[0])![1]];
-  return before.flatMap(([value, name], at) => (Object.is(value, now[at]![0]) ? [] : [name]));
+  return before.flatMap(([value, name], index) => (Object.is(value, now[index]![0]) ? [] : [name]));
 }

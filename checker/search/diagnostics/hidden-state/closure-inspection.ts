@@ -168,6 +168,6 @@ function inspect(session: Session, target: object): Inspection {
       ),
   );
   Reflect.deleteProperty(mainGlobal, MAILBOX);
-  const scopes = [...mailbox.scopes.filter((one) => one !== globalThis), mailbox.fields];
+  const scopes = [...mailbox.scopes.filter((scope) => scope !== globalThis), mailbox.fields];
   return { scopes, script: position?.scriptId, position };
 }

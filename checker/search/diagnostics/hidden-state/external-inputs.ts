@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib';
 import { ModelError } from '../../../language/errors.ts';
-import { encodingFlaw } from '../../../loading/encoding.mjs';
+import { describeEncodingError } from '../../../loading/encoding.mjs';
 import { isCalling } from '../../engine/limits/running-call.ts';
 
 /** A digest of each external input that was read, by its description. */
@@ -46,7 +46,7 @@ const REPLACEMENT = '\ufffd';
 
 /** @throws ModelError if a file that a model reads as UTF-8 is not valid UTF-8 */
 function validateEncoding(file: unknown, bytes: Uint8Array): void {
-  const flaw = encodingFlaw(bytes);
+  const flaw = describeEncodingError(bytes);
   if (flaw !== undefined) throw new ModelError(`A model reads ${file} as UTF-8, but ${flaw}.`);
 }
 

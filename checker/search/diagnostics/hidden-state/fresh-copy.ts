@@ -80,7 +80,9 @@ function reverseProcesses({ kind }: ModelInstance, state: ModelState): ModelStat
   const { processes, ...others } = state as ProtocolState;
   return {
     ...others,
-    processes: processes.toReversed().map((one) => ({ ...one, inbox: one.inbox.toReversed() })),
+    processes: processes
+      .toReversed()
+      .map((process) => ({ ...process, inbox: process.inbox.toReversed() })),
   };
 }
 
@@ -132,10 +134,13 @@ function compareResults(
   const description = `${spec}: a function of the model or a property`;
   const names = configuration.properties.map(({ name }) => name);
   const others = freshCopy(selectionOf(configuration), { data, names })[Symbol.iterator]();
-  const own = sampleResults(configuration, data === undefined ? data : deserialiseState(data));
+  const originalResults = sampleResults(
+    configuration,
+    data === undefined ? data : deserialiseState(data),
+  );
   for (;;) {
     const [{ value: original, done }, { value: freshValue }] = runAttributed(description, () => [
-      own.next(),
+      originalResults.next(),
       others.next(),
     ]);
     if (done || original === undefined) break;
@@ -148,9 +153,9 @@ function compareResults(
       ...original.results.keys(),
       ...(fresh?.results.keys() ?? []),
     ])) {
-      const [one, another] = [original.results.get(question), fresh?.results.get(question)];
-      if (one?.key !== another?.key)
-        throw hiddenStateError(spec, question, original.state(), one, another);
+      const [stale, expected] = [original.results.get(question), fresh?.results.get(question)];
+      if (stale?.key !== expected?.key)
+        throw hiddenStateError(spec, question, original.state(), stale, expected);
     }
   }
 }

@@ -28,7 +28,7 @@ export const NODE_INSPECTOR: Inspector = {
     const scopes = inspect();
     const paths = syntax ? comparedIn(syntax.node).map(pathOf) : [];
     return [...names].flatMap((name) => {
-      const scope = scopes.find((one) => Object.hasOwn(one, name));
+      const scope = scopes.find((candidate) => Object.hasOwn(candidate, name));
       const isAssigned = uses.some((use) => use.identifier.name === name && use.isWrite());
       if (scope === undefined) return [];
       const compared = paths

@@ -36,10 +36,10 @@ export function assertPure(
   const { another: otherResults, impurity } = different;
   const formatResults = (from: Results, name: string) => from.get(name)?.join(' or ') ?? 'nothing';
   const names = [...results.keys(), ...otherResults.keys()].filter(
-    (one) => formatResults(results, one) !== formatResults(otherResults, one),
+    (candidate) => formatResults(results, candidate) !== formatResults(otherResults, candidate),
   );
   // If a step leads to other states, properties differ there, too.
-  const name = names.find((one) => !one.startsWith('property ')) ?? names[0]!;
+  const name = names.find((candidate) => !candidate.startsWith('property ')) ?? names[0]!;
   const { message } = new ImpurityError(
     formatForm(system.form(state)),
     formatResults(results, name),

@@ -47,33 +47,35 @@ let outerNames: ReadonlySet<string> | undefined;
  * Returns a function that lists the outer variables of another: those of modules, and of the calls that created it. For a generator it lists
  * the local variables, for an instance its private fields and its class, and for a proxy its target.
  */
-export function readableVariables(scopesOf: ScopesOf): (one: object) => readonly Variable[] {
+export function readableVariables(scopesOf: ScopesOf): (holder: object) => readonly Variable[] {
   const variables = variablesOfModules?.();
-  const byValue = new Map(Object.values(variables ?? {}).map((one) => [one[0], one]));
-  const inspectVariables = (one: object) => {
-    const scopes = scopesOf(one);
+  const byValue = new Map(
+    Object.values(variables ?? {}).map((variable) => [variable[0], variable]),
+  );
+  const inspectVariables = (holder: object) => {
+    const scopes = scopesOf(holder);
     const bundle = outerNames === undefined && scopes.find(isBundleScope);
     if (bundle) outerNames = new Set([...GLOBALS, ...Object.keys(bundle)]);
     return scopes.filter(isCallScope).flatMap(variablesIn);
   };
-  const variablesOfObject = (one: object): readonly Variable[] => {
-    if (isProxy(one) || isGenerator(one)) return inspectVariables(one);
-    const ownClass = variables ? byValue.get(one.constructor) : classOf(one);
-    const fields = hasPrivateFields(one.constructor) ? inspectVariables(one) : [];
+  const variablesOfObject = (holder: object): readonly Variable[] => {
+    if (isProxy(holder) || isGenerator(holder)) return inspectVariables(holder);
+    const ownClass = variables ? byValue.get(holder.constructor) : classOf(holder);
+    const fields = hasPrivateFields(holder.constructor) ? inspectVariables(holder) : [];
     return ownClass === undefined ? fields : [ownClass, ...fields];
   };
-  return (one) => {
-    if (typeof one !== 'function') return variablesOfObject(one);
-    const names = syntaxOf(one)?.freeNames;
+  return (holder) => {
+    if (typeof holder !== 'function') return variablesOfObject(holder);
+    const names = syntaxOf(holder)?.freeNames;
     if (variables === undefined)
-      return names ? usedVariables(one, names, scopesOf(one)) : inspectVariables(one);
+      return names ? usedVariables(holder, names, scopesOf(holder)) : inspectVariables(holder);
     const isModuleVariable = (name: string) => Object.hasOwn(variables, name);
     const isKnown = names?.every((name) => isModuleVariable(name) || outerNames?.has(name));
     // A scope also has the variables of other closures. A class may have static private fields.
     const isUsed = ([, name]: Variable) => names?.includes(name) !== false || name.startsWith('#');
     const closure =
-      isKnown || moduleLevelFunctions.has(one) ? [] : inspectVariables(one).filter(isUsed);
-    if (closure.length === 0) moduleLevelFunctions.add(one);
+      isKnown || moduleLevelFunctions.has(holder) ? [] : inspectVariables(holder).filter(isUsed);
+    if (closure.length === 0) moduleLevelFunctions.add(holder);
     return [...(names ?? []).filter(isModuleVariable).map((name) => variables[name]!), ...closure];
   };
 }
@@ -86,7 +88,7 @@ function usedVariables(
 ): readonly Variable[] {
   const source = Function.prototype.toString.call(fn);
   return names.flatMap((name): readonly Variable[] => {
-    const scope = scopes.find((one) => Object.hasOwn(one, name));
+    const scope = scopes.find((candidate) => Object.hasOwn(candidate, name));
     if (scope === undefined) return [];
     const value: unknown = Reflect.get(scope, name);
     if (!isNamespace(value)) return [[value, name]];
@@ -121,8 +123,8 @@ function hasPrivateFields(ownClass: unknown): boolean {
   );
 }
 
-const isGenerator = (one: object): boolean =>
-  Object.prototype.toString.call(one) === '[object Generator]';
+const isGenerator = (value: object): boolean =>
+  Object.prototype.toString.call(value) === '[object Generator]';
 
 /** The variables in a scope. The functions of a module need not belong to the model. */
 function variablesIn(scope: object): readonly Variable[] {

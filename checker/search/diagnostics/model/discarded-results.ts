@@ -28,11 +28,12 @@ export function findDiscardedResults(sample: ModelSample): readonly Finding[] {
   const prototypes = new Set(values.filter(isImmutable).map(Object.getPrototypeOf));
   const restore = [...new Set(statements.map(({ method }) => method))].flatMap((method) =>
     [...prototypes]
-      .filter((one) => isMethod(one, method))
+      .filter((prototype) => isMethod(prototype, method))
       .map((prototype) =>
         observeUpdates(prototype, method, (callee) => {
           const site = siteOfCall(method, callee);
-          if (!statements.some((one) => one.site === site) || !isCalledByUser(callee)()) return;
+          if (!statements.some((statement) => statement.site === site) || !isCalledByUser(callee)())
+            return;
           const finding = discardedResultFinding(current, method, callerLocation()());
           if (!findings.has(finding.site)) findings.set(finding.site, finding);
         }),

@@ -26,7 +26,7 @@ export class IgnoredMessageWatch {
   findings({ environment, bounds }: Configuration, pruned: ArrayLike<number>): readonly Finding[] {
     if (environment.ignored !== 'kept') return [];
     const filled = bounds.filter(
-      ({ measure }, at) => measure.over === 'in-flight' && (pruned[at] ?? 0) > 0,
+      ({ measure }, index) => measure.over === 'in-flight' && (pruned[index] ?? 0) > 0,
     );
     return [
       ...Array.from(this.#readers, (property): Finding => {

@@ -44,7 +44,8 @@ export function findMisspeltWrites({
     // The wrapper has the signature of the original.
     ((...args: readonly never[]) => {
       const outcome = fn(...args);
-      for (const one of toAlternatives(outcome)) checkResult(name, fn, args[0], one);
+      for (const alternative of toAlternatives(outcome))
+        checkResult(name, fn, args[0], alternative);
       return outcome;
     }) as typeof fn;
   createdEffects.note = (step) => steps.set(step, callerLocation());

@@ -66,11 +66,11 @@ export function findUnknownFields(
 }
 
 /** Whether an object is plain or made by `value`, so that its type may have optional fields. */
-const mayHaveAnyField = (of: object): boolean =>
-  isPlain(of) || (isRecord(of) && ownFieldCount(of) === fieldsOf(of).length);
+const mayHaveAnyField = (owner: object): boolean =>
+  isPlain(owner) || (isRecord(owner) && ownFieldCount(owner) === fieldsOf(owner).length);
 
-const fieldsOf = (of: object): readonly string[] =>
-  isRecord(of) ? recordTypeOf(of).fields : isPlain(of) ? Object.keys(of) : [];
+const fieldsOf = (owner: object): readonly string[] =>
+  isRecord(owner) ? recordTypeOf(owner).fields : isPlain(owner) ? Object.keys(owner) : [];
 
 /** Whether the search saw the field in another value that could occur instead of this one, as in a union type. */
 function existsInSimilarValue({ name, of }: UnknownField, hasInKey: HasInKey): boolean {
@@ -141,10 +141,10 @@ function collectReads(
       const locate = field.misuse ? () => undefined : callerLocation();
       reads.push({ ...current, field, ownerKind: kinds.get(field.of), locate });
     },
-    (of, name) => {
+    (owner, name) => {
       // `all.size ?? all.length` accepts both arrays and collections.
       const last = reads.length > readsBeforeCall ? reads.at(-1)?.field : undefined;
-      if (last?.of === of && SIZES.includes(last.name) && SIZES.includes(name)) reads.pop();
+      if (last?.of === owner && SIZES.includes(last.name) && SIZES.includes(name)) reads.pop();
     },
   );
   const watchFor =
@@ -154,7 +154,7 @@ function collectReads(
       return ((...args: readonly never[]) => {
         current = { name, property };
         readsBeforeCall = reads.length;
-        const result = fn(...args.map((one) => watch(one) as never));
+        const result = fn(...args.map((argument) => watch(argument) as never));
         readsBeforeCall = Infinity;
         return result;
       }) as typeof fn;

@@ -72,7 +72,7 @@ export class UnusedEffects {
 
   readonly #onEffect = (effect: Step<unknown> | Send, creator: object): void => {
     const isStep = effect instanceof Step;
-    const key = `${isStep} ${formatCallSites(creator, 2, (calls) => calls.map((one) => one.getPosition()).join())}`;
+    const key = `${isStep} ${formatCallSites(creator, 2, (calls) => calls.map((call) => call.getPosition()).join())}`;
     const site = this.#sites.get(key) ?? { isStep, isUsed: false, locate: callerLocation() };
     this.#sites.set(key, site);
     if (!isStep) {
@@ -96,5 +96,5 @@ export class UnusedEffects {
 /** The number of steps that a function has returned, plus the messages in them. */
 const countEffects = (result: unknown): number =>
   toAlternatives(result)
-    .filter((one) => one instanceof Step)
+    .filter((step) => step instanceof Step)
     .reduce((sum, { sends }) => sum + 1 + sends.length, 0);

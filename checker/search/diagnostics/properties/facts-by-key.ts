@@ -32,11 +32,11 @@ export class FactsByKey {
   }
 
   add(facts: readonly unknown[], keyOf: (fact: never) => unknown): void {
-    for (const one of facts) {
+    for (const value of facts) {
       if (!this.#keyDeterminesFact) return;
       // `keyOf` has already been called with these facts, so they have its parameter type.
-      const key = canonicalKey(keyOf(one as never));
-      const fact = canonicalKey(one);
+      const key = canonicalKey(keyOf(value as never));
+      const fact = canonicalKey(value);
       // With symmetry reduction, a search may see only one of the process ids that a field can hold.
       const hasOtherIds = [...fact.matchAll(ID)].some(([, id = '']) => !key.includes(id));
       const known = this.#facts.get(key) ?? fact;

@@ -60,7 +60,9 @@ function conjunction(first: Predicate, second: Predicate): Predicate {
     const locals = (role: string) => [...Reflect.get(Object(view), role)];
     const state = { view, world, locals, inFlight: [], listeners: () => [] };
     const trueCases = (predicate: Predicate) =>
-      [...casesOf(predicate, { state })].flatMap((it) => (it.verdict === true ? it.label : []));
+      [...casesOf(predicate, { state })].flatMap((result) =>
+        result.verdict === true ? result.label : [],
+      );
     const isSame = (a: string, b: string) => a === b || a === '' || b === '';
     return trueCases(first).some((a) => trueCases(second).some((b) => isSame(a, b)));
   };

@@ -7,10 +7,10 @@ import { isRising } from '../../../language/values/rising.ts';
 
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
 export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
-  const tryKeyOf = (one: unknown): string | undefined => {
+  const tryKeyOf = (candidate: unknown): string | undefined => {
     try {
       // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
-      return canonicalKey(keyOf(one as never));
+      return canonicalKey(keyOf(candidate as never));
     } catch {
       return undefined;
     }
@@ -32,10 +32,10 @@ function* mutantsOf(value: unknown): Generator<unknown, void, void> {
       return part;
     });
   if (parts.length === 0 || !hasParts) yield differentValue(value);
-  for (const [at, part] of parts.entries())
+  for (const [index, part] of parts.entries())
     for (const mutant of mutantsOf(part)) {
       let next = 0;
-      yield mapParts(Object(value), (one) => (next++ === at ? mutant : one));
+      yield mapParts(Object(value), (child) => (next++ === index ? mutant : child));
     }
 }
 

@@ -6,11 +6,11 @@
 import {
   ACTIVITY,
   CALLS,
-  ENDS_LAST_WORK,
+  CANCELS_FINAL_CHECKS,
+  HEARTBEATS,
   INTERRUPTED,
   ON_SIGNAL,
-  PLACE,
-  SIGNS,
+  RUNNING_FUNCTION,
   STOPS_SEARCH,
 } from '../../../loading/shared-status.mjs';
 
@@ -32,14 +32,14 @@ export function publishCallsTo(
 
 /** Records the start of a call, and returns the argument for `endCall`. */
 export function beginCall(name: string): number {
-  const outer = shared[PLACE]!;
+  const outer = shared[RUNNING_FUNCTION]!;
   shared[CALLS]!++;
-  shared[PLACE] = numbers.get(name) ?? registerName(name);
+  shared[RUNNING_FUNCTION] = numbers.get(name) ?? registerName(name);
   return outer;
 }
 
 export function endCall(outer: number): void {
-  shared[PLACE] = outer;
+  shared[RUNNING_FUNCTION] = outer;
 }
 
 /**
@@ -48,10 +48,10 @@ export function endCall(outer: number): void {
  */
 export function beginFinalWork(): { readonly isEnded: () => boolean; readonly done: () => void } {
   const isOn =
-    Atomics.compareExchange(shared, ON_SIGNAL, STOPS_SEARCH, ENDS_LAST_WORK) === STOPS_SEARCH;
+    Atomics.compareExchange(shared, ON_SIGNAL, STOPS_SEARCH, CANCELS_FINAL_CHECKS) === STOPS_SEARCH;
   return {
-    isEnded: () => isOn && Atomics.load(shared, ON_SIGNAL) !== ENDS_LAST_WORK,
-    done: () => void Atomics.compareExchange(shared, ON_SIGNAL, ENDS_LAST_WORK, STOPS_SEARCH),
+    isEnded: () => isOn && Atomics.load(shared, ON_SIGNAL) !== CANCELS_FINAL_CHECKS,
+    done: () => void Atomics.compareExchange(shared, ON_SIGNAL, CANCELS_FINAL_CHECKS, STOPS_SEARCH),
   };
 }
 
@@ -64,7 +64,7 @@ export function noteControl(): void {
 export const isInterrupted = (): boolean => shared[INTERRUPTED] === 1;
 
 /** Whether user code is running: a function of a model or a spec, or the top level of their modules. */
-export const isCalling = (): boolean => shared[PLACE] !== 0;
+export const isCalling = (): boolean => shared[RUNNING_FUNCTION] !== 0;
 
 /** Runs code that calls model or spec functions, and attributes all of it to one name. */
 export function runAttributed<Result>(name: string, run: () => Result): Result {
@@ -87,7 +87,7 @@ export function setActivity(activity: string | undefined): void {
 
 /** Records that the current activity is making progress. */
 export function noteProgress(): void {
-  shared[SIGNS]!++;
+  shared[HEARTBEATS]!++;
 }
 
 function registerName(name: string): number {
