@@ -1,2 +1,2 @@
-// The scripts in clones of earlier versions name this file.
+// Forwards to the command line. The npm scripts in clones of earlier releases name this path.
 import '../commands/cli/holds.mjs';

@@ -1,3 +1,5 @@
+/** Turns the words of a command line into a request, or into a one-line usage error. */
+
 import { CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
 import { unknownName } from '../../language/suggestions.ts';
@@ -6,7 +8,7 @@ import { type CommandRequest, REQUESTS } from './request.ts';
 
 /**
  * Parses a command and its arguments.
- * @param takenByNpm the options that npm took, see `optionsTakenByNpm`
+ * @param takenByNpm the options that npm consumed, see `optionsTakenByNpm`
  * @throws UsageError in one line, with the most similar valid choice if there is one
  */
 export function requestOf(args: readonly string[], takenByNpm: readonly string[]): CommandRequest {

@@ -1,3 +1,5 @@
+/** `holds check NAME`: searches the scopes of a spec, uses any remaining `--for` budget, and writes the reports and counterexamples. */
+
 import { UsageError } from '../../language/errors.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -48,7 +50,7 @@ import {
   type Tools,
 } from './search-scopes.ts';
 
-/** Checks a spec, a variant, or all specs of a file, prints the reports, and writes the files of counterexamples. */
+/** Checks a spec, a variant, or all specs of a file. */
 export async function runCheck(
   request: CheckRequest,
   loaded: Loaded,
@@ -108,7 +110,7 @@ export async function runCheck(
   return exitCodeWith(faults, done.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok);
 }
 
-/** The trace of `--from`. */
+/** The trace that `--from` continues. */
 interface Saved {
   readonly file: string;
   readonly trace: Trace;
@@ -198,7 +200,7 @@ function scopesToContinue({ answer, configurations, code }: Finished): ScopeProg
   return isOpen ? { complete, unfinished, isViolated } : undefined;
 }
 
-/** Spends the rest of the time budget after the exhaustive search of the scopes. @param left returns the seconds that are left */
+/** Spends the rest of the time budget after the exhaustive search of the scopes. */
 async function spendRest(
   checked: Finished,
   scopes: ScopeProgress,

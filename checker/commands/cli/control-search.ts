@@ -57,8 +57,8 @@ const replaysIn = async (configuration?: Configuration, trace?: Trace): Promise<
   (await runInMacrotask(() => replayTrace(trace, configuration))).verdict === 'confirmed';
 
 /**
- * Whether a variant replaces rules, and none of them gave another answer in a step of its counterexample. Where a run cannot go on, the rule
- * may have forbidden the step that is missing.
+ * Whether a variant replaces rules, but none of them returned a different result in its counterexample. A deadlock or a liveness violation
+ * is exempt, because a rule may have forbidden the missing step.
  */
 export const playsNoPart = (
   { variants }: Spec,

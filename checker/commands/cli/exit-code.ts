@@ -1,3 +1,5 @@
+/** Maps results and errors to the exit codes that scripts and CI rely on. */
+
 import { LimitReached, ModelError, messageWithStack, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
@@ -32,7 +34,7 @@ export function exitCodeOf(answer: CheckReport): ExitCode {
   return expectation === 'passed' ? EXIT.ok : EXIT.violated;
 }
 
-/** What an error means for the check of a spec, or of a variant of it. */
+/** Classifies an error that was thrown in the check of a spec or variant. */
 export function faultOf(error: unknown, spec?: Spec, variant?: string): CheckError {
   const of = { spec: spec?.name ?? '', variant, file: spec?.file };
   if (error instanceof LimitReached) return { ...of, kind: 'limit', message: error.message };
@@ -45,7 +47,7 @@ export function faultOf(error: unknown, spec?: Spec, variant?: string): CheckErr
 
 /**
  * The exit code of a command that could not check everything.
- * @param rest the exit code of what it could check
+ * @param rest the exit code of the checks that did run
  */
 export function exitCodeWith(faults: readonly CheckError[], rest: ExitCode): ExitCode {
   const kinds = faults.map(({ kind }) => kind);

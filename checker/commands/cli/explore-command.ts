@@ -34,7 +34,7 @@ export async function runExplore(
   const { io } = tools;
   const { specs, bundle, data, error } = await contentOf(request, all, io).catch(async (thrown) => {
     if (!request.restarted) throw thrown;
-    // A spec is missing if its module is faulty, and that fault has already been printed.
+    // A spec is missing if its module failed to load, and that error has already been printed.
     const faults = thrown instanceof UsageError ? all.faults : [];
     const error = faults.map(({ message }) => message).join('\n') || faultOf(thrown).message;
     if (faults.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
@@ -69,7 +69,10 @@ async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
   return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
 }
 
-/** A walk without steps in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
+/**
+ * An empty walk (the explorer's path through the model) in the chosen variant, scope and settings. @throws UsageError if one of them does
+ * not exist
+ */
 function chosenStart(request: ExploreRequest, all: Loaded): Walk {
   const [spec] = specsFor(all, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
@@ -77,7 +80,7 @@ function chosenStart(request: ExploreRequest, all: Loaded): Walk {
   return emptyWalk(configure(spec, { ...request, scope }));
 }
 
-/** The walk of a counterexample file. @throws UsageError if the model does not allow this run any more */
+/** The walk of a counterexample file. @throws UsageError if the model no longer allows this execution */
 function traceStart({ spec: file, restarted }: ExploreRequest, { specs }: Loaded, io: Io): Walk {
   const trace = traceIn(file, io.files);
   const spec = specNamed(specs, trace.spec);

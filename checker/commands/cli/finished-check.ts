@@ -1,3 +1,5 @@
+/** Turns the result of `holds check` into its output: picks the traces to show, formats the reports, and saves the counterexample files. */
+
 import { UsageError } from '../../language/errors.ts';
 import { supports } from '../../language/model/capabilities.ts';
 import { isLiveness } from '../../language/property/property.ts';
@@ -47,7 +49,7 @@ import { placesOf } from './outputs.ts';
 import type { CheckRequest } from './request.ts';
 import { stoppable, type Tools } from './search-scopes.ts';
 
-/** A finished check. */
+/** A check with everything that its reports need. */
 export interface Finished {
   readonly spec: Spec;
   /** One for each chosen scope. */
@@ -56,7 +58,7 @@ export interface Finished {
   /** The counterexamples or the witness that are shown. The first is that of `failureToShow`. */
   readonly traces: readonly Trace[];
   readonly code: ExitCode;
-  /** With `--for`, what the searches after those of the scopes have found. */
+  /** With `--for`, the findings of the searches after those of the scopes. */
   readonly beyond?: Beyond;
 }
 
@@ -64,7 +66,7 @@ interface Beyond extends WideningResult {
   readonly violation: Finished | undefined;
 }
 
-/** The violation that `--for` has found, if it replaces the verdict on the scopes. That stands only if they hold. */
+/** The violation that `--for` has found, if it replaces the verdict on the scopes. Only a verdict of HOLDS is not replaced. */
 export const supersedingOf = ({ answer, beyond }: Finished): Finished | undefined =>
   answer.result.outcome === 'holds' ? undefined : beyond?.violation;
 
@@ -89,7 +91,7 @@ export function reportOf(
   });
 }
 
-/** The texts of traces. The reason of a single counterexample follows the verdict, so that the violation is announced once. */
+/** Formats traces. The reason of a single counterexample follows the verdict, so that the violation is announced once. */
 function textsOf(traces: readonly Trace[], options: { readonly isWhole: boolean }): ReportOptions {
   const [trace] = traces;
   if (traces.length > 1 || trace?.property.shows !== 'violation')
@@ -125,7 +127,7 @@ export function suitesOf(one: Finished, { files }: Io): readonly Suite[] {
   );
 }
 
-/** Draws the counterexample, or the witness that `--show` names; with `--keep-going` the counterexample of every violated property. */
+/** Builds the trace of the counterexample, or of the witness that `--show` names; with `--keep-going`, of every violated property. */
 export async function finished(
   spec: Spec,
   configurations: readonly Configuration[],

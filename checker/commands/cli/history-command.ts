@@ -18,7 +18,10 @@ import type { HistoryRequest } from './request.ts';
 
 const CODES = { holds: EXIT.ok, violated: EXIT.violated, inconclusive: EXIT.inconclusive };
 
-/** Checks whether the recorded calls in each of some files are linearizable, or the transactions isolated, and draws those that are not. */
+/**
+ * `holds history`: checks whether the history in each file is linearizable, or satisfies an isolation level, and saves a diagram of each
+ * violation.
+ */
 export async function runHistory(
   { spec, files, states }: HistoryRequest,
   { modules, faults }: Loaded,
@@ -46,7 +49,7 @@ type FileCheck = (
   lines: readonly string[],
 ) => Pick<CheckedHistory, 'outcome' | 'text' | 'picture'>;
 
-/** What to check is said by what a module exports: an isolation level, or the object that was called. */
+/** The exports of the user's module determine the check: an isolation level, or a sequential specification. */
 function fileCheck(path: string, exported: object | undefined, states?: number): FileCheck {
   const isolation = exportedIsolationLevel(path, exported);
   if (isolation !== undefined)

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The command line: `check NAME` finds the spec in the folder specs/, `check FILE.ts` takes those of one file.
-// First, because an old Node.js may fail in the other imports.
+// The executable `holds`. It generates a small program that imports the user's specs and runs the command, and starts that under a
+// supervisor. `check NAME` finds the spec in the folder specs/, and `check FILE.ts` takes those of one file.
 import '../../loading/node-version.mjs';
 import { createHash } from 'node:crypto';
 import {
@@ -55,7 +55,7 @@ function isBuiltInClone() {
 }
 
 /**
- * The path of the module that an argument means; undefined if it is none. For `specs/raft.ts` people also type `specs\\raft.ts`,
+ * The path of the module that an argument refers to; undefined if there is none. For `specs/raft.ts` people also type `specs\\raft.ts`,
  * `./specs/raft`, `specs/raft.tsx`, and `raft.ts`.
  */
 function moduleMeant(word) {
@@ -76,7 +76,7 @@ function moduleOfTrace(words) {
     const { module } = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
     return typeof module === 'string' && existsSync(module) ? module : undefined;
   } catch {
-    // The command says what is wrong with the file.
+    // The command reports the problem with the file.
     return undefined;
   }
 }
@@ -127,7 +127,7 @@ function programOf(command, files) {
   return written(join(mkdtempSync(join(tmpdir(), 'holds-')), file), program);
 }
 
-/** Writes a file unless it is there; returns its path. @throws an error if another user has put something in its place */
+/** Writes a file unless it exists already, and returns its path. @throws an error if another user has put something at that path */
 function written(file, text) {
   if (isThere(file, text)) return file;
   // Renamed when complete, because other processes may write the same file.

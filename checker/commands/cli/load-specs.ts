@@ -1,3 +1,8 @@
+/**
+ * Loads the user's spec modules and finds specs by name. A module that fails to load becomes an error of its own, so that the others can
+ * still be checked.
+ */
+
 import { describeThrown, ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
 import { formatLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
@@ -10,10 +15,10 @@ import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 /** Modules with specs by the names of their files. Each function loads one, and returns its exports. */
 export type Modules = Readonly<Record<string, () => object | Promise<object>>>;
 
-/** The specs, a function that loads them, or their modules, each of which may be faulty. */
+/** The specs, a function that loads them, or their modules, each of which may fail to load. */
 export type Specs = readonly Spec[] | (() => Promise<readonly Spec[]>) | Modules;
 
-/** The specs of a program, what its modules export, and the modules and names that cannot be used. */
+/** The specs of a program, the exports of its modules, and an error for each module or name that cannot be used. */
 export interface Loaded {
   readonly specs: readonly Spec[];
   readonly modules: readonly object[];
@@ -56,7 +61,7 @@ async function loadedEach(modules: Modules): Promise<Loaded> {
   return { ...withoutNamesakes(exportedSpecs(exported), faults), modules: Object.values(exported) };
 }
 
-/** The files that have begun something that goes on after they were loaded, such as a connection. */
+/** The files that started a background operation, such as a connection, while they were loaded. */
 const busy = new Set<string>();
 
 async function noting(file: string, load: Modules[string]): Promise<object> {
@@ -90,7 +95,7 @@ async function unlessStalled(loading: object | Promise<object>): Promise<object>
 
 const NEVER_SETTLES = 'a top-level await waits for a promise that never settles.';
 
-/** What to say of an error that nothing has caught; undefined if no file of specs can be its cause. */
+/** The message for an uncaught error; undefined if no spec file can be its cause. */
 export const lateFailure = (error: unknown): string | undefined =>
   busy.size === 0
     ? undefined
@@ -128,7 +133,7 @@ function sharedName(name: string, namesakes: readonly Spec[]): CheckError {
 }
 
 /**
- * Says why a module could not be loaded, and names the innermost one: nothing but models and specs runs when they are loaded.
+ * Explains why a module could not be loaded, and names the innermost one: nothing but models and specs runs during loading.
  * @param file the module of the specs, if only one is loaded
  */
 function failedLoading(error: unknown, file?: string): string {
@@ -165,7 +170,7 @@ export function specNamed(specs: readonly Spec[], name: string): Spec {
 export const isFile = (word: string): boolean => /\.[cm]?[jt]sx?$/.test(word);
 
 /**
- * The specs for the argument of a command, and what could not be loaded: the one with this name, or all if it is a file or missing.
+ * The specs that the argument of a command selects, with the load errors: the spec of this name, or all if it is a file or missing.
  * @throws ModelError if there are several specs with this name
  * @throws UsageError if there is none
  */

@@ -16,7 +16,10 @@ import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Loaded } from './load-specs.ts';
 import type { LogRequest } from './request.ts';
 
-/** Compares the log of a real system with a model, and reports the first line that no step explains; or lets the model write a log. */
+/**
+ * `holds log`: validates the log of a real system against a model, and reports the first line that no step matches. With `--write`, it
+ * generates a log from the model instead.
+ */
 export async function runLog(
   { files, format, report, write, seed }: LogRequest,
   { modules, faults }: Loaded,
@@ -52,7 +55,7 @@ export async function runLog(
   return isValidLog(compared) ? EXIT.ok : EXIT.violated;
 }
 
-/** The picture of the steps that led to a difference, and the page with the report, if it is wanted. */
+/** The diagram of the steps that led to a mismatch, and the HTML report, if one was requested. */
 function filesOfLog(
   trace: Trace | undefined,
   report: string | undefined,

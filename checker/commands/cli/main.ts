@@ -1,3 +1,5 @@
+/** Parses a command line, loads the specs, chooses where searches run (this machine or a queue), and dispatches to the command. */
+
 import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/suggestions.ts';
 import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
@@ -68,24 +70,24 @@ export async function main(
   }
 }
 
-/** @throws UsageError if a file is to be checked and there is none: the program has other specs then */
+/** @throws UsageError if the file to check does not exist, in which case the program has loaded the specs of specs/ instead */
 function refuseMissing(spec: string | undefined, { files }: Io): void {
   if (spec === undefined || !isFile(spec) || files.read(spec) !== undefined) return;
   const known = files.list('specs').map((name) => `specs/${name}`);
   throw new UsageError(`The file ${spec} does not exist.${suggestion(spec, known)}`);
 }
 
-/** The most searches at a time on this machine: one if there is a memory limit, since the limit is for one process. */
+/** The maximum number of parallel searches on this machine: one if there is a memory limit, since the limit is for one process. */
 function searchesAtOnce(request: CommandRequest, { script, cores }: Io): number {
   if (!('workers' in request) || request.command === 'explore' || script === undefined) return 1;
   const { disk, limits, workers = cores } = request;
   return disk === undefined && limits.megabytes === undefined ? workers : 1;
 }
 
-/** The searches that wait in a queue or run there while a command goes beyond the scopes: how many workers it has is unknown. */
+/** The number of searches that `--for` and guided search keep in a queue, whose number of workers is unknown. */
 const QUEUED = 16;
 
-/** Runs a command whose searches are made by the workers of a queue. @throws UsageError if there is no such queue */
+/** Runs a command whose searches go to the workers of a queue. @throws UsageError if there is no such queue */
 async function withQueue<Result>(
   request: CommandRequest & { readonly disk?: string | undefined },
   url: string,
@@ -118,7 +120,7 @@ async function withQueue<Result>(
   }
 }
 
-/** Runs a command. One that checks everything reports what could not be loaded; the others mention it here. */
+/** Dispatches a command. One that checks every spec reports load errors itself; for the others they are printed here. */
 async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<ExitCode> {
   const { io } = tools;
   const { specs, faults } = all;

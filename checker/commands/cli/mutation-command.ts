@@ -1,3 +1,8 @@
+/**
+ * `holds check --mutate` is mutation testing: it disables each rule and each durable field of a model in turn, and prints which property
+ * breaks. A mutant that breaks none shows a needless rule or a weak spec.
+ */
+
 import { LimitReached, ModelError } from '../../language/errors.ts';
 import { type Mutant, mutantsOf } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -34,17 +39,16 @@ import {
   type Tools,
 } from './search-scopes.ts';
 
-/** The most states to search without a rule, as a multiple of the states of the unchanged model; and at least this number. */
+/** The state limit of a mutant: this multiple of the states of the original model, but at least the minimum. */
 const TIMES_AS_MANY = 4;
 const LEAST_STATES = 100_000;
 
-/** A line of the table, with the results of the unchanged model in the scopes. */
+/** A line of the table, with the results of the original model in the scopes. */
 interface Row extends MutationRow {
   readonly spec: Spec;
   readonly scopes: readonly CheckResult[];
 }
 
-/** `check --mutate`: replaces each rule and each durable field of the models in turn, and prints which property breaks. */
 export async function runMutation(
   request: MutationRequest,
   all: Loaded,
@@ -83,7 +87,7 @@ export async function runMutation(
   return isInterrupted ? EXIT.interrupted : exitCodeWith(faults, exitCode(rows));
 }
 
-/** With `--for`: looks for larger settings in which ablations break a property. Each gets an equal part of the time. */
+/** With `--for`: looks for larger settings in which the surviving mutants break a property. Each gets an equal share of the time. */
 async function widenRows(
   rows: readonly Row[],
   request: MutationRequest,
@@ -159,7 +163,7 @@ async function startMutants(
   return { spec, mutants, rows };
 }
 
-/** Searches a model without one of its rules, in all scopes of its spec. */
+/** Searches a mutant in all scopes of its spec. */
 async function effectOf(
   spec: Spec,
   { subject, removal, changes }: Mutant,
@@ -184,6 +188,6 @@ async function effectOf(
   }
 }
 
-/** The reason in the spec why nothing breaks without a rule. */
+/** The reason that the spec gives, under `spare`, why a mutant survives. */
 const reasonFor = ({ spare }: Spec, { subject, within }: Mutant): string | undefined =>
   spare[`${subject} in ${within}`] ?? spare[subject] ?? spare['everything'];

@@ -1,11 +1,13 @@
+/** Parsers for the values of command-line options. Each throws a `UsageError` that suggests the correct form. */
+
 import { UsageError } from '../../language/errors.ts';
-import { parseInteger as numberIn } from '../../language/model/parameters.ts';
+import { parseInteger } from '../../language/model/parameters.ts';
 import { suggestion, unknownName } from '../../language/suggestions.ts';
 import { joinNames } from '../../language/values/format.ts';
 
 export const FORMATS = ['text', 'json'] as const;
 
-/** What standard output shows. */
+/** The format of standard output. */
 export type Format = (typeof FORMATS)[number];
 
 /** The formats of one counterexample or witness. */
@@ -25,28 +27,28 @@ export const OUTPUT_FORMATS = [
 /** The path of an output that goes to standard output. */
 export const PRINTED = '-';
 
-/** A file to write besides what standard output shows. */
+/** A file to write in addition to standard output. */
 export interface OutputFile {
   /** `html` is the page that `--report` writes. */
   readonly format: (typeof OUTPUT_FORMATS)[number] | 'html';
   readonly path: string;
 }
 
-/** A parser for an option that takes a whole number from `least` to `most`. It throws a `UsageError`. */
+/** A parser for an integer from `min` to `max`. */
 export const wholeNumber =
   (option: string, least: number, most: number = Number.MAX_SAFE_INTEGER) =>
   (text: string): number => {
-    const value = numberIn(text);
+    const value = parseInteger(text);
     if (value >= least && value <= most) return value;
     // In some languages 1,000 and 1.000 are the number one.
-    const meant = numberIn(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
+    const meant = parseInteger(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
     const closest = value > most ? most : meant >= least && meant <= most ? meant : least;
     throw new UsageError(
       `${option} ${text} is invalid: expected an integer of at ${value > most ? 'most' : 'least'} ${value > most ? most : least}. Try ${option} ${closest}.`,
     );
   };
 
-/** A parser for an option that takes one of several words. It throws a `UsageError`. */
+/** A parser for one of several names. */
 export const oneOf =
   <Word extends string>(option: string, words: readonly Word[]) =>
   (text: string): Word => {
@@ -89,7 +91,7 @@ const bare = (text: string): string =>
     .replace(/^["'“‘](.*)["'”’]$/s, '$1')
     .trim();
 
-/** A parser for the name of a file or folder. It throws a `UsageError` if the name is empty, as a variable of the shell may be. */
+/** A parser for the name of a file or folder. It rejects an empty name, which an unset shell variable produces. */
 export const path =
   (option: string, what: string) =>
   (text: string): string => {
@@ -102,7 +104,7 @@ const SECONDS = { s: 1, m: 60, h: 3600 };
 /** The longest time of `--for`, in hours. Timers of Node.js end at once after more than 24.8 days. */
 const MOST_HOURS = 24 * 24;
 
-/** Parses `--for 10m` into seconds. @throws UsageError unless it is a number with its unit, of no more than `MOST_HOURS` */
+/** Parses `--for 10m` into seconds. @throws UsageError unless it is a number with its unit, of no more than `MAX_HOURS` */
 export function time(text: string): number {
   const [, value, unit] = /^(\d+)(s|m|h)$/.exec(text) ?? [];
   if (Number(value) > 0 && (unit === 's' || unit === 'm' || unit === 'h')) {
@@ -115,7 +117,6 @@ export function time(text: string): number {
   );
 }
 
-/** The most combinations of a sweep. */
 const MOST_COMBINATIONS = 1000;
 
 /**

@@ -1,3 +1,5 @@
+/** Writes the files that `--output` and `--report` request: reports for CI, traces for other tools, state graphs and the HTML page. */
+
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { MAX_SUMMARY_BYTES, toAnnotations, toSummary } from '../../output/render/formats/github.ts';
@@ -83,7 +85,7 @@ export async function writeOutputs(
     },
   }));
   const hasCommands = outputs.some((one) => one.format === 'github' && one.path === PRINTED);
-  // The summary of a job has those of all its commands.
+  // The commands of a GitHub job share one summary file, so it is appended to.
   const summaries = outputs.flatMap(({ format, path }) => (format === 'summary' ? path : []));
   const write = (path: string, text: string) => {
     if (path === PRINTED) out.write(text, hasCommands);
@@ -96,6 +98,6 @@ export async function writeOutputs(
   if (listed.length > 0) to.write(savedFileLines(listed, createColours(to.isTerminal)));
 }
 
-/** The places of a spec and its model in their files; undefined if its file is not known. */
+/** Locates the parts of a spec and its model in their files; undefined if its file is unknown. */
 export const placesOf = ({ file }: Spec, { read }: Files): SourceLocator | undefined =>
   file === undefined ? undefined : createLocator(file, read);

@@ -1,3 +1,5 @@
+/** The progress line that a long search shows on standard error. */
+
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
 import { count, counted, duration, perSecond } from '../../output/report/numbers.ts';

@@ -1,3 +1,8 @@
+/**
+ * `holds check --all` is the regression test of a project: every spec must hold, every variant must fail, and the committed results and
+ * counterexamples must be current.
+ */
+
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { isDeep } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
@@ -47,7 +52,7 @@ import { placesOf, writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
 import { configuredScopes, searchScopes, stoppable, type Tools } from './search-scopes.ts';
 
-/** Checks every spec and variant with its declared settings, and compares or rewrites the counterexample files. */
+/** Checks every spec and variant with its declared settings, and compares or rewrites the result files. */
 export async function runRegression(
   request: RegressionRequest,
   all: Loaded,
@@ -80,7 +85,7 @@ export async function runRegression(
   });
   const results = done.flatMap((row) => (isCheckError(row) ? [] : [row]));
   const fresh = chosen.flatMap((spec) => freshResults(spec, results));
-  // There may be more specs than those of one file, or where a module could not be loaded.
+  // Other specs may exist if only one file was loaded, or if a module failed to load.
   const knowsAll = all.faults.length === 0 && !isFile(request.spec ?? '');
   const names = all.specs.map(({ name }) => name);
   const overall = resultsFiles(names, knowsAll, fresh, io.files);
@@ -172,7 +177,7 @@ async function checked(
   const isFound = early !== undefined && violates(early.result, early.violates);
   const searched = isFound ? early : await search(configurations);
   const change = variant === undefined ? undefined : spec.variants[variant];
-  // Otherwise the correct form is the spec itself, which is checked before its variants.
+  // Otherwise the original model is the spec itself, which is checked before its variants.
   const isMixed = change && changesModel(change) && Object.keys(change.set).length > 0;
   const isAnyway = isMixed && (await failsAnyway(spec, searched, request, tools, signal));
   const answer = isAnyway ? { ...searched, failsAnyway: true } : searched;

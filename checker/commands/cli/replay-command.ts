@@ -19,7 +19,10 @@ import { EXIT, type ExitCode } from './exit-code.ts';
 import { specNamed } from './load-specs.ts';
 import { stoppable } from './search-scopes.ts';
 
-/** Replays a trace file with the plain semantics, or runs its schedule, and reports whether the model confirms it. */
+/**
+ * `holds replay`: replays a saved trace with the reference semantics, or runs its schedule, and reports whether the current model confirms
+ * it.
+ */
 export async function runReplay(file: string, specs: readonly Spec[], io: Io): Promise<ExitCode> {
   const written = traceIn(file, io.files);
   const spec = specNamed(specs, written.spec);

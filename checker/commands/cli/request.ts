@@ -1,3 +1,5 @@
+/** Turns parsed options into a typed request for one command: applies the defaults, and rejects options that do not go together. */
+
 import { UsageError } from '../../language/errors.ts';
 import { FORMER_NAMES } from '../../language/former-names.ts';
 import { SYMMETRY } from '../../search/engine/result.ts';
@@ -103,7 +105,7 @@ function checkRequest(
   return sweep === undefined ? checkOf(spec, options) : sweepOf(spec, sweep, options);
 }
 
-/** @throws UsageError if there is anything to refuse */
+/** @throws UsageError if the condition is truthy */
 function refuse(found: unknown, why: string): void {
   if (found) throw new UsageError(why);
 }
@@ -150,7 +152,7 @@ function refuseWithFrom(options: Options<'check'>): void {
 const LIMITS = ['maxStates', 'maxDepth', 'maxSeconds', 'memory'];
 const OF_BOTH = [...LIMITS, 'workers', 'queue', 'shard', 'watch', 'compact'];
 
-/** The options that go with `--all` and with `--mutate`. Both check everything as it is declared, so all others are refused. */
+/** The options that go with `--all` and with `--mutate`. Both check everything as it is declared, so all others are rejected. */
 const WITH = {
   all: ['all', ...OF_BOTH, 'format', 'output', 'update', 'strict'],
   mutate: ['mutate', ...OF_BOTH, 'for'],
@@ -185,7 +187,7 @@ const runsRequest = (options: Options<'runs'>, spec = ''): RunsRequest => {
   return { command: 'runs', spec, folder, scope, set, pairs };
 };
 
-/** What each command is asked to do, from its options and arguments. */
+/** Builds the request of each command from its options and arguments. */
 export const REQUESTS = {
   check: checkRequest,
   explore: ({ port, restarted, ...options }: Options<'explore'>, spec = '') => {

@@ -1,3 +1,8 @@
+/**
+ * The command line's wrapper around `checkSpec`. It adds what the library does not need: progress output, Ctrl-C, the memory limit,
+ * `--disk` and parallel searches.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import { requireFeature, supports } from '../../language/model/capabilities.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
@@ -15,7 +20,7 @@ import { MEMORY_SHARE } from './options.ts';
 import { ProgressDisplay } from './progress.ts';
 import type { SearchFlags } from './request.ts';
 
-/** The functions that commands use. */
+/** The services that a command uses. */
 export interface Tools {
   readonly io: Io;
   readonly runSearch: SearchRunner;
@@ -25,7 +30,7 @@ export interface Tools {
 type ScopesRequest = SearchFlags &
   Pick<SearchOptions, 'show'> & { readonly prefix?: SearchPath | undefined };
 
-/** Runs searches so that an interruption stops them with a report. At other times an interruption ends the program. */
+/** Runs searches so that Ctrl-C stops them with a report. At other times Ctrl-C ends the program. */
 export async function stoppable<Result>(
   io: Io,
   run: (signal: AbortSignal) => Promise<Result>,
@@ -114,13 +119,13 @@ const limitsFor = ({ removal, environment }: Configuration, limits: SearchLimits
     ? { ...limits, states: Math.min(limits.states ?? Infinity, MUTANT_COVERING_STATES) }
     : limits;
 
-/** The limits of a search, with that of the memory. The workers of a queue know their own memory. */
+/** The limits of a search, with a default for the memory. The workers of a queue know their own memory. */
 export const limitsOf = ({ queue, limits }: SearchFlags, { megabytes }: Io): SearchLimits => ({
   ...(queue === undefined && { megabytes: Math.max(1, Math.floor(megabytes * MEMORY_SHARE)) }),
   ...limits,
 });
 
-/** Calls `configureScopes`, and records the definition of the model as the running call. */
+/** Calls `configureScopes` so that the supervisor can name the model if its definition hangs. */
 export const configuredScopes: typeof configureScopes = (spec, ...chosen) =>
   runAttributed(`${spec.name}: the definition of the model`, () =>
     configureScopes(spec, ...chosen),

@@ -1,4 +1,5 @@
-// Runs the program in TypeScript that the first argument names, with the arguments after it.
+// Bundles and runs the TypeScript program that the first argument names, with the arguments after it. Projects that have a program of their
+// own around `runHere` start it this way.
 import { resolve } from 'node:path';
 import { start } from '../../loading/start-program.mjs';
 
