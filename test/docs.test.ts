@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { commandOf } from '../checker/commands/cli/options.ts';
+import { buildCommand } from '../checker/commands/cli/options.ts';
 import { folderOf } from '../checker/commands/result-files/counterexample-files.ts';
 import { resultsOnFile } from '../checker/commands/result-files/results-json.ts';
 import { exportedSpecs } from '../checker/language/spec/exported-specs.ts';
@@ -184,7 +184,7 @@ test('docs/commands.md has every option, and no other', () => {
   // The first cell of a row, and the options in it.
   const cells = [...(pages.get('docs/commands.md') ?? '').matchAll(/^\| (`--.*?) \|/gm)];
   const told = cells.flatMap(([, cell = '']) => [...cell.matchAll(/`(.*?)`/g)]);
-  const real = commandOf('check')
+  const real = buildCommand('check')
     .options.filter(({ hidden }) => !hidden)
     .map(({ flags }) => flags.replace('|', '\\|'));
   expect(told.map(([, flags]) => flags).sort()).toEqual(real.sort());

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import type { Specs } from '../../checker/commands/cli/load-specs.ts';
+import type { SpecSource } from '../../checker/commands/cli/load-specs.ts';
 import { run } from '../commands/cli/fake-io.ts';
 import { npmRun, projectOf } from './projects.ts';
 import { postSpec } from './second/specs/post.ts';
@@ -11,7 +11,7 @@ import { grantsSpec, valueSpec } from './second/specs/shelf-value.ts';
 // The project in second/ uses every function of commit 4b1a95e4, which has written its counterexamples. All results here are those of then.
 // The tests in second/test/ are its own.
 const project = projectOf('second');
-const specs: Specs = [postSpec, shelfSpec, grantsSpec, valueSpec];
+const specs: SpecSource = [postSpec, shelfSpec, grantsSpec, valueSpec];
 
 const checked = (line: string) => run(`check ${line}`.split(' '), specs);
 

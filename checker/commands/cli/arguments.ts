@@ -3,7 +3,7 @@
 import { CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
 import { unknownName } from '../../language/suggestions.ts';
-import { COMMANDS, type CommandName, commandOf } from './options.ts';
+import { buildCommand, COMMANDS, type CommandName } from './options.ts';
 import { type CommandRequest, REQUESTS } from './request.ts';
 
 /**
@@ -11,7 +11,10 @@ import { type CommandRequest, REQUESTS } from './request.ts';
  * @param takenByNpm the options that npm consumed, see `optionsTakenByNpm`
  * @throws UsageError in one line, with the most similar valid choice if there is one
  */
-export function requestOf(args: readonly string[], takenByNpm: readonly string[]): CommandRequest {
+export function parseCommandLine(
+  args: readonly string[],
+  takenByNpm: readonly string[],
+): CommandRequest {
   const [name = '', ...rest] = args;
   if (takenByNpm.length > 0) {
     const options = takenByNpm.join(' ');
@@ -20,20 +23,21 @@ export function requestOf(args: readonly string[], takenByNpm: readonly string[]
       `npm consumed ${options} instead of passing it on. Put options after --: ${command}`,
     );
   }
-  const dashed = rest.find((word) => /^[–—−]/.test(word));
+  const dashed = rest.find((argument) => /^[–—−]/.test(argument));
   if (dashed !== undefined)
     throw new UsageError(
       `${dashed} starts with a typographic dash. Use two hyphens: --${dashed.replace(/^[–—−-]+/, '')}.`,
     );
   if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: HELP };
-  if (!isCommand(name)) throw new UsageError(unknownName('command', name, Object.keys(ALL)));
-  return parsed(name, rest);
+  if (!isCommand(name))
+    throw new UsageError(unknownName('command', name, Object.keys(ALL_COMMANDS)));
+  return parseArguments(name, rest);
 }
 
 const isCommand = (name: string): name is CommandName => Object.hasOwn(COMMANDS, name);
 
 /** All commands; `cli/holds.mjs` starts the last two. */
-const ALL = {
+const ALL_COMMANDS = {
   ...COMMANDS,
   worker: { summary: 'run the searches that check --queue distributes through Redis' },
   init: { summary: 'add an example model and spec to your project' },
@@ -45,15 +49,15 @@ const HELP = [
   'Holds is a model checker for distributed protocols and async code.',
   '',
   'Commands:',
-  ...Object.entries(ALL).map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`),
+  ...Object.entries(ALL_COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`),
   '',
   'For the options of a command, run npx holds <command> --help, or see docs/commands.md.',
   '',
 ].join('\n');
 
 /** Parses the arguments of a command with commander. */
-function parsed(name: CommandName, args: readonly string[]): CommandRequest {
-  const command = commandOf(name);
+function parseArguments(name: CommandName, args: readonly string[]): CommandRequest {
+  const command = buildCommand(name);
   let help = '';
   command.exitOverride().configureOutput({
     writeOut: (text) => {
@@ -67,18 +71,18 @@ function parsed(name: CommandName, args: readonly string[]): CommandRequest {
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { command: 'help', text: help };
-    const loose = command.args.slice(1).find((word) => word.includes('='));
+    const assignment = command.args.slice(1).find((argument) => argument.includes('='));
     throw new UsageError(
-      error.code === 'commander.excessArguments' && loose !== undefined
-        ? `Each setting needs its own --set: --set ${loose}`
-        : inOneLine(error),
+      error.code === 'commander.excessArguments' && assignment !== undefined
+        ? `Each setting needs its own --set: --set ${assignment}`
+        : formatCommanderError(error),
     );
   }
   return REQUESTS[name](command.opts(), ...command.args);
 }
 
 /** The message of a commander error in one line, without its prefix. */
-function inOneLine({ code, message }: CommanderError): string {
+function formatCommanderError({ code, message }: CommanderError): string {
   const text = message.replace(/^error: /, '').replace(/\n\((.*)\)$/, '. $1');
   const line = `${text.charAt(0).toUpperCase()}${text.slice(1)}`.replace(/[^.?]$/, '$&.');
   switch (code) {

@@ -26,101 +26,105 @@ import { nextSeed } from '../../search/widening/guided-plan.ts';
 import { readSavedSearches, SavedSearches } from '../../search/widening/saved-searches.ts';
 import { type ScopeProgress, widen } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
-import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
+import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import {
-  beyondText,
-  type Finished,
-  finished,
-  reportOf,
+  type FinishedCheck,
+  finishCheck,
+  formatReport,
+  formatWidening,
   saveTraces,
   suitesOf,
-  supersedingOf,
+  supersedingViolation,
 } from './finished-check.ts';
-import { type Loaded, specsFor } from './load-specs.ts';
+import { type LoadedSpecs, selectSpecs } from './load-specs.ts';
 import { type Format, GRAPH_FORMATS } from './option-values.ts';
 import { writeOutputs } from './outputs.ts';
 import { ProgressLine } from './progress.ts';
-import { traceIn } from './replay-command.ts';
+import { readTrace } from './replay-command.ts';
 import type { CheckRequest } from './request.ts';
 import {
-  configuredScopes,
-  limitsOf,
+  buildScopes,
+  type CommandContext,
+  interruptible,
+  limitsWithMemory,
   searchScopes,
-  stoppable,
-  type Tools,
 } from './search-scopes.ts';
 
 /** Checks a spec, a variant, or all specs of a file. */
 export async function runCheck(
   request: CheckRequest,
-  loaded: Loaded,
-  tools: Tools,
+  loaded: LoadedSpecs,
+  tools: CommandContext,
 ): Promise<ExitCode> {
   const { io } = tools;
   const seconds = startStopwatch();
-  const done: Finished[] = [];
-  const faults: CheckError[] = [];
-  const fail = (fault: CheckError) => {
-    faults.push(fault);
-    io.err.write(errorText(fault, io.err.isTerminal));
-    if (request.format === 'json') io.out.write(textOfFault(fault, 'json'));
+  const done: FinishedCheck[] = [];
+  const errors: CheckError[] = [];
+  const fail = (failure: CheckError) => {
+    errors.push(failure);
+    io.err.write(errorText(failure, io.err.isTerminal));
+    if (request.format === 'json') io.out.write(formatError(failure, 'json'));
   };
-  const { specs: named, faults: notLoaded } = specsFor(loaded, request.spec);
-  const saved = savedTraceOf(request, io);
+  const { specs: named, errors: loadErrors } = selectSpecs(loaded, request.spec);
+  const saved = readSavedTrace(request, io);
   // Of several specs in a file, a trace selects its own.
-  const own = named.filter(({ name }) => name === saved?.trace.spec);
-  const specs = saved === undefined ? named : [...own, ...named].slice(0, 1);
-  const alone = request.disk === undefined ? request.time && '--for' : '--disk';
-  if (alone && specs.length > 1)
+  const matching = named.filter(({ name }) => name === saved?.trace.spec);
+  const specs = saved === undefined ? named : [...matching, ...named].slice(0, 1);
+  const singleSpecOption = request.disk === undefined ? request.time && '--for' : '--disk';
+  if (singleSpecOption && specs.length > 1)
     throw new UsageError(
-      `${alone} works with a single spec, but ${request.spec} exports ${specs.length}.`,
+      `${singleSpecOption} works with a single spec, but ${request.spec} exports ${specs.length}.`,
     );
-  notLoaded.forEach(fail);
+  loadErrors.forEach(fail);
   for (const spec of specs) {
     try {
       done.push(await checkAndReport(spec, request, saved, tools, seconds));
     } catch (error) {
-      fail(faultOf(error, spec, request.variant));
+      fail(toCheckError(error, spec, request.variant));
     }
     if (done.at(-1)?.code === EXIT.interrupted) break;
   }
-  if (done.length + faults.length === 0)
+  if (done.length + errors.length === 0)
     throw new UsageError(`${request.spec} does not export a spec.`);
   // A violation that --for has found is the verdict, so it comes first.
   const all = done.flatMap(
-    (one) => supersedingOf(one) ?? [one.beyond?.violation ?? [], one].flat(),
+    (one) => supersedingViolation(one) ?? [one.widening?.violation ?? [], one].flat(),
   );
   const report = (format: Format, isDetailed = request.details) =>
     [
-      ...faults.map((fault) => textOfFault(fault, format)),
-      ...done.map((one) => reportOf(one, format, createColours(false), isDetailed)),
+      ...errors.map((failure) => formatError(failure, format)),
+      ...done.map((one) => formatReport(one, format, createColours(false), isDetailed)),
     ].join('');
   await writeOutputs(
     request,
     {
       report,
-      page: () => reportPage(all, faults, report('text', true), io.bundle, io.files.read),
+      page: () => reportPage(all, errors, report('text', true), io.bundle, io.files.read),
       traces: all.flatMap((one) => one.traces),
-      suites: () => [...faults.map(suiteOfError), ...done.flatMap((one) => suitesOf(one, io))],
-      results: done.map(({ answer }) => answer.result),
+      suites: () => [...errors.map(suiteOfError), ...done.flatMap((one) => suitesOf(one, io))],
+      results: done.map(({ report: answer }) => answer.result),
       configurations: done.flatMap((one) => one.configurations),
     },
     io,
   );
-  return exitCodeWith(faults, done.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok);
+  return exitCodeWithErrors(errors, done.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok);
 }
 
 /** The trace that `--from` continues. */
-interface Saved {
+interface SavedTrace {
   readonly file: string;
   readonly trace: Trace;
 }
 
-const savedTraceOf = ({ from: file }: CheckRequest, { files }: Io): Saved | undefined =>
-  file === undefined ? undefined : { file, trace: withTraceName(file, () => traceIn(file, files)) };
+const readSavedTrace = ({ from: file }: CheckRequest, { files }: Io): SavedTrace | undefined =>
+  file === undefined
+    ? undefined
+    : { file, trace: withTraceName(file, () => readTrace(file, files)) };
 
-const textOfFault = (fault: CheckError, format: Format): string =>
-  format === 'json' ? formatJsonFile(jsonError(fault)) : errorReport(fault, createColours(false));
+const formatError = (failure: CheckError, format: Format): string =>
+  format === 'json'
+    ? formatJsonFile(jsonError(failure))
+    : errorReport(failure, createColours(false));
 
 /**
  * Checks a spec or variant in its scopes and, with `--for`, spends the rest of the time budget.
@@ -129,23 +133,23 @@ const textOfFault = (fault: CheckError, format: Format): string =>
 async function checkAndReport(
   spec: Spec,
   request: CheckRequest,
-  saved: Saved | undefined,
-  tools: Tools,
+  saved: SavedTrace | undefined,
+  tools: CommandContext,
   seconds: () => number,
-): Promise<Finished> {
+): Promise<FinishedCheck> {
   const { io } = tools;
   const { time, keep, format, details } = request;
-  refuseStateOptions(spec, request);
+  rejectStateOptions(spec, request);
   // A file with other content is rejected before the search.
   if (keep !== undefined) readSavedSearches(keep, io.files);
   const start = saved && (await findStartingPoint(spec, saved.trace, request, saved.file));
-  const configurations = start ? [start.configuration] : configuredScopes(spec, request);
+  const configurations = start ? [start.configuration] : buildScopes(spec, request);
   rejectOptionsForAnyNetwork(configurations, { '--for': time !== undefined });
-  const left = () => (time ?? 0) - seconds();
+  const secondsLeft = () => (time ?? 0) - seconds();
   const runSearch =
-    time === undefined ? tools.runSearch : withEarlyStop(tools.runSearch, time, left);
+    time === undefined ? tools.runSearch : withEarlyStop(tools.runSearch, time, secondsLeft);
   const own = startStopwatch();
-  const searched = await stoppable(io, (signal) =>
+  const searched = await interruptible(io, (signal) =>
     searchScopes(
       configurations,
       { ...request, prefix: start?.prefix },
@@ -155,28 +159,30 @@ async function checkAndReport(
   );
   // Several scopes may be searched at once.
   const timed = { ...searched, result: { ...searched.result, seconds: own() } };
-  const checked = await finished(spec, configurations, timed, request, tools);
+  const checked = await finishCheck(spec, configurations, timed, request, tools);
   const scopes = time === undefined ? undefined : scopesToContinue(checked);
-  const paint = createColours(io.out.isTerminal);
+  const colours = createColours(io.out.isTerminal);
   // JSON is a single object, and a later violation would supersede any verdict but HOLDS.
   const isHeldBack =
     scopes !== undefined && (format === 'json' || timed.result.outcome !== 'holds');
   if (!isHeldBack) {
-    io.out.write(reportOf(checked, format, paint, details));
+    io.out.write(formatReport(checked, format, colours, details));
     await saveTraces(checked, request, io);
   }
   if (scopes === undefined) return checked;
-  const all = await spendRest(checked, scopes, request, tools, left);
+  const all = await spendRemainingBudget(checked, scopes, request, tools, secondsLeft);
   io.out.write(
-    isHeldBack ? reportOf(all, format, paint, details) : beyondText(all, paint, details),
+    isHeldBack
+      ? formatReport(all, format, colours, details)
+      : formatWidening(all, colours, details),
   );
-  if (isHeldBack && !supersedingOf(all)) await saveTraces(checked, request, io);
-  if (all.beyond?.violation) await saveTraces(all.beyond.violation, request, io);
+  if (isHeldBack && !supersedingViolation(all)) await saveTraces(checked, request, io);
+  if (all.widening?.violation) await saveTraces(all.widening.violation, request, io);
   return all;
 }
 
 /** @throws UsageError if an option needs stored states */
-function refuseStateOptions({ name, model }: Spec, { time, outputs }: CheckRequest): void {
+function rejectStateOptions({ name, model }: Spec, { time, outputs }: CheckRequest): void {
   if (time !== undefined) requireFeature(name, model, 'states', '--for');
   const output = outputs.find(({ format }) => [...GRAPH_FORMATS, 'html'].includes(format));
   if (output !== undefined)
@@ -184,7 +190,11 @@ function refuseStateOptions({ name, model }: Spec, { time, outputs }: CheckReque
 }
 
 /** The finished and unfinished scopes of a check; undefined if it has a result that further searches would not change. */
-function scopesToContinue({ answer, configurations, code }: Finished): ScopeProgress | undefined {
+function scopesToContinue({
+  report: answer,
+  configurations,
+  code,
+}: FinishedCheck): ScopeProgress | undefined {
   const results = answer.result.scopes ?? [answer.result];
   if (results.some(({ stopped }) => stopped === 'interrupted' || stopped === 'depth'))
     return undefined;
@@ -201,55 +211,59 @@ function scopesToContinue({ answer, configurations, code }: Finished): ScopeProg
 }
 
 /** Spends the rest of the time budget after the exhaustive search of the scopes. */
-async function spendRest(
-  checked: Finished,
+async function spendRemainingBudget(
+  checked: FinishedCheck,
   scopes: ScopeProgress,
   request: CheckRequest,
-  tools: Tools,
-  left: () => number,
-): Promise<Finished> {
-  const { io, runSearch, lanes } = tools;
-  const { spec, answer } = checked;
+  tools: CommandContext,
+  secondsLeft: () => number,
+): Promise<FinishedCheck> {
+  const { io, runSearch, concurrency: lanes } = tools;
+  const { spec, report: answer } = checked;
   const { keep, variant, engine, symmetry } = request;
   const { strategy } = answer.result;
   // A variant may declare a guided search, whose rounds should not be repeated.
   const seed = strategy === 'guided' ? nextSeed(answer.seed) : answer.seed;
   const { program, holds } = io.onDisk('');
   const version = `${program} ${holds}`;
-  const kept = keep ? new SavedSearches(keep, answer.result, version, io.files) : undefined;
+  const progressFile = keep ? new SavedSearches(keep, answer.result, version, io.files) : undefined;
   const line = new ProgressLine(io.err);
-  const used = startStopwatch();
+  const elapsed = startStopwatch();
   const activity = scopes.unfinished.length === 0 ? 'larger searches' : 'guided search';
   const onProgress = () =>
-    line.show(() => `${spec.name}, ${activity}  ${duration(Math.max(0, left()))} left`, used());
-  const { widened, isInterrupted } = await stoppable(io, async (signal) => {
-    const limits = limitsOf(request, io);
+    line.show(
+      () => `${spec.name}, ${activity}  ${duration(Math.max(0, secondsLeft()))} left`,
+      elapsed(),
+    );
+  const { widened, isInterrupted } = await interruptible(io, async (signal) => {
+    const limits = limitsWithMemory(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const context = { spec, variant, runSearch, options };
-    const widened = await widen(context, scopes, { concurrency: lanes, secondsLeft: left }, kept);
+    const widened = await widen(context, scopes, { concurrency: lanes, secondsLeft }, progressFile);
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();
-  if (kept?.failure !== undefined) io.err.write(`${escapeInvisibleInLines(kept.failure)}\n`);
-  const { violated, errors: faults } = widened;
+  if (progressFile?.failure !== undefined)
+    io.err.write(`${escapeInvisibleInLines(progressFile.failure)}\n`);
+  const { violated, errors } = widened;
   const violation =
-    violated && (await violationOf(checked, violated, widened.seed, request, tools));
-  const rest = faults.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;
-  return { ...checked, beyond: { ...widened, violation }, code: violation?.code ?? rest };
+    violated && (await finishViolation(checked, violated, widened.seed, request, tools));
+  const rest = errors.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;
+  return { ...checked, widening: { ...widened, violation }, code: violation?.code ?? rest };
 }
 
 /** Turns the result of a later search into a check of its own. */
-async function violationOf(
-  { spec, answer }: Finished,
+async function finishViolation(
+  { spec, report: answer }: FinishedCheck,
   result: CheckResult,
   seed: number,
   request: CheckRequest,
-  tools: Tools,
-): Promise<Finished> {
+  tools: CommandContext,
+): Promise<FinishedCheck> {
   const configuration = configure(spec, result);
   const { hasDeclaredSettings } = configuration;
   const found = await combineScopeResults([configuration], [result]);
-  return finished(
+  return finishCheck(
     spec,
     [configuration],
     { ...answer, ...found, hasDeclaredSettings, seed },

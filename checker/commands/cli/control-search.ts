@@ -9,7 +9,7 @@ import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { SearchFlags } from './request.ts';
-import { configuredScopes, searchScopes, type Tools } from './search-scopes.ts';
+import { buildScopes, type CommandContext, searchScopes } from './search-scopes.ts';
 
 /** The state limit of a control search after a violation that may be far too deep for breadth-first search. */
 const CONTROL_STATES = 20_000;
@@ -21,37 +21,37 @@ const CONTROL_STATES = 20_000;
  */
 export async function failsAnyway(
   spec: Spec,
-  answer: CheckReport,
+  report: CheckReport,
   request: SearchFlags,
-  tools: Tools,
+  tools: CommandContext,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { variant: name = '', scope, set = {} } = answer.result;
+  const { variant: name = '', scope, set = {} } = report.result;
   const variant = spec.variants[name];
-  const found = failureToShow(answer);
+  const found = failureToShow(report);
   if (variant === undefined || found?.name !== variant.violates) return false;
   // The original model need not allow the prefix, and a search from the start to that depth would hardly end.
-  if (answer.result.prefix !== undefined) return false;
-  const correct = correctForms(spec, variant, set, found.scope ?? scope, found.name);
-  const { strategy, complete, states, isCovering } = answer.result;
-  const isInOrder = supports(spec.model, 'states') && !correct[0]?.environment.isAnyNetwork;
-  const hasDepth = found.path?.loop === undefined && isInOrder;
+  if (report.result.prefix !== undefined) return false;
+  const originals = originalConfigurations(spec, variant, set, found.scope ?? scope, found.name);
+  const { strategy, complete, states, isCovering } = report.result;
+  const isBreadthFirst = supports(spec.model, 'states') && !originals[0]?.environment.isAnyNetwork;
+  const hasDepth = found.path?.loop === undefined && isBreadthFirst;
   const depth = hasDepth ? found.path?.steps.length : undefined;
   const isPartial = strategy !== 'bfs' || isCovering === true;
-  if (isPartial && (await replaysIn(correct[0], answer.traceOf(found)))) return true;
-  const most = Math.max(CONTROL_STATES, complete ? 2 * states : 0);
+  if (isPartial && (await isReproducedIn(originals[0], report.traceOf(found)))) return true;
+  const maxStates = Math.max(CONTROL_STATES, complete ? 2 * states : 0);
   const limits = {
     ...request.limits,
     ...(depth !== undefined && { depth }),
-    ...(isPartial && { states: most }),
+    ...(isPartial && { states: maxStates }),
   };
   const flags = { ...request, strategy: 'bfs', disk: undefined, limits } as const;
   const label = `${spec.name}, original model  `;
-  const { result } = await searchScopes(correct, flags, tools, signal, label);
+  const { result } = await searchScopes(originals, flags, tools, signal, label);
   return result.properties.some((one) => one.name === found.name && isFailed(one));
 }
 
-const replaysIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>
+const isReproducedIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>
   configuration !== undefined &&
   trace !== undefined &&
   (await runInMacrotask(() => replayTrace(trace, configuration))).verdict === 'confirmed';
@@ -60,7 +60,7 @@ const replaysIn = async (configuration?: Configuration, trace?: Trace): Promise<
  * Whether a variant replaces rules, but none of them returned a different result in its counterexample. A deadlock or a liveness violation
  * is exempt, because a rule may have forbidden the missing step.
  */
-export const playsNoPart = (
+export const areRulesUnused = (
   { variants }: Spec,
   { variant, property, loop, steps }: Trace,
 ): boolean =>
@@ -69,19 +69,19 @@ export const playsNoPart = (
   property.kind !== 'deadlock-free' &&
   steps.every(({ overruled }) => overruled === undefined);
 
-function correctForms(
+function originalConfigurations(
   spec: Spec,
   variant: Variant,
   settings: SpecSettings,
   scope: string | undefined,
   name: string,
 ): readonly Configuration[] {
-  const own = Object.entries(settings).filter(
+  const remaining = Object.entries(settings).filter(
     ([setting]) => changesModel(variant) || !(setting in variant.set),
   );
-  const set = { ...(changesModel(variant) && variant.set), ...Object.fromEntries(own) };
+  const set = { ...(changesModel(variant) && variant.set), ...Object.fromEntries(remaining) };
   // A witness is missing only if no scope reaches it.
-  return configuredScopes(spec, { scope, set }).map((configuration) => ({
+  return buildScopes(spec, { scope, set }).map((configuration) => ({
     ...configuration,
     properties: configuration.properties.filter((property) => property.name === name),
     violates: name,

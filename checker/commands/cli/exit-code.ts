@@ -25,32 +25,32 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
  * The exit code of a single check. The expected violation of a variant gives 1, too. A missing witness gives 1 only if all settings are as
  * declared: with others it may be out of reach.
  */
-export function exitCodeOf(answer: CheckReport): ExitCode {
-  if (answer.result.stopped === 'interrupted') return EXIT.interrupted;
-  const expectation = expectationOf(answer);
+export function exitCodeOf(report: CheckReport): ExitCode {
+  if (report.result.stopped === 'interrupted') return EXIT.interrupted;
+  const expectation = expectationOf(report);
   if (expectation === 'undecided') return EXIT.inconclusive;
-  if (failsStrictly(answer)) return EXIT.violated;
-  if (expectation === 'not reached' && !answer.hasDeclaredSettings) return EXIT.ok;
+  if (failsStrictly(report)) return EXIT.violated;
+  if (expectation === 'not reached' && !report.hasDeclaredSettings) return EXIT.ok;
   return expectation === 'passed' ? EXIT.ok : EXIT.violated;
 }
 
 /** Classifies an error that was thrown in the check of a spec or variant. */
-export function faultOf(error: unknown, spec?: Spec, variant?: string): CheckError {
-  const of = { spec: spec?.name ?? '', variant, file: spec?.file };
-  if (error instanceof LimitReached) return { ...of, kind: 'limit', message: error.message };
+export function toCheckError(error: unknown, spec?: Spec, variant?: string): CheckError {
+  const subject = { spec: spec?.name ?? '', variant, file: spec?.file };
+  if (error instanceof LimitReached) return { ...subject, kind: 'limit', message: error.message };
   if (error instanceof UsageError || error instanceof ModelError)
-    return { ...of, kind: 'faulty', message: messageWithStack(error) };
+    return { ...subject, kind: 'faulty', message: messageWithStack(error) };
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const message = `This is a bug in Holds. Please report it, and include this output:\n${detail}`;
-  return { ...of, kind: 'bug', message };
+  return { ...subject, kind: 'bug', message };
 }
 
 /**
  * The exit code of a command that could not check everything.
  * @param rest the exit code of the checks that did run
  */
-export function exitCodeWith(faults: readonly CheckError[], rest: ExitCode): ExitCode {
-  const kinds = faults.map(({ kind }) => kind);
+export function exitCodeWithErrors(errors: readonly CheckError[], rest: ExitCode): ExitCode {
+  const kinds = errors.map(({ kind }) => kind);
   if (rest === EXIT.interrupted) return rest;
   if (kinds.includes('bug')) return EXIT.bug;
   if (kinds.includes('faulty')) return EXIT.usage;

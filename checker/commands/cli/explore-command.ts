@@ -16,11 +16,11 @@ import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../outside/io.ts';
-import { type ExitCode, faultOf } from './exit-code.ts';
-import { type Loaded, specNamed, specsFor } from './load-specs.ts';
-import { traceIn } from './replay-command.ts';
+import { type ExitCode, toCheckError } from './exit-code.ts';
+import { type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
+import { readTrace } from './replay-command.ts';
 import type { ExploreRequest } from './request.ts';
-import { searchScopes, stoppable, type Tools } from './search-scopes.ts';
+import { type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
 
 /**
  * `explore`: serves the page of the explorer, and runs the searches that it requests, until the program is interrupted.
@@ -28,19 +28,22 @@ import { searchScopes, stoppable, type Tools } from './search-scopes.ts';
  */
 export async function runExplore(
   request: ExploreRequest,
-  all: Loaded,
-  tools: Tools,
+  loaded: LoadedSpecs,
+  tools: CommandContext,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const { specs, bundle, data, error } = await contentOf(request, all, io).catch(async (thrown) => {
-    if (!request.restarted) throw thrown;
-    // A spec is missing if its module failed to load, and that error has already been printed.
-    const faults = thrown instanceof UsageError ? all.faults : [];
-    const error = faults.map(({ message }) => message).join('\n') || faultOf(thrown).message;
-    if (faults.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
-    const data = { start: emptyWalk(request), found: [], sources: { handlers: {}, files: {} } };
-    return { specs: [], bundle: await io.bundle([]), data, error };
-  });
+  const { specs, bundle, data, error } = await loadPageContent(request, loaded, io).catch(
+    async (thrown) => {
+      if (!request.restarted) throw thrown;
+      // A spec is missing if its module failed to load, and that error has already been printed.
+      const loadErrors = thrown instanceof UsageError ? loaded.errors : [];
+      const error =
+        loadErrors.map(({ message }) => message).join('\n') || toCheckError(thrown).message;
+      if (loadErrors.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
+      const data = { start: emptyWalk(request), found: [], sources: { handlers: {}, files: {} } };
+      return { specs: [], bundle: await io.bundle([]), data, error };
+    },
+  );
   const subject = JSON.stringify(selectionOf(request));
   const served = { subject, version: hashOf(explorerPage(bundle, data)), error };
   const page = explorerPage(bundle, { ...data, served });
@@ -49,9 +52,9 @@ export async function runExplore(
     if (path === '/') return page;
     if (path === '/status') return JSON.stringify(served);
     if (path !== '/find') return undefined;
-    const answer = searches.then(() => find(walkFromText(query), specs, request, tools));
-    searches = answer.catch(() => {});
-    return JSON.stringify(await answer);
+    const search = searches.then(() => findTrace(walkFromText(query), specs, request, tools));
+    searches = search.catch(() => {});
+    return JSON.stringify(await search);
   }, request.port);
   if (!request.restarted)
     io.out.write(`Exploring ${data.start.spec} at ${address}\nPress Ctrl-C to stop.\n`);
@@ -59,11 +62,13 @@ export async function runExplore(
   return new Promise(() => {});
 }
 
-async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
+async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io: Io) {
   const isTrace = request.spec.endsWith('.json');
-  const start = await runInMacrotask(() => (isTrace ? traceStart : chosenStart)(request, all, io));
-  requireFeature(start.spec, specNamed(all.specs, start.spec).model, 'states', 'The explorer');
-  const { specs } = specsFor(all, isTrace ? start.spec : request.spec);
+  const start = await runInMacrotask(() =>
+    (isTrace ? savedWalk : chosenStart)(request, loaded, io),
+  );
+  requireFeature(start.spec, specNamed(loaded.specs, start.spec).model, 'states', 'The explorer');
+  const { specs } = selectSpecs(loaded, isTrace ? start.spec : request.spec);
   const sources = await runInMacrotask(() => locateHandlers(specs, io.files.read));
   const data = { start, found: [], sources };
   return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
@@ -73,16 +78,20 @@ async function contentOf(request: ExploreRequest, all: Loaded, io: Io) {
  * An empty walk (the explorer's path through the model) in the chosen variant, scope and settings. @throws UsageError if one of them does
  * not exist
  */
-function chosenStart(request: ExploreRequest, all: Loaded): Walk {
-  const [spec] = specsFor(all, request.spec).specs;
+function chosenStart(request: ExploreRequest, loaded: LoadedSpecs): Walk {
+  const [spec] = selectSpecs(loaded, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
   const { scope = scopesOf(spec, false)[0] } = request;
   return emptyWalk(configure(spec, { ...request, scope }));
 }
 
 /** The walk of a counterexample file. @throws UsageError if the model no longer allows this execution */
-function traceStart({ spec: file, restarted }: ExploreRequest, { specs }: Loaded, io: Io): Walk {
-  const trace = traceIn(file, io.files);
+function savedWalk(
+  { spec: file, restarted }: ExploreRequest,
+  { specs }: LoadedSpecs,
+  io: Io,
+): Walk {
+  const trace = readTrace(file, io.files);
   const spec = specNamed(specs, trace.spec);
   const variant = trace.variant ?? undefined;
   const declared = configure(spec, { variant }).parameters;
@@ -102,11 +111,11 @@ function traceStart({ spec: file, restarted }: ExploreRequest, { specs }: Loaded
 }
 
 /** Searches for the property that a walk shows: first in the scope of the walk, then in the others. */
-async function find(
+async function findTrace(
   walk: Walk,
   specs: readonly Spec[],
   request: ExploreRequest,
-  tools: Tools,
+  tools: CommandContext,
 ): Promise<FindResponse> {
   const { shows = '' } = walk;
   const spec = specNamed(specs, walk.spec);
@@ -115,7 +124,7 @@ async function find(
     const properties = configuration.properties.filter((property) => property.name === shows);
     // A variant declares the search for its own violation. Other traces should be the shortest.
     const search = shows === configuration.violates ? configuration.search : undefined;
-    const { result, traceOf } = await stoppable(tools.io, (signal) =>
+    const { result, traceOf } = await interruptible(tools.io, (signal) =>
       searchScopes(
         [{ ...configuration, properties, violates: shows, search }],
         request,

@@ -42,57 +42,63 @@ import {
   save,
   within,
 } from '../result-files/counterexample-files.ts';
-import { failsAnyway, playsNoPart } from './control-search.ts';
+import { areRulesUnused, failsAnyway } from './control-search.ts';
 import { type ExitCode, exitCodeOf } from './exit-code.ts';
 import type { Format } from './option-values.ts';
-import { placesOf } from './outputs.ts';
+import { locatorFor } from './outputs.ts';
 import type { CheckRequest } from './request.ts';
-import { stoppable, type Tools } from './search-scopes.ts';
+import { type CommandContext, interruptible } from './search-scopes.ts';
 
 /** A check with everything that its reports need. */
-export interface Finished {
+export interface FinishedCheck {
   readonly spec: Spec;
   /** One for each chosen scope. */
   readonly configurations: readonly Configuration[];
-  readonly answer: CheckReport;
+  readonly report: CheckReport;
   /** The counterexamples or the witness that are shown. The first is that of `failureToShow`. */
   readonly traces: readonly Trace[];
   readonly code: ExitCode;
   /** With `--for`, the findings of the searches after those of the scopes. */
-  readonly beyond?: Beyond;
+  readonly widening?: FinishedWidening;
 }
 
-interface Beyond extends WideningResult {
-  readonly violation: Finished | undefined;
+interface FinishedWidening extends WideningResult {
+  readonly violation: FinishedCheck | undefined;
 }
 
 /** The violation that `--for` has found, if it replaces the verdict on the scopes. Only a verdict of HOLDS is not replaced. */
-export const supersedingOf = ({ answer, beyond }: Finished): Finished | undefined =>
-  answer.result.outcome === 'holds' ? undefined : beyond?.violation;
+export const supersedingViolation = ({
+  report,
+  widening: beyond,
+}: FinishedCheck): FinishedCheck | undefined =>
+  report.result.outcome === 'holds' ? undefined : beyond?.violation;
 
 /** The whole report of a check. @param isDetailed whether a text report lists everything, as JSON always does */
-export function reportOf(
-  one: Finished,
+export function formatReport(
+  one: FinishedCheck,
   format: Format,
-  paint: Colours,
+  colours: Colours,
   isDetailed: boolean,
 ): string {
-  const { spec, answer, traces, beyond } = one;
+  const { spec, report, traces, widening: beyond } = one;
   if (format === 'text') {
-    const shown = { ...textsOf(traces, { isWhole: isDetailed }), isDetailed };
-    const scopes = supersedingOf(one) ? '' : terminalReport(answer, paint, shown);
-    return `${scopes}${beyondText(one, paint, isDetailed)}`;
+    const shown = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
+    const scopes = supersedingViolation(one) ? '' : terminalReport(report, colours, shown);
+    return `${scopes}${formatWidening(one, colours, isDetailed)}`;
   }
-  const found = beyond?.violation?.answer;
+  const found = beyond?.violation?.report;
   const violation = found ? { ...jsonReport(found), command: reproduceCommand(spec, found) } : null;
   return formatJsonFile({
-    ...jsonReport((supersedingOf(one) ?? one).answer),
+    ...jsonReport((supersedingViolation(one) ?? one).report),
     ...(beyond && { beyond: { ...jsonWidening(beyond), violation } }),
   });
 }
 
 /** Formats traces. The reason of a single counterexample follows the verdict, so that the violation is announced once. */
-function textsOf(traces: readonly Trace[], options: { readonly isWhole: boolean }): ReportOptions {
+function formatTraces(
+  traces: readonly Trace[],
+  options: { readonly isWhole: boolean },
+): ReportOptions {
   const [trace] = traces;
   if (traces.length > 1 || trace?.property.shows !== 'violation')
     return { traces: traces.map((one) => traceToText(one, options)) };
@@ -101,26 +107,26 @@ function textsOf(traces: readonly Trace[], options: { readonly isWhole: boolean 
 }
 
 /** The part of a text report that follows the report of the scopes. It is empty without `--for`. */
-export function beyondText(
-  { spec, beyond }: Finished,
-  paint: Colours,
+export function formatWidening(
+  { spec, widening: beyond }: FinishedCheck,
+  colours: Colours,
   isDetailed: boolean,
 ): string {
   if (beyond === undefined) return '';
   const { violation } = beyond;
-  const searches = wideningReport(spec, beyond, paint);
+  const searches = wideningReport(spec, beyond, colours);
   if (violation === undefined) return searches;
-  return `${searches}${reportOf(violation, 'text', paint, isDetailed)}${reproduceAdvice(spec, violation.answer)}`;
+  return `${searches}${formatReport(violation, 'text', colours, isDetailed)}${reproduceAdvice(spec, violation.report)}`;
 }
 
 /** A check in the form that the CI formats take. A violation that `--for` has found is a suite of its own. */
-export function suitesOf(one: Finished, { files }: Io): readonly Suite[] {
-  const { spec, answer, beyond } = one;
-  const places = placesOf(spec, files);
-  const found = beyond?.violation?.answer;
+export function suitesOf(one: FinishedCheck, { files }: Io): readonly Suite[] {
+  const { spec, report, widening: beyond } = one;
+  const locator = locatorFor(spec, files);
+  const found = beyond?.violation?.report;
   const suites = [
-    ...(supersedingOf(one) ? [] : [suiteOfCheck(answer, places)]),
-    ...(found ? [{ ...suiteOfCheck(found, places), command: reproduceCommand(spec, found) }] : []),
+    ...(supersedingViolation(one) ? [] : [suiteOfCheck(report, locator)]),
+    ...(found ? [{ ...suiteOfCheck(found, locator), command: reproduceCommand(spec, found) }] : []),
   ];
   return suites.map((suite, at) =>
     beyond && at === 0 ? { ...suite, notes: wideningNotes(beyond) } : suite,
@@ -128,34 +134,36 @@ export function suitesOf(one: Finished, { files }: Io): readonly Suite[] {
 }
 
 /** Builds the trace of the counterexample, or of the witness that `--show` names; with `--keep-going`, of every violated property. */
-export async function finished(
+export async function finishCheck(
   spec: Spec,
   configurations: readonly Configuration[],
-  timed: CheckReport,
+  searched: CheckReport,
   request: CheckRequest,
-  tools: Tools,
-): Promise<Finished> {
+  tools: CommandContext,
+): Promise<FinishedCheck> {
   const { io } = tools;
   setActivity('writing the report');
-  const property = failureToShow(timed) ?? shown(timed, request.show);
+  const property = failureToShow(searched) ?? shown(searched, request.show);
   const others = request.keepGoing
-    ? timed.result.properties.filter((one) => one !== property && one.status === 'violated')
+    ? searched.result.properties.filter((one) => one !== property && one.status === 'violated')
     : [];
-  const found = [property ?? [], others].flat().flatMap((one) => timed.traceOf(one) ?? []);
+  const found = [property ?? [], others].flat().flatMap((one) => searched.traceOf(one) ?? []);
   const pruned =
     found.length === 0 && request.engine !== 'reference'
-      ? await prunedOf(timed, configurations, io)
+      ? await explainUndecided(searched, configurations, io)
       : undefined;
-  const answer = {
-    ...timed,
+  const report = {
+    ...searched,
     pruned,
-    failsAnyway: await stoppable(io, (signal) => failsAnyway(spec, timed, request, tools, signal)),
+    failsAnyway: await interruptible(io, (signal) =>
+      failsAnyway(spec, searched, request, tools, signal),
+    ),
     // With --for, the larger and the guided searches follow anyway.
     deeper:
       request.time === undefined && supports(spec.model, 'strategies')
-        ? optionsToGoDeeper(timed.result, request)
+        ? guidedSearchAdvice(searched.result, request)
         : undefined,
-    isBudgeted: request.time !== undefined && timed.limits.seconds === request.time,
+    isBudgeted: request.time !== undefined && searched.limits.seconds === request.time,
     beyond:
       request.time === undefined
         ? largerSettingsOption(
@@ -167,18 +175,18 @@ export async function finished(
     labels: spec.labels,
     hasFaults: spec.model.faults && true,
     choices: spec.choices,
-    isUnchanged: found[0] !== undefined && playsNoPart(spec, found[0]),
+    isUnchanged: found[0] !== undefined && areRulesUnused(spec, found[0]),
   };
   const traces = (pruned ? [pruned.trace] : found).map((one) => ({
     ...withRuleComments(one, spec.file, io.files.read),
     ...(spec.file !== undefined && !spec.file.startsWith('specs/') && { module: spec.file }),
   }));
   setActivity(undefined);
-  return { spec, configurations, answer, traces, code: exitCodeOf(answer) };
+  return { spec, configurations, report, traces, code: exitCodeOf(report) };
 }
 
 /** An execution that shows why a complete search has left a liveness property undecided, if it has. */
-async function prunedOf(
+async function explainUndecided(
   { result, limits }: CheckReport,
   configurations: readonly Configuration[],
   io: Io,
@@ -193,7 +201,7 @@ async function prunedOf(
   const property = configuration?.properties.find(({ name }) => name === open?.name);
   const isPruning = scope?.limits.some(({ cut }) => cut > 0);
   if (!configuration || !property || !isPruning || !result.complete) return undefined;
-  return stoppable(io, (signal) => {
+  return interruptible(io, (signal) => {
     const deadline = new Deadline((limits.seconds ?? Infinity) - result.seconds, signal);
     return runInMacrotask(
       () => deadline.attempt(() => findPrunedExecution(configuration, property)).result,
@@ -202,7 +210,7 @@ async function prunedOf(
 }
 
 /** The options that would continue an unfinished search with guided search, as far as the other options allow them. */
-function optionsToGoDeeper(
+function guidedSearchAdvice(
   { strategy, stopped, isCovering }: CheckResult,
   { engine, disk, from }: CheckRequest,
 ): string | undefined {
@@ -215,13 +223,13 @@ function optionsToGoDeeper(
 
 /** Writes the files of the traces that a check shows, and prints their paths and the commands that open them. */
 export async function saveTraces(
-  { traces }: Finished,
+  { traces }: FinishedCheck,
   { format, from, set = {} }: CheckRequest,
   io: Io,
 ): Promise<void> {
-  const paint = createColours(io.out.isTerminal);
+  const colours = createColours(io.out.isTerminal);
   for (const [at, trace] of traces.entries()) {
-    const usual = at === 0 ? freePath(trace, io.files) : pathBeside(trace);
+    const defaultPath = at === 0 ? freePath(trace, io.files) : pathBeside(trace);
     const folder =
       trace.property.shows === 'pruned'
         ? 'pruned'
@@ -232,11 +240,11 @@ export async function saveTraces(
       from !== undefined
         ? within('continued', pathBeside(trace))
         : folder
-          ? within(folder, usual)
-          : usual;
+          ? within(folder, defaultPath)
+          : defaultPath;
     const saved = await save(filesOf(trace, path), io.files);
     (format === 'json' ? io.err : io.out).write(
-      savedTraceLines(path, saved, paint, trace.schedule === undefined),
+      savedTraceLines(path, saved, colours, trace.schedule === undefined),
     );
   }
 }

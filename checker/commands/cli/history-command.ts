@@ -13,10 +13,10 @@ import {
 import type { Io } from '../outside/io.ts';
 import { folderOf, save } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
-import { isFile, type Loaded } from './load-specs.ts';
+import { isFile, type LoadedSpecs } from './load-specs.ts';
 import type { HistoryRequest } from './request.ts';
 
-const CODES = { holds: EXIT.ok, violated: EXIT.violated, inconclusive: EXIT.inconclusive };
+const EXIT_CODES = { holds: EXIT.ok, violated: EXIT.violated, inconclusive: EXIT.inconclusive };
 
 /**
  * `holds history`: checks whether the history in each file is linearizable, or satisfies an isolation level, and saves a diagram of each
@@ -24,21 +24,21 @@ const CODES = { holds: EXIT.ok, violated: EXIT.violated, inconclusive: EXIT.inco
  */
 export async function runHistory(
   { spec, files, states }: HistoryRequest,
-  { modules, faults }: Loaded,
+  { modules, errors: faults }: LoadedSpecs,
   io: Io,
 ): Promise<ExitCode> {
   if (faults[0] !== undefined) throw new ModelError(faults[0].message);
-  const check = fileCheck(spec, isFile(spec) ? modules[0] : undefined, states);
-  const paint = createColours(io.out.isTerminal);
+  const checkFile = createFileCheck(spec, isFile(spec) ? modules[0] : undefined, states);
+  const colours = createColours(io.out.isTerminal);
   const codes: ExitCode[] = [];
   for (const file of files) {
-    const { outcome, text, picture } = check(file, [...io.files.lines(file)]);
-    io.out.write(`  ${colourOf(outcome, paint)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`);
-    codes.push(CODES[outcome]);
+    const { outcome, text, picture } = checkFile(file, [...io.files.lines(file)]);
+    io.out.write(`  ${colourOf(outcome, colours)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`);
+    codes.push(EXIT_CODES[outcome]);
     if (picture === undefined) continue;
     const name = file.replace(/^[./\\]+/, '').replace(/\.\w+$/, '');
-    const drawn = { path: `${folderOf(`histories/${name}`)}.svg`, text: () => picture };
-    io.out.write(savedFileLines(await save([drawn], io.files), paint));
+    const diagramFile = { path: `${folderOf(`histories/${name}`)}.svg`, text: () => picture };
+    io.out.write(savedFileLines(await save([diagramFile], io.files), colours));
   }
   return [EXIT.violated, EXIT.inconclusive].find((code) => codes.includes(code)) ?? EXIT.ok;
 }
@@ -50,7 +50,7 @@ type FileCheck = (
 ) => Pick<CheckedHistory, 'outcome' | 'text' | 'picture'>;
 
 /** The exports of the user's module determine the check: an isolation level, or a sequential specification. */
-function fileCheck(path: string, exported: object | undefined, states?: number): FileCheck {
+function createFileCheck(path: string, exported: object | undefined, states?: number): FileCheck {
   const isolation = exportedIsolationLevel(path, exported);
   if (isolation !== undefined)
     return (file, lines) => checkTransactions(readTransactions(file, lines), isolation);

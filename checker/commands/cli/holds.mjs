@@ -23,28 +23,28 @@ import { start } from '../../loading/start-program.mjs';
 const SPECS = 'specs';
 const WATCH = '--watch';
 const MODULE = /(?<!\.test|\.d)\.[cm]?[jt]sx?$/;
-const ENDINGS = ['.ts', '.tsx', '.mts', '.js', '.mjs'];
+const EXTENSIONS = ['.ts', '.tsx', '.mts', '.js', '.mjs'];
 /** Hidden files, which editors and macOS make beside others (`._raft.ts`, `.#raft.ts`), and hidden folders. */
 const HIDDEN = /(^|[/\\])\./;
 /** This module in the sources of a clone. */
 const SOURCE = new URL('../../../checker/commands/cli/holds.mjs', import.meta.url).href;
 
 // `npm run` needs a `--` before options, so people also write it for `npx`.
-const [command = 'check', ...args] = process.argv.slice(2).filter((word) => word !== '--');
+const [command = 'check', ...args] = process.argv.slice(2).filter((argument) => argument !== '--');
 if (command === 'init') (await import('../library/init.mjs')).init(args);
-else if (command === 'worker') await start(own('../queue/worker'), args);
+else if (command === 'worker') await start(ownModule('../queue/worker'), args);
 else {
-  const names = args.map(moduleMeant);
+  const names = args.map(resolveModuleArgument);
   const named = names.find((name) => name !== undefined) ?? moduleOfTrace(args);
-  const program = () => programOf(command, named === undefined ? specFiles() : [resolve(named)]);
-  const words = args.map((word, at) => names[at] ?? word);
+  const program = () => writeProgram(command, named === undefined ? specFiles() : [resolve(named)]);
+  const commandArgs = args.map((argument, at) => names[at] ?? argument);
   if (named === undefined && isBuiltInClone()) await import(SOURCE);
-  else if (command === 'explore' || (command === 'check' && words.includes(WATCH))) {
+  else if (command === 'explore' || (command === 'check' && commandArgs.includes(WATCH))) {
     const { watch } = await import('../../loading/watch.mjs');
-    const others = words.filter((word) => word !== WATCH);
+    const others = commandArgs.filter((argument) => argument !== WATCH);
     const folders = () => (named === undefined ? [...specFolders(), 'models'] : [dirname(named)]);
     await watch(program, others, () => [...folders(), 'tsconfig.json'], command === 'explore');
-  } else await start(program(), words, { toleratesBrokenModules: true });
+  } else await start(program(), commandArgs, { toleratesBrokenModules: true });
 }
 
 /** Whether this is `npx holds` in a clone. It runs the built package, but the specs there import the sources, and the two do not mix. */
@@ -58,19 +58,19 @@ function isBuiltInClone() {
  * The path of the module that an argument refers to; undefined if there is none. For `specs/raft.ts` people also type `specs\\raft.ts`,
  * `./specs/raft`, `specs/raft.tsx`, and `raft.ts`.
  */
-function moduleMeant(word) {
-  const path = word.replaceAll('\\', '/');
+function resolveModuleArgument(argument) {
+  const path = argument.replaceAll('\\', '/');
   const isFile = MODULE.test(path);
-  if (/^-|=/.test(word) || !(isFile || path.includes('/'))) return undefined;
+  if (/^-|=/.test(argument) || !(isFile || path.includes('/'))) return undefined;
   const stem = path.replace(MODULE, '');
-  const paths = ENDINGS.map((ending) => `${stem}${ending}`);
+  const paths = EXTENSIONS.map((extension) => `${stem}${extension}`);
   const inSpecs = isFile ? paths.map((one) => `${SPECS}/${one}`) : [];
-  return [...(isFile ? [word, path] : []), ...paths, ...inSpecs].find((one) => existsSync(one));
+  return [...(isFile ? [argument, path] : []), ...paths, ...inSpecs].find((one) => existsSync(one));
 }
 
 /** The module that a trace file names, whose spec is not in specs/; undefined if there is none. */
-function moduleOfTrace(words) {
-  const file = words.find((word) => word.endsWith('.json') && existsSync(word));
+function moduleOfTrace(commandArgs) {
+  const file = commandArgs.find((argument) => argument.endsWith('.json') && existsSync(argument));
   if (file === undefined || !['replay', 'explore'].includes(command)) return undefined;
   try {
     const { module } = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
@@ -99,48 +99,48 @@ function specFolders() {
 }
 
 /** The path of a module of Holds. The package has them in JavaScript with declarations, the repository in TypeScript. */
-function own(name) {
+function ownModule(name) {
   const type = existsSync(new URL('../../index.d.ts', import.meta.url)) ? 'js' : 'ts';
   return fileURLToPath(new URL(`${name}.${type}`, import.meta.url));
 }
 
 /** Writes a program that runs a command on all specs that some modules export; returns its path. */
-function programOf(command, files) {
+function writeProgram(command, files) {
   const text = JSON.stringify;
   const nameOf = (file) => relative('.', file).replaceAll(sep, '/');
   // Each module is loaded by itself, so that a faulty one does not stop the others.
   const modules = files.map((file) => `  ${text(nameOf(file))}: () => import(${text(file)}),\n`);
   const program = [
-    `import { runHere } from ${text(own('node'))};`,
+    `import { runHere } from ${text(ownModule('node'))};`,
     `void runHere(${text(command)}, {\n${modules.join('')}});`,
   ].join('\n');
   const file = `${command}-${createHash('sha256').update(program).digest('hex').slice(0, 16)}.mts`;
   // In a container the project may be read-only.
   try {
     if (existsSync('node_modules'))
-      return written(resolve('node_modules/.cache/holds', file), program);
+      return writeIfMissing(resolve('node_modules/.cache/holds', file), program);
   } catch {}
   // All users share the temporary folder, so another one may have a file of this name.
   try {
-    return written(join(tmpdir(), file), program);
+    return writeIfMissing(join(tmpdir(), file), program);
   } catch {}
-  return written(join(mkdtempSync(join(tmpdir(), 'holds-')), file), program);
+  return writeIfMissing(join(mkdtempSync(join(tmpdir(), 'holds-')), file), program);
 }
 
 /** Writes a file unless it exists already, and returns its path. @throws an error if another user has put something at that path */
-function written(file, text) {
-  if (isThere(file, text)) return file;
+function writeIfMissing(file, text) {
+  if (isTrustedCopy(file, text)) return file;
   // Renamed when complete, because other processes may write the same file.
-  const draft = `${file}.${process.pid}`;
+  const temporary = `${file}.${process.pid}`;
   mkdirSync(dirname(file), { recursive: true });
-  rmSync(draft, { force: true });
-  writeFileSync(draft, text, { flag: 'wx' });
-  renameSync(draft, file);
+  rmSync(temporary, { force: true });
+  writeFileSync(temporary, text, { flag: 'wx' });
+  renameSync(temporary, file);
   return file;
 }
 
 /** Whether a file has this text, and no user but this one and the administrator can change it. */
-function isThere(file, text) {
+function isTrustedCopy(file, text) {
   const stat = lstatSync(file, { throwIfNoEntry: false });
   const isTrusted = stat?.isFile() && [0, process.getuid?.()].includes(stat.uid);
   return isTrusted && readFileSync(file, 'utf8') === text;

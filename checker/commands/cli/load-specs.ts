@@ -16,70 +16,73 @@ import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
 export type Modules = Readonly<Record<string, () => object | Promise<object>>>;
 
 /** The specs, a function that loads them, or their modules, each of which may fail to load. */
-export type Specs = readonly Spec[] | (() => Promise<readonly Spec[]>) | Modules;
+export type SpecSource = readonly Spec[] | (() => Promise<readonly Spec[]>) | Modules;
 
 /** The specs of a program, the exports of its modules, and an error for each module or name that cannot be used. */
-export interface Loaded {
+export interface LoadedSpecs {
   readonly specs: readonly Spec[];
   readonly modules: readonly object[];
-  readonly faults: readonly CheckError[];
+  readonly errors: readonly CheckError[];
 }
 
 /**
  * Loads the specs of a program.
  * @throws ModelError for whatever a function that loads them all throws
  */
-export async function loaded(specs: Specs): Promise<Loaded> {
-  if (isList(specs)) return withoutNamesakes(specs, []);
-  if (typeof specs !== 'function') return loadedEach(specs);
+export async function loadSpecs(specs: SpecSource): Promise<LoadedSpecs> {
+  if (isList(specs)) return dropDuplicateNames(specs, []);
+  if (typeof specs !== 'function') return loadModules(specs);
   const outer = beginCall('the loading of the specs');
   try {
-    return withoutNamesakes(await specs(), []);
+    return dropDuplicateNames(await specs(), []);
   } catch (error) {
-    throw new ModelError(failedLoading(error));
+    throw new ModelError(describeLoadFailure(error));
   } finally {
     endCall(outer);
   }
 }
 
 /** `Array.isArray` does not narrow a readonly array. */
-const isList = (specs: Specs): specs is readonly Spec[] => Array.isArray(specs);
+const isList = (specs: SpecSource): specs is readonly Spec[] => Array.isArray(specs);
 
-async function loadedEach(modules: Modules): Promise<Loaded> {
+async function loadModules(modules: Modules): Promise<LoadedSpecs> {
   const exported: Record<string, object> = {};
-  const faults: CheckError[] = [];
+  const errors: CheckError[] = [];
   for (const [file, load] of Object.entries(modules)) {
     const outer = beginCall(`the loading of ${file}`);
     try {
-      exported[file] = await noting(file, load);
+      exported[file] = await loadTrackingBackgroundWork(file, load);
     } catch (error) {
-      faults.push({ spec: file, file, kind: 'faulty', message: failedLoading(error, file) });
+      errors.push({ spec: file, file, kind: 'faulty', message: describeLoadFailure(error, file) });
     } finally {
       endCall(outer);
     }
   }
-  return { ...withoutNamesakes(exportedSpecs(exported), faults), modules: Object.values(exported) };
+  return {
+    ...dropDuplicateNames(exportedSpecs(exported), errors),
+    modules: Object.values(exported),
+  };
 }
 
 /** The files that started a background operation, such as a connection, while they were loaded. */
-const busy = new Set<string>();
+const filesWithBackgroundWork = new Set<string>();
 
-async function noting(file: string, load: Modules[string]): Promise<object> {
+async function loadTrackingBackgroundWork(file: string, load: Modules[string]): Promise<object> {
   const hook = globalThis.process?.getBuiltinModule?.('node:async_hooks').createHook({
     init: (_, type) => {
-      if (!/^(PROMISE|TickObject|Microtask)$/.test(type)) busy.add(file);
+      if (!/^(PROMISE|TickObject|Microtask)$/.test(type)) filesWithBackgroundWork.add(file);
     },
   });
   hook?.enable();
   try {
-    return await unlessStalled(load());
+    return await rejectIfStalled(load());
   } finally {
     hook?.disable();
   }
 }
 
 /** @throws ModelError if the process has nothing left to do, which would otherwise end it without a result */
-async function unlessStalled(loading: object | Promise<object>): Promise<object> {
+async function rejectIfStalled(loading: object | Promise<object>): Promise<object> {
   let onIdle = (): void => {};
   const stalled = new Promise<never>((_, reject) => {
     // After another turn of the event loop, this event can happen again.
@@ -96,22 +99,22 @@ async function unlessStalled(loading: object | Promise<object>): Promise<object>
 const NEVER_SETTLES = 'a top-level await waits for a promise that never settles.';
 
 /** The message for an uncaught error; undefined if no spec file can be its cause. */
-export const lateFailure = (error: unknown): string | undefined =>
-  busy.size === 0
+export const describeLateFailure = (error: unknown): string | undefined =>
+  filesWithBackgroundWork.size === 0
     ? undefined
-    : `${[...busy].join(' or ')} started a background operation, such as a connection, when it was loaded, and that operation has now failed: ${thrownMessage(error)}\nNo further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.`;
+    : `${[...filesWithBackgroundWork].join(' or ')} started a background operation, such as a connection, when it was loaded, and that operation has now failed: ${thrownMessage(error)}\nNo further specs can be checked. Start the operation in a function that is called later, or use freshModules to replace the module that starts it.`;
 
 /** Leaves out specs with the same name, because only the first would be found by it. */
-function withoutNamesakes(specs: readonly Spec[], faults: readonly CheckError[]): Loaded {
+function dropDuplicateNames(specs: readonly Spec[], errors: readonly CheckError[]): LoadedSpecs {
   const names = specs.map(({ name }) => name);
   const shared = new Set(names.filter((name, at) => names.indexOf(name) !== at));
   return {
     specs: specs.filter(({ name }) => !shared.has(name)),
     modules: [],
-    faults: [
-      ...faults,
+    errors: [
+      ...errors,
       ...[...shared].map((name) =>
-        sharedName(
+        duplicateNameError(
           name,
           specs.filter((one) => one.name === name),
         ),
@@ -120,9 +123,9 @@ function withoutNamesakes(specs: readonly Spec[], faults: readonly CheckError[])
   };
 }
 
-function sharedName(name: string, namesakes: readonly Spec[]): CheckError {
-  const files = [...new Set(namesakes.flatMap(({ file }) => file ?? []))];
-  const number = namesakes.length === 2 ? 'two' : namesakes.length;
+function duplicateNameError(name: string, duplicates: readonly Spec[]): CheckError {
+  const files = [...new Set(duplicates.flatMap(({ file }) => file ?? []))];
+  const number = duplicates.length === 2 ? 'two' : duplicates.length;
   const where = files.length === 0 ? '' : ` (in ${files.join(' and ')})`;
   return {
     spec: name,
@@ -136,7 +139,7 @@ function sharedName(name: string, namesakes: readonly Spec[]): CheckError {
  * Explains why a module could not be loaded, and names the innermost one: nothing but models and specs runs during loading.
  * @param file the module of the specs, if only one is loaded
  */
-function failedLoading(error: unknown, file?: string): string {
+function describeLoadFailure(error: unknown, file?: string): string {
   const failed = `${file ?? 'A model or a spec'} could not be loaded`;
   if (error instanceof ModelError || error instanceof UsageError)
     return file === undefined ? error.message : `${failed}: ${error.message}`;
@@ -149,10 +152,10 @@ function failedLoading(error: unknown, file?: string): string {
       ? `${module} could not be loaded`
       : `${failed}, because it imports ${module}`;
   const [frame] = userFrames(error);
-  const place = frame === undefined ? '' : `\n  at ${formatLocation(frame)}`;
+  const location = frame === undefined ? '' : `\n  at ${formatLocation(frame)}`;
   return name === 'Error'
-    ? `${why}: ${message}${place}`
-    : `${why}: ${name}: ${message}${place}\nThe type checker may find the cause: npx --yes -p typescript tsc --noEmit`;
+    ? `${why}: ${message}${location}`
+    : `${why}: ${name}: ${message}${location}\nThe type checker may find the cause: npx --yes -p typescript tsc --noEmit`;
 }
 
 /**
@@ -167,19 +170,19 @@ export function specNamed(specs: readonly Spec[], name: string): Spec {
 }
 
 /** Whether an argument of a command is the name of a file with specs. */
-export const isFile = (word: string): boolean => /\.[cm]?[jt]sx?$/.test(word);
+export const isFile = (argument: string): boolean => /\.[cm]?[jt]sx?$/.test(argument);
 
 /**
  * The specs that the argument of a command selects, with the load errors: the spec of this name, or all if it is a file or missing.
  * @throws ModelError if there are several specs with this name
  * @throws UsageError if there is none
  */
-export function specsFor(
-  { specs, faults }: Loaded,
-  word: string | undefined,
-): Pick<Loaded, 'specs' | 'faults'> {
-  if (word === undefined || isFile(word)) return { specs, faults };
-  const fault = faults.find(({ spec }) => spec === word);
-  if (fault !== undefined) throw new ModelError(fault.message);
-  return { specs: [specNamed(specs, word)], faults: [] };
+export function selectSpecs(
+  { specs, errors }: LoadedSpecs,
+  argument: string | undefined,
+): Pick<LoadedSpecs, 'specs' | 'faults'> {
+  if (argument === undefined || isFile(argument)) return { specs, errors };
+  const error = errors.find(({ spec }) => spec === argument);
+  if (error !== undefined) throw new ModelError(error.message);
+  return { specs: [specNamed(specs, argument)], errors: [] };
 }

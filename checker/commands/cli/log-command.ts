@@ -13,7 +13,7 @@ import { writeLog } from '../../systems/log/write.ts';
 import type { Io } from '../outside/io.ts';
 import { filesOf, folderOf, save, type TextFile } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
-import type { Loaded } from './load-specs.ts';
+import type { LoadedSpecs } from './load-specs.ts';
 import type { LogRequest } from './request.ts';
 
 /**
@@ -22,7 +22,7 @@ import type { LogRequest } from './request.ts';
  */
 export async function runLog(
   { files, format, report, write, seed }: LogRequest,
-  { modules, faults }: Loaded,
+  { modules, errors: faults }: LoadedSpecs,
   io: Io,
 ): Promise<ExitCode> {
   const [mapping, another] = modules.flatMap((one) => Object.values(one)).filter(isLogMapping);
@@ -43,16 +43,16 @@ export async function runLog(
     mapping,
     Object.fromEntries(files.map((file) => [file, io.files.lines(file)])),
   );
-  const compared = validateLog(mapping, lines, lines);
-  const trace = differenceTrace(compared);
+  const comparison = validateLog(mapping, lines, lines);
+  const trace = differenceTrace(comparison);
   const text = trace && traceToText(trace);
-  const saying = format === 'json' ? io.err : io.out;
-  if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(compared), null, 2)}\n`);
-  else io.out.write(formatLogReport(compared, createColours(io.out.isTerminal), text));
-  const plain = formatLogReport(compared, createColours(false), text);
+  const notices = format === 'json' ? io.err : io.out;
+  if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(comparison), null, 2)}\n`);
+  else io.out.write(formatLogReport(comparison, createColours(io.out.isTerminal), text));
+  const plain = formatLogReport(comparison, createColours(false), text);
   const saved = await save(filesOfLog(trace, report, plain), io.files);
-  if (saved.length > 0) saying.write(savedFileLines(saved, createColours(saying.isTerminal)));
-  return isValidLog(compared) ? EXIT.ok : EXIT.violated;
+  if (saved.length > 0) notices.write(savedFileLines(saved, createColours(notices.isTerminal)));
+  return isValidLog(comparison) ? EXIT.ok : EXIT.violated;
 }
 
 /** The diagram of the steps that led to a mismatch, and the HTML report, if one was requested. */
@@ -61,11 +61,11 @@ function filesOfLog(
   report: string | undefined,
   text: string,
 ): readonly TextFile[] {
-  const drawn =
+  const diagrams =
     trace === undefined
       ? []
       : filesOf(trace, `${folderOf(trace.spec)}/log`).filter(({ path }) => path.endsWith('.svg'));
-  if (report === undefined) return drawn;
-  const page = async () => textPage('log', text, await drawn[0]?.text());
-  return [...drawn, { path: report, text: page }];
+  if (report === undefined) return diagrams;
+  const page = async () => textPage('log', text, await diagrams[0]?.text());
+  return [...diagrams, { path: report, text: page }];
 }

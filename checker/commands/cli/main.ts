@@ -14,20 +14,20 @@ import type { Io } from '../outside/io.ts';
 import { SearchPool } from '../processes/search-pool.ts';
 import { type Counts, Submission } from '../queue/submit.ts';
 import { distinguish } from '../result-files/counterexample-files.ts';
-import { requestOf } from './arguments.ts';
+import { parseCommandLine } from './arguments.ts';
 import { runCheck } from './check-command.ts';
-import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
+import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { runExplore } from './explore-command.ts';
 import { runHistory } from './history-command.ts';
-import { isFile, type Loaded, loaded, type Specs, specNamed } from './load-specs.ts';
+import { isFile, type LoadedSpecs, loadSpecs, type SpecSource, specNamed } from './load-specs.ts';
 import { runLog } from './log-command.ts';
 import { runMutation } from './mutation-command.ts';
-import { FORMER_OPTIONS } from './options.ts';
-import { ProgressLine, queueLine } from './progress.ts';
+import { OBSOLETE_OPTIONS } from './options.ts';
+import { formatQueueProgress, ProgressLine } from './progress.ts';
 import { runRegression } from './regression-command.ts';
 import { runReplay } from './replay-command.ts';
 import type { CommandRequest } from './request.ts';
-import type { Tools } from './search-scopes.ts';
+import type { CommandContext } from './search-scopes.ts';
 import { runSweep } from './sweep-command.ts';
 
 /**
@@ -37,68 +37,69 @@ import { runSweep } from './sweep-command.ts';
  */
 export async function main(
   args: readonly string[],
-  specs: Specs,
+  specs: SpecSource,
   io: Io,
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<ExitCode> {
   try {
-    const request = requestOf(args, io.takenByNpm);
-    for (const [option, line] of Object.entries(FORMER_OPTIONS))
+    const request = parseCommandLine(args, io.takenByNpm);
+    for (const [option, line] of Object.entries(OBSOLETE_OPTIONS))
       if (args.includes(option)) io.err.write(`${line}\n`);
-    if ('spec' in request) refuseMissing(request.spec, io);
+    if ('spec' in request) rejectMissingFile(request.spec, io);
     if ('limits' in request) io.endsWithin(request.limits.seconds);
-    const all = await loaded(specs);
+    const all = await loadSpecs(specs);
     distinguish(all.specs);
     if ('queue' in request && request.queue !== undefined)
-      return await withQueue(request, request.queue, io, (tools) => run(request, all, tools));
-    const here: SearchRunner = (configuration, options) => {
+      return await withQueue(request, request.queue, io, (tools) => dispatch(request, all, tools));
+    const searchInThread: SearchRunner = (configuration, options) => {
       io.endsWithin(options.limits.seconds);
       return runSearch(configuration, options);
     };
-    const most = searchesAtOnce(request, io);
+    const max = maxParallelSearches(request, io);
     const { script = '', megabytes, err } = io;
     const onOutput = (text: string) => err.write(text);
-    const processors = new SearchPool({ script, most, megabytes, onOutput }, here);
+    const pool = new SearchPool({ script, most: max, megabytes, onOutput }, searchInThread);
     try {
-      const lanes = { most, served: () => most };
-      return await run(request, all, { io, runSearch: processors.run, lanes });
+      const concurrency = { most: max, served: () => max };
+      return await dispatch(request, all, { io, runSearch: pool.run, concurrency });
     } finally {
-      processors.close();
+      pool.close();
     }
   } catch (error) {
-    return explain(error, io);
+    return printError(error, io);
   }
 }
 
 /** @throws UsageError if the file to check does not exist, in which case the program has loaded the specs of specs/ instead */
-function refuseMissing(spec: string | undefined, { files }: Io): void {
+function rejectMissingFile(spec: string | undefined, { files }: Io): void {
   if (spec === undefined || !isFile(spec) || files.read(spec) !== undefined) return;
   const known = files.list('specs').map((name) => `specs/${name}`);
   throw new UsageError(`The file ${spec} does not exist.${suggestion(spec, known)}`);
 }
 
 /** The maximum number of parallel searches on this machine: one if there is a memory limit, since the limit is for one process. */
-function searchesAtOnce(request: CommandRequest, { script, cores }: Io): number {
+function maxParallelSearches(request: CommandRequest, { script, cores }: Io): number {
   if (!('workers' in request) || request.command === 'explore' || script === undefined) return 1;
   const { disk, limits, workers = cores } = request;
   return disk === undefined && limits.megabytes === undefined ? workers : 1;
 }
 
 /** The number of searches that `--for` and guided search keep in a queue, whose number of workers is unknown. */
-const QUEUED = 16;
+const QUEUE_CONCURRENCY = 16;
 
 /** Runs a command whose searches go to the workers of a queue. @throws UsageError if there is no such queue */
 async function withQueue<Result>(
   request: CommandRequest & { readonly disk?: string | undefined },
   url: string,
   io: Io,
-  command: (tools: Tools) => Promise<Result>,
+  command: (tools: CommandContext) => Promise<Result>,
 ): Promise<Result> {
   const line = new ProgressLine(io.err);
   const seconds = startStopwatch();
   const onChange = (counts: Counts) => {
     // A single search shows its own progress.
-    if (counts.submitted > 1 || !counts.isBegun) line.show(() => queueLine(counts), seconds());
+    if (counts.submitted > 1 || !counts.isBegun)
+      line.show(() => formatQueueProgress(counts), seconds());
   };
   // A search on disk continues if the command is killed and started again.
   const identity = request.disk && JSON.stringify([io.onDisk(request.disk), request]);
@@ -112,7 +113,7 @@ async function withQueue<Result>(
     return await command({
       io: { ...io, out: { ...io.out, write } },
       runSearch: submission.run,
-      lanes: { max: QUEUED, available: () => Math.max(1, submission.running) },
+      concurrency: { max: QUEUE_CONCURRENCY, available: () => Math.max(1, submission.running) },
     });
   } finally {
     line.end();
@@ -121,11 +122,15 @@ async function withQueue<Result>(
 }
 
 /** Dispatches a command. One that checks every spec reports load errors itself; for the others they are printed here. */
-async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<ExitCode> {
+async function dispatch(
+  request: CommandRequest,
+  all: LoadedSpecs,
+  tools: CommandContext,
+): Promise<ExitCode> {
   const { io } = tools;
-  const { specs, faults } = all;
+  const { specs, errors } = all;
   if (!['log', 'history'].includes(request.command) && (!('spec' in request) || !isForAll(request)))
-    for (const { spec, message } of faults)
+    for (const { spec, message } of errors)
       if (!('spec' in request) || request.spec !== spec)
         io.err.write(`Skipped: ${escapeInvisibleInLines(message)}\n`);
   switch (request.command) {
@@ -152,7 +157,7 @@ async function run(request: CommandRequest, all: Loaded, tools: Tools): Promise<
       io.out.write(
         request.format === 'json' ? formatJsonFile(jsonSpecList(specs)) : specList(specs),
       );
-      return exitCodeWith(faults, EXIT.ok);
+      return exitCodeWithErrors(errors, EXIT.ok);
     case 'help':
       io.out.write(request.text);
       return EXIT.ok;
@@ -163,8 +168,8 @@ const isForAll = ({ command, spec }: { command: string; spec: string | undefined
   ['check', 'regression', 'mutation'].includes(command) && (spec === undefined || isFile(spec));
 
 /** Prints an error: only the message if the user or a model caused it, the stack if it is a bug in Holds. */
-function explain(error: unknown, io: Io): ExitCode {
-  const fault = faultOf(error);
-  io.err.write(errorText(fault, io.err.isTerminal));
-  return exitCodeWith([fault], EXIT.ok);
+function printError(error: unknown, io: Io): ExitCode {
+  const checkError = toCheckError(error);
+  io.err.write(errorText(checkError, io.err.isTerminal));
+  return exitCodeWithErrors([checkError], EXIT.ok);
 }

@@ -26,22 +26,22 @@ import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { widen } from '../../search/widening/widen.ts';
 import { runBatch } from '../batch.ts';
-import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
-import { type Loaded, specsFor } from './load-specs.ts';
+import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
+import { type LoadedSpecs, selectSpecs } from './load-specs.ts';
 import { inShard } from './option-values.ts';
 import { ProgressLine } from './progress.ts';
 import type { MutationRequest } from './request.ts';
 import {
-  configuredScopes,
-  limitsOf,
+  buildScopes,
+  type CommandContext,
+  interruptible,
+  limitsWithMemory,
   searchScopes,
-  stoppable,
-  type Tools,
 } from './search-scopes.ts';
 
 /** The state limit of a mutant: this multiple of the states of the original model, but at least the minimum. */
-const TIMES_AS_MANY = 4;
-const LEAST_STATES = 100_000;
+const STATE_LIMIT_FACTOR = 4;
+const MIN_STATE_LIMIT = 100_000;
 
 /** A line of the table, with the results of the original model in the scopes. */
 interface Row extends MutationRow {
@@ -51,71 +51,79 @@ interface Row extends MutationRow {
 
 export async function runMutation(
   request: MutationRequest,
-  all: Loaded,
-  tools: Tools,
+  all: LoadedSpecs,
+  tools: CommandContext,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const paint = createColours(io.out.isTerminal);
-  const { specs: chosen, faults: notLoaded } = specsFor(all, request.spec);
+  const colours = createColours(io.out.isTerminal);
+  const { specs: chosen, errors: loadErrors } = selectSpecs(all, request.spec);
   const seconds = startStopwatch();
   const rows: Row[] = [];
-  const faults: CheckError[] = [];
-  const fail = (fault: CheckError) => {
-    faults.push(fault);
-    io.err.write(`${fault.message}\n`);
+  const errors: CheckError[] = [];
+  const fail = (checkError: CheckError) => {
+    errors.push(checkError);
+    io.err.write(`${checkError.message}\n`);
   };
-  notLoaded.forEach(fail);
-  const isInterrupted = await stoppable(io, async (signal) => {
+  loadErrors.forEach(fail);
+  const isInterrupted = await interruptible(io, async (signal) => {
     const start = (spec: Spec) =>
-      startMutants(spec, request, tools, signal).catch((error: unknown) => faultOf(error, spec));
+      startMutants(spec, request, tools, signal).catch((error: unknown) =>
+        toCheckError(error, spec),
+      );
     for await (const table of runBatch(chosen, start, signal)) {
       if ('message' in table) {
         fail(table);
         continue;
       }
-      io.out.write(mutationHeading(table.spec.name, table.mutants, paint));
+      io.out.write(mutationHeading(table.spec.name, table.mutants, colours));
       for await (const row of table.rows) {
         rows.push(row);
-        io.out.write(mutationLine(row, table.mutants, paint));
+        io.out.write(mutationLine(row, table.mutants, colours));
       }
     }
     if (request.time !== undefined)
-      await widenRows(rows.filter(isUnexplained), request, tools, signal, request.time - seconds());
+      await widenSurvivors(
+        rows.filter(isUnexplained),
+        request,
+        tools,
+        signal,
+        request.time - seconds(),
+      );
     return signal.aborted;
   });
-  if (faults.length === 0 || rows.length > 0) io.out.write(mutationSummary(rows, paint));
-  return isInterrupted ? EXIT.interrupted : exitCodeWith(faults, exitCode(rows));
+  if (errors.length === 0 || rows.length > 0) io.out.write(mutationSummary(rows, colours));
+  return isInterrupted ? EXIT.interrupted : exitCodeWithErrors(errors, exitCode(rows));
 }
 
 /** With `--for`: looks for larger settings in which the surviving mutants break a property. Each gets an equal share of the time. */
-async function widenRows(
+async function widenSurvivors(
   rows: readonly Row[],
   request: MutationRequest,
-  { io, runSearch, lanes }: Tools,
+  { io, runSearch, concurrency: lanes }: CommandContext,
   signal: AbortSignal,
   seconds: number,
 ): Promise<void> {
   if (rows.length === 0) return;
   const { engine, strategy = 'bfs', seed = 1, symmetry } = request;
-  const paint = createColours(io.out.isTerminal);
+  const colours = createColours(io.out.isTerminal);
   const line = new ProgressLine(io.err);
-  const used = startStopwatch();
-  const limits = limitsOf(request, io);
-  io.out.write(largerScopeHeading(paint));
-  for (const [at, { spec, ablation, scopes }] of rows.entries()) {
-    const end = used() + (seconds - used()) / (rows.length - at);
+  const elapsed = startStopwatch();
+  const limits = limitsWithMemory(request, io);
+  io.out.write(largerScopeHeading(colours));
+  for (const [at, { spec, ablation: mutant, scopes }] of rows.entries()) {
+    const end = elapsed() + (seconds - elapsed()) / (rows.length - at);
     const text = () =>
-      `${spec.name} without ${ablation.subject}  ${duration(Math.max(0, seconds - used()))} left`;
-    const onProgress = () => line.show(text, used());
+      `${spec.name} without ${mutant.subject}  ${duration(Math.max(0, seconds - elapsed()))} left`;
+    const onProgress = () => line.show(text, elapsed());
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const widened = await widen(
-      { spec, removal: ablation.removal, runSearch, options },
+      { spec, removal: mutant.removal, runSearch, options },
       { complete: scopes, unfinished: [] },
-      { concurrency: lanes, secondsLeft: () => end - used() },
+      { concurrency: lanes, secondsLeft: () => end - elapsed() },
     );
     line.end();
     if (signal.aborted) return;
-    io.out.write(largerScopeLine(spec, ablation, widened, paint));
+    io.out.write(largerScopeLine(spec, mutant, widened, colours));
   }
 }
 
@@ -132,19 +140,19 @@ function exitCode(rows: readonly MutationRow[]): ExitCode {
 async function startMutants(
   spec: Spec,
   request: MutationRequest,
-  tools: Tools,
+  tools: CommandContext,
   signal: AbortSignal,
 ) {
-  const configurations = configuredScopes(spec);
-  const answer = await searchScopes(configurations, request, tools, signal, `${spec.name}  `);
-  const { result } = answer;
+  const configurations = buildScopes(spec);
+  const report = await searchScopes(configurations, request, tools, signal, `${spec.name}  `);
+  const { result } = report;
   const scopes = result.scopes ?? [result];
   if (signal.aborted) return { spec, mutants: [], rows: [] };
   if (result.outcome === 'inconclusive')
     throw new LimitReached(
-      `No rule of ${spec.name} was tested, because the search of the unchanged model is inconclusive. ${explainVerdict(answer)[0]}`,
+      `No rule of ${spec.name} was tested, because the search of the unchanged model is inconclusive. ${explainVerdict(report)[0]}`,
     );
-  if (result.outcome !== 'holds' || missingWitnesses(answer).length > 0)
+  if (result.outcome !== 'holds' || missingWitnesses(report).length > 0)
     throw new ModelError(
       `--mutate needs a spec that holds, but ${spec.name} does not. To see why, run npm run check ${spec.name}.`,
     );
@@ -153,31 +161,31 @@ async function startMutants(
   const mutants = inShard(all, request.shard);
   const limits = {
     ...request.limits,
-    states: Math.max(LEAST_STATES, TIMES_AS_MANY * result.states),
+    states: Math.max(MIN_STATE_LIMIT, STATE_LIMIT_FACTOR * result.states),
   };
   // After an interruption the table is still completed, with rows that say so.
-  const rows = runBatch(mutants, async (ablation): Promise<Row> => {
-    const effect = await effectOf(spec, ablation, { ...request, limits }, tools, signal);
-    return { ablation, effect, reason: reasonFor(spec, ablation), spec, scopes };
+  const rows = runBatch(mutants, async (mutant): Promise<Row> => {
+    const effect = await checkMutant(spec, mutant, { ...request, limits }, tools, signal);
+    return { ablation: mutant, effect, reason: reasonFor(spec, mutant), spec, scopes };
   });
   return { spec, mutants, rows };
 }
 
 /** Searches a mutant in all scopes of its spec. */
-async function effectOf(
+async function checkMutant(
   spec: Spec,
   { subject, removal, changes }: Mutant,
   request: MutationRequest,
-  tools: Tools,
+  tools: CommandContext,
   signal: AbortSignal,
 ): Promise<MutationResult> {
   if (!changes) return { kind: 'equivalent' };
   try {
-    const configurations = configuredScopes(spec, { removal });
-    const prefix = `${spec.name} without ${subject}  `;
-    const answer = await searchScopes(configurations, request, tools, signal, prefix);
-    const { outcome, scope, states, stopped } = answer.result;
-    const property = failureToShow(answer);
+    const configurations = buildScopes(spec, { removal });
+    const label = `${spec.name} without ${subject}  `;
+    const report = await searchScopes(configurations, request, tools, signal, label);
+    const { outcome, scope, states, stopped } = report.result;
+    const property = failureToShow(report);
     if (property !== undefined) return { kind: 'breaks', property, scope };
     if (stopped === 'interrupted') return { kind: 'not run' };
     if (stopped === 'time') return { kind: 'timed out', states };

@@ -25,7 +25,7 @@ export const OUTPUT_FORMATS = [
 ] as const;
 
 /** The path of an output that goes to standard output. */
-export const PRINTED = '-';
+export const STDOUT_PATH = '-';
 
 /** A file to write in addition to standard output. */
 export interface OutputFile {
@@ -35,27 +35,27 @@ export interface OutputFile {
 }
 
 /** A parser for an integer from `min` to `max`. */
-export const wholeNumber =
-  (option: string, least: number, most: number = Number.MAX_SAFE_INTEGER) =>
+export const integerParser =
+  (option: string, min: number, max: number = Number.MAX_SAFE_INTEGER) =>
   (text: string): number => {
     const value = parseInteger(text);
-    if (value >= least && value <= most) return value;
+    if (value >= min && value <= max) return value;
     // In some languages 1,000 and 1.000 are the number one.
-    const meant = parseInteger(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
-    const closest = value > most ? most : meant >= least && meant <= most ? meant : least;
+    const intended = parseInteger(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
+    const closest = value > max ? max : intended >= min && intended <= max ? intended : min;
     throw new UsageError(
-      `${option} ${text} is invalid: expected an integer of at ${value > most ? 'most' : 'least'} ${value > most ? most : least}. Try ${option} ${closest}.`,
+      `${option} ${text} is invalid: expected an integer of at ${value > max ? 'most' : 'least'} ${value > max ? max : min}. Try ${option} ${closest}.`,
     );
   };
 
 /** A parser for one of several names. */
 export const oneOf =
-  <Word extends string>(option: string, words: readonly Word[]) =>
-  (text: string): Word => {
-    const word = words.find((one) => one === text);
-    if (word !== undefined) return word;
+  <Name extends string>(option: string, names: readonly Name[]) =>
+  (text: string): Name => {
+    const name = names.find((one) => one === text);
+    if (name !== undefined) return name;
     throw new UsageError(
-      `${option} ${text} is invalid: expected ${joinNames(words, 'disjunction', Infinity)}.${suggestion(text, words)}`,
+      `${option} ${text} is invalid: expected ${joinNames(names, 'disjunction', Infinity)}.${suggestion(text, names)}`,
     );
   };
 
@@ -63,20 +63,20 @@ export const oneOf =
  * Parses `--set name=value`, or several with commas between them, and adds them to the settings before it. The last value of a name counts.
  * @throws UsageError if there is no `=`, or nothing after it
  */
-export const setting = (
+export const parseSetting = (
   text: string,
-  before: Readonly<Record<string, string>> = {},
+  previous: Readonly<Record<string, string>> = {},
 ): Readonly<Record<string, string>> => ({
-  ...before,
-  ...Object.fromEntries(assignments('--set', text)),
+  ...previous,
+  ...Object.fromEntries(parseAssignments('--set', text)),
 });
 
 /** Names with their values, without the blanks and quotes that people and shells leave around them. */
-const assignments = (option: string, text: string): readonly (readonly [string, string])[] =>
-  bare(text)
+const parseAssignments = (option: string, text: string): readonly (readonly [string, string])[] =>
+  unquote(text)
     .split(/,(?=[^,=]+=)/)
     .map((one) => {
-      const [name = '', ...rest] = one.split('=').map(bare);
+      const [name = '', ...rest] = one.split('=').map(unquote);
       const value = rest.join('=');
       if (name !== '' && value !== '') return [name, value];
       const form = `${option} ${name || 'name'}=${option === '--set' ? 'VALUE' : '1..3'}`;
@@ -85,7 +85,7 @@ const assignments = (option: string, text: string): readonly (readonly [string, 
       );
     });
 
-const bare = (text: string): string =>
+const unquote = (text: string): string =>
   text
     .trim()
     .replace(/^["'“‘](.*)["'”’]$/s, '$1')
@@ -102,34 +102,34 @@ export const path =
 const SECONDS = { s: 1, m: 60, h: 3600 };
 
 /** The longest time of `--for`, in hours. Timers of Node.js end at once after more than 24.8 days. */
-const MOST_HOURS = 24 * 24;
+const MAX_HOURS = 24 * 24;
 
 /** Parses `--for 10m` into seconds. @throws UsageError unless it is a number with its unit, of no more than `MAX_HOURS` */
-export function time(text: string): number {
+export function parseDuration(text: string): number {
   const [, value, unit] = /^(\d+)(s|m|h)$/.exec(text) ?? [];
   if (Number(value) > 0 && (unit === 's' || unit === 'm' || unit === 'h')) {
     const seconds = Number(value) * SECONDS[unit];
-    if (seconds <= MOST_HOURS * SECONDS.h) return seconds;
-    throw new UsageError(`--for ${text} is invalid: the maximum is --for ${MOST_HOURS}h.`);
+    if (seconds <= MAX_HOURS * SECONDS.h) return seconds;
+    throw new UsageError(`--for ${text} is invalid: the maximum is --for ${MAX_HOURS}h.`);
   }
   throw new UsageError(
     `--for ${text} is invalid: expected an integer with a unit, as in --for 10m, 90s or 2h.`,
   );
 }
 
-const MOST_COMBINATIONS = 1000;
+const MAX_COMBINATIONS = 1000;
 
 /**
  * Parses `--sweep name=1..3` or `--sweep name=1,2,5` and adds it to those before it. The last values of a name count.
  * @throws UsageError if it is neither, or if there are too many combinations
  */
-export function swept(
+export function parseSweep(
   text: string,
-  before: Readonly<Record<string, readonly string[]>> = {},
+  previous: Readonly<Record<string, readonly string[]>> = {},
 ): Readonly<Record<string, readonly string[]>> {
-  let all = before;
-  for (const [name, list] of assignments('--sweep', text)) {
-    const ranges = list.split(',').map(rangeOf);
+  let all = previous;
+  for (const [name, list] of parseAssignments('--sweep', text)) {
+    const ranges = list.split(',').map(parseRange);
     if (ranges.some(({ size }) => !(size > 0)))
       throw new UsageError(
         `--sweep ${text} is invalid: write --sweep ${name}=1..3 or --sweep ${name}=1,2,5, with no spaces.`,
@@ -137,9 +137,9 @@ export function swept(
     const { [name]: _, ...others } = all;
     const own = ranges.reduce((sum, { size }) => sum + size, 0);
     const combinations = Object.values(others).reduce((total, { length }) => total * length, own);
-    if (combinations > MOST_COMBINATIONS)
+    if (combinations > MAX_COMBINATIONS)
       throw new UsageError(
-        `--sweep ${text} exceeds the limit of ${MOST_COMBINATIONS} combinations.`,
+        `--sweep ${text} exceeds the limit of ${MAX_COMBINATIONS} combinations.`,
       );
     all = { ...others, [name]: ranges.flatMap(({ values }) => values()) };
   }
@@ -147,8 +147,8 @@ export function swept(
 }
 
 /** The values in a part of a list: `1..3`, as some write `1-3`, or a single one. An empty part has none. */
-function rangeOf(part: string): { readonly size: number; values(): readonly string[] } {
-  const text = bare(part);
+function parseRange(part: string): { readonly size: number; values(): readonly string[] } {
+  const text = unquote(part);
   const [, first, last] = /^(\d+) *(?:\.{2,3}|…|-|–) *(\d+)$/.exec(text) ?? [];
   if (first === undefined || last === undefined)
     return { size: text === '' ? 0 : 1, values: () => [text] };
@@ -167,7 +167,7 @@ export const inShard = <Item>(items: readonly Item[], { part, of }: Shard): read
   items.filter((_, index) => index % of === part - 1);
 
 /** Parses `--shard 1/4`. @throws UsageError unless the first number is from 1 to the second */
-export function shard(text: string): Shard {
+export function parseShard(text: string): Shard {
   const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
   if (part >= 1 && part <= of) return { part, of };
   throw new UsageError(
@@ -176,7 +176,10 @@ export function shard(text: string): Shard {
 }
 
 /** Parses `--output junit=FILE` and adds it to those before it. @throws UsageError if there is no such format, or no file */
-export function output(text: string, before: readonly OutputFile[] = []): readonly OutputFile[] {
+export function parseOutput(
+  text: string,
+  previous: readonly OutputFile[] = [],
+): readonly OutputFile[] {
   const [name = '', ...rest] = text.split('=');
   const path = rest.join('=');
   const format = OUTPUT_FORMATS.find((one) => one === name);
@@ -184,9 +187,9 @@ export function output(text: string, before: readonly OutputFile[] = []): readon
     throw new UsageError(unknownName('output format', name, OUTPUT_FORMATS));
   if (path === '')
     throw new UsageError(`--output ${text} is invalid: write --output ${format}=FILE.`);
-  if (path !== PRINTED && before.some((one) => one.path === path))
+  if (path !== STDOUT_PATH && previous.some((one) => one.path === path))
     throw new UsageError(
       `--output ${text} is invalid: another --output already writes to ${path}.`,
     );
-  return [...before, { format, path }];
+  return [...previous, { format, path }];
 }

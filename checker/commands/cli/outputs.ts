@@ -21,10 +21,10 @@ import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 import type { Io } from '../outside/io.ts';
 import { save } from '../result-files/counterexample-files.ts';
-import { type Format, type OutputFile, PRINTED } from './option-values.ts';
+import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
 
 /** The results of a command, for all output formats. */
-export interface Findings {
+export interface CommandResults {
   /** The report of standard output in a format, without colours. */
   report(format: Format): string;
   /** The counterexamples and witnesses that are shown. */
@@ -38,31 +38,35 @@ export interface Findings {
   readonly configurations: readonly Configuration[];
 }
 
-const TEXTS: Readonly<
-  Record<OutputFile['format'], (findings: Findings, most?: number) => string | Promise<string>>
+const RENDERERS: Readonly<
+  Record<
+    OutputFile['format'],
+    (results: CommandResults, maxBytes?: number) => string | Promise<string>
+  >
 > = {
   text: ({ report }) => report('text'),
   json: ({ report }) => report('json'),
-  itf: ({ traces }) => traceToItf(only(traces)),
-  mermaid: ({ traces }) => traceToMermaid(only(traces)),
-  shiviz: ({ traces }) => traceToShiViz(only(traces)),
-  graph: ({ configurations }) => stateGraphToDot(buildStateGraph(single(configurations))),
+  itf: ({ traces }) => traceToItf(onlyTrace(traces)),
+  mermaid: ({ traces }) => traceToMermaid(onlyTrace(traces)),
+  shiviz: ({ traces }) => traceToShiViz(onlyTrace(traces)),
+  graph: ({ configurations }) =>
+    stateGraphToDot(buildStateGraph(onlyConfiguration(configurations))),
   junit: ({ suites }) => toJUnit(suites()),
   sarif: ({ suites }) => toSarif(suites()),
   github: ({ suites }) => toAnnotations(suites()),
   lcov: ({ results }) => toLcov(results),
   html: ({ page }) => page?.() ?? '',
-  summary: ({ suites }, most) => toSummary(suites(), most),
+  summary: ({ suites }, maxBytes) => toSummary(suites(), maxBytes),
 };
 
-function single([configuration, another]: readonly Configuration[]): Configuration {
+function onlyConfiguration([configuration, another]: readonly Configuration[]): Configuration {
   if (configuration === undefined) throw new Error('nothing was searched');
   if (another !== undefined)
     throw new Error('several scopes were searched; choose one with --scope');
   return configuration;
 }
 
-function only([trace, another]: readonly Trace[]): Trace {
+function onlyTrace([trace, another]: readonly Trace[]): Trace {
   if (trace === undefined) throw new Error('there is no counterexample');
   if (another !== undefined) throw new Error('there are several counterexamples');
   return trace;
@@ -71,33 +75,33 @@ function only([trace, another]: readonly Trace[]): Trace {
 /** Writes the output files and lists them. If one fails, the list says why, and the others are still written. */
 export async function writeOutputs(
   { outputs, format }: { readonly outputs: readonly OutputFile[]; readonly format: Format },
-  findings: Findings,
+  results: CommandResults,
   { out, err, files, graphviz, withOwnCommands }: Io,
 ): Promise<void> {
   // GitHub reads paths from the root of the repository.
-  const suites = () => mapPaths(findings.suites(), files.inRepository);
-  const texts = outputs.map(({ format, path }) => ({
+  const suites = () => mapPaths(results.suites(), files.inRepository);
+  const outputFiles = outputs.map(({ format, path }) => ({
     path,
     text: async () => {
-      const most = MAX_SUMMARY_BYTES - files.sizeOf(path);
-      const text = withOwnCommands(await TEXTS[format]({ ...findings, suites }, most));
+      const maxBytes = MAX_SUMMARY_BYTES - files.sizeOf(path);
+      const text = withOwnCommands(await RENDERERS[format]({ ...results, suites }, maxBytes));
       return format === 'graph' && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
     },
   }));
-  const hasCommands = outputs.some((one) => one.format === 'github' && one.path === PRINTED);
+  const hasCommands = outputs.some((one) => one.format === 'github' && one.path === STDOUT_PATH);
   // The commands of a GitHub job share one summary file, so it is appended to.
   const summaries = outputs.flatMap(({ format, path }) => (format === 'summary' ? path : []));
   const write = (path: string, text: string) => {
-    if (path === PRINTED) out.write(text, hasCommands);
+    if (path === STDOUT_PATH) out.write(text, hasCommands);
     else if (summaries.includes(path)) files.append(path, text);
     else files.write(path, text);
   };
-  const saved = await save(texts, { ...files, write });
-  const listed = saved.filter(({ path, failure }) => path !== PRINTED || failure !== undefined);
-  const to = format === 'json' ? err : out;
-  if (listed.length > 0) to.write(savedFileLines(listed, createColours(to.isTerminal)));
+  const saved = await save(outputFiles, { ...files, write });
+  const listed = saved.filter(({ path, failure }) => path !== STDOUT_PATH || failure !== undefined);
+  const stream = format === 'json' ? err : out;
+  if (listed.length > 0) stream.write(savedFileLines(listed, createColours(stream.isTerminal)));
 }
 
 /** Locates the parts of a spec and its model in their files; undefined if its file is unknown. */
-export const placesOf = ({ file }: Spec, { read }: Files): SourceLocator | undefined =>
+export const locatorFor = ({ file }: Spec, { read }: Files): SourceLocator | undefined =>
   file === undefined ? undefined : createLocator(file, read);

@@ -19,7 +19,7 @@ const ERASE = '\r\u001b[2K';
 export class ProgressLine {
   readonly #output: Output;
   #isShown = false;
-  #written = 0;
+  #lastWriteSeconds = 0;
 
   constructor(output: Output) {
     this.#output = output;
@@ -30,8 +30,8 @@ export class ProgressLine {
     if (this.#output.isTerminal) {
       this.#isShown = true;
       this.#output.write(`${ERASE}${clip(escapeInvisible(line()), this.#output.columns - 1)}`);
-    } else if (seconds - this.#written >= INTERVAL) {
-      this.#written = seconds;
+    } else if (seconds - this.#lastWriteSeconds >= INTERVAL) {
+      this.#lastWriteSeconds = seconds;
       this.#output.write(`${escapeInvisible(line())}\n`);
     }
   }
@@ -56,7 +56,7 @@ export class ProgressDisplay {
 
   show(now: SearchProgress): void {
     this.#window = [...this.#window.filter(({ seconds }) => now.seconds - seconds <= WINDOW), now];
-    this.#line.show(() => `${this.#prefix}${progressLine(now, this.#window[0])}`, now.seconds);
+    this.#line.show(() => `${this.#prefix}${formatProgress(now, this.#window[0])}`, now.seconds);
   }
 
   end(): void {
@@ -65,7 +65,7 @@ export class ProgressDisplay {
 }
 
 /** The progress of the searches in a queue. */
-export function queueLine({ submitted, finished, isBegun }: Counts): string {
+export function formatQueueProgress({ submitted, finished, isBegun }: Counts): string {
   const line = `${count(finished)} of ${counted(submitted, 'search', 'searches')}`;
   return isBegun
     ? line
@@ -73,14 +73,14 @@ export function queueLine({ submitted, finished, isBegun }: Counts): string {
 }
 
 /** The size on disk and, once there is an estimate, the time until the next depth. */
-function diskText({ megabytes, share, secondsLeft, isRestoring }: DiskProgress): string {
-  const what = isRestoring ? 'restored' : 'of this depth';
-  const level = `  ${Math.floor(100 * share)} % ${what}, ${duration(secondsLeft)} left`;
+function formatDiskProgress({ megabytes, share, secondsLeft, isRestoring }: DiskProgress): string {
+  const phase = isRestoring ? 'restored' : 'of this depth';
+  const level = `  ${Math.floor(100 * share)} % ${phase}, ${duration(secondsLeft)} left`;
   return `${count(megabytes)} MB on disk${share === 0 ? '' : level}`;
 }
 
 /** The progress in one line, with the rate since `first`; with the rate from the start if `first` is `now`. */
-function progressLine(now: SearchProgress, first: SearchProgress | undefined): string {
+function formatProgress(now: SearchProgress, first: SearchProgress | undefined): string {
   if (now.isCheckingLiveness)
     return `Checking liveness on the ${counted(now.states, 'state')} found so far. Press Ctrl-C to skip this.`;
   const last = first === now ? undefined : first;
@@ -102,6 +102,6 @@ function progressLine(now: SearchProgress, first: SearchProgress | undefined): s
     `depth ${count(now.depth)}`,
     `frontier ${count(now.frontier)}`,
     `${count(now.megabytes)} MB`,
-    ...(now.disk === undefined ? [] : [diskText(now.disk)]),
+    ...(now.disk === undefined ? [] : [formatDiskProgress(now.disk)]),
   ].join('  ');
 }

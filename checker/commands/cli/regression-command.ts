@@ -45,48 +45,48 @@ import { compared, meaningOfTrace } from '../result-files/compare-files.ts';
 import { committedTrace, filesOf, obsoleteFiles } from '../result-files/counterexample-files.ts';
 import { refuseToLoseResults, resultsFiles } from '../result-files/results-json.ts';
 import { failsAnyway } from './control-search.ts';
-import { EXIT, type ExitCode, exitCodeWith, faultOf } from './exit-code.ts';
-import { isFile, type Loaded, specNamed, specsFor } from './load-specs.ts';
+import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
+import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
-import { placesOf, writeOutputs } from './outputs.ts';
+import { locatorFor, writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
-import { configuredScopes, searchScopes, stoppable, type Tools } from './search-scopes.ts';
+import { buildScopes, type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
 
 /** Checks every spec and variant with its declared settings, and compares or rewrites the result files. */
 export async function runRegression(
   request: RegressionRequest,
-  all: Loaded,
-  tools: Tools,
+  all: LoadedSpecs,
+  tools: CommandContext,
 ): Promise<ExitCode> {
   const { io } = tools;
-  const paint = createColours(io.out.isTerminal);
-  const { specs: meant, faults } = specsFor(all, request.spec);
-  const chosen = inShard(meant, request.shard);
+  const colours = createColours(io.out.isTerminal);
+  const { specs: selected, errors } = selectSpecs(all, request.spec);
+  const chosen = inShard(selected, request.shard);
   const plan = chosen.flatMap(withVariants);
-  const planned = faults.length + plan.length;
-  const width = maxLength([...faults, ...plan].map(checkName));
+  const planned = errors.length + plan.length;
+  const width = maxLength([...errors, ...plan].map(checkName));
   if (request.spec !== undefined && request.update) refuseToLoseResults(request.spec, io.files);
   const done: RegressionRow[] = [];
   const finish = (row: RegressionRow) => {
     done.push(row);
-    if (request.format === 'text') io.out.write(regressionLines(row, width, paint));
+    if (request.format === 'text') io.out.write(regressionLines(row, width, colours));
   };
-  const isInterrupted = await stoppable(io, async (signal) => {
-    for (const fault of faults) finish(fault);
+  const isInterrupted = await interruptible(io, async (signal) => {
+    for (const loadError of errors) finish(loadError);
     const start = (selection: Selection) => {
       const spec = specNamed(chosen, selection.spec);
       // An error becomes the row of this check, so that the others still run.
-      return checked(spec, selection, request, tools, signal).catch((error: unknown) =>
-        faultOf(error, spec, selection.variant),
+      return checkAndCompare(spec, selection, request, tools, signal).catch((error: unknown) =>
+        toCheckError(error, spec, selection.variant),
       );
     };
-    for await (const row of runBatch(plan, start, signal)) finish(besideSpec(row, done));
+    for await (const row of runBatch(plan, start, signal)) finish(compareWithSpec(row, done));
     return signal.aborted;
   });
   const results = done.flatMap((row) => (isCheckError(row) ? [] : [row]));
   const fresh = chosen.flatMap((spec) => freshResults(spec, results));
   // Other specs may exist if only one file was loaded, or if a module failed to load.
-  const knowsAll = all.faults.length === 0 && !isFile(request.spec ?? '');
+  const knowsAll = all.errors.length === 0 && !isFile(request.spec ?? '');
   const names = all.specs.map(({ name }) => name);
   const overall = resultsFiles(names, knowsAll, fresh, io.files);
   const shared = await compared(overall.files, request.update, io.files, overall.hasMeaning);
@@ -94,14 +94,14 @@ export async function runRegression(
     .filter(({ report: answer }) => answer.violates === undefined && isAsDeclared(answer))
     .map(({ report: answer }) => answer.result.spec);
   const knows = { all: knowsAll && request.spec === undefined, holding };
-  const obsolete = await obsoleteFiles(meant, knows, io.files);
+  const obsolete = await obsoleteFiles(selected, knows, io.files);
   const isRemoved = request.update && !isInterrupted;
   if (isRemoved) for (const path of obsolete) io.files.remove(path);
   const report = (format: Format, to: Colours) =>
     format === 'json'
       ? formatJsonFile(jsonRegression(done, planned, shared, obsolete))
       : regressionSummary(done, planned, shared, to) + obsoleteText(obsolete, isRemoved);
-  io.out.write(report(request.format, paint));
+  io.out.write(report(request.format, colours));
   const lines = () => done.map((one) => regressionLines(one, width, createColours(false))).join('');
   await writeOutputs(
     request,
@@ -114,7 +114,10 @@ export async function runRegression(
         ...done.map((one) =>
           isCheckError(one)
             ? suiteOfError(one)
-            : suiteOfRegression(one, placesOf(specNamed(chosen, one.report.result.spec), io.files)),
+            : suiteOfRegression(
+                one,
+                locatorFor(specNamed(chosen, one.report.result.spec), io.files),
+              ),
         ),
         suiteOfFiles(shared),
       ],
@@ -122,11 +125,11 @@ export async function runRegression(
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWith(done.filter(isCheckError), exitCode(results, shared));
+  return exitCodeWithErrors(done.filter(isCheckError), exitCode(results, shared));
 }
 
 /** The result of a variant shows nothing if the spec itself, which was checked before, fails the same property. */
-function besideSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {
+function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {
   if (isCheckError(row) || row.report.violates === undefined) return row;
   const { result, violates } = row.report;
   const failsAnyway = done.some(
@@ -143,14 +146,14 @@ function besideSpec(row: RegressionRow, done: readonly RegressionRow[]): Regress
 
 /** The results of a spec for `results.json`; none unless it and all its variants are as expected. */
 function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecResults[] {
-  const [whole, ...variants] = done.filter(
+  const [original, ...variants] = done.filter(
     ({ report: answer }) => answer.result.spec === spec.name,
   );
-  if (whole === undefined || variants.length < Object.keys(spec.variants).length) return [];
-  const answers = variants.map(({ report: answer }) => answer);
-  const isComplete = [whole.report, ...answers].every(isAsDeclared);
-  const picture = whole.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
-  return isComplete ? [collectSpecResults(spec, picture, whole.report, answers)] : [];
+  if (original === undefined || variants.length < Object.keys(spec.variants).length) return [];
+  const reports = variants.map(({ report: answer }) => answer);
+  const isComplete = [original.report, ...reports].every(isAsDeclared);
+  const diagram = original.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
+  return isComplete ? [collectSpecResults(spec, diagram, original.report, reports)] : [];
 }
 
 /** The spec itself, followed by each of its variants. */
@@ -158,19 +161,19 @@ const withVariants = ({ name: spec, variants }: Spec): readonly Selection[] =>
   [undefined, ...Object.keys(variants)].map((variant) => ({ spec, variant }));
 
 /** Checks a spec or variant, and compares or rewrites the files of its trace. */
-async function checked(
+async function checkAndCompare(
   spec: Spec,
   selection: Selection,
   request: RegressionRequest,
-  tools: Tools,
+  tools: CommandContext,
   signal: AbortSignal,
 ): Promise<Regression> {
   const { variant } = selection;
-  const prefix = `${checkName(selection)}  `;
+  const label = `${checkName(selection)}  `;
   // `check NAME` must find the violation of a variant, and it skips the scope `deep`.
-  const configurations = configuredScopes(spec, selection, variant === undefined);
+  const configurations = buildScopes(spec, selection, variant === undefined);
   const search = (scopes: readonly Configuration[]) =>
-    searchScopes(scopes, request, tools, signal, prefix);
+    searchScopes(scopes, request, tools, signal, label);
   // An update must not depend on the files that it replaces.
   const first = request.update ? undefined : await scopeOfTrace(configurations, tools.io.files);
   const early = first && (await search([first]));
@@ -179,8 +182,8 @@ async function checked(
   const change = variant === undefined ? undefined : spec.variants[variant];
   // Otherwise the original model is the spec itself, which is checked before its variants.
   const isMixed = change && changesModel(change) && Object.keys(change.set).length > 0;
-  const isAnyway = isMixed && (await failsAnyway(spec, searched, request, tools, signal));
-  const answer = isAnyway ? { ...searched, failsAnyway: true } : searched;
+  const originalFails = isMixed && (await failsAnyway(spec, searched, request, tools, signal));
+  const answer = originalFails ? { ...searched, failsAnyway: true } : searched;
   const normalRun = answer.result.properties.find(({ name }) => name === spec.normalRun);
   const property =
     variant === undefined

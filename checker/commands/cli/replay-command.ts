@@ -17,29 +17,29 @@ import type { Io } from '../outside/io.ts';
 import { filesOnDisk } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { specNamed } from './load-specs.ts';
-import { stoppable } from './search-scopes.ts';
+import { interruptible } from './search-scopes.ts';
 
 /**
  * `holds replay`: replays a saved trace with the reference semantics, or runs its schedule, and reports whether the current model confirms
  * it.
  */
 export async function runReplay(file: string, specs: readonly Spec[], io: Io): Promise<ExitCode> {
-  const written = traceIn(file, io.files);
-  const spec = specNamed(specs, written.spec);
+  const saved = readTrace(file, io.files);
+  const spec = specNamed(specs, saved.spec);
   const configuration = configure(spec, {
-    variant: written.variant ?? undefined,
-    set: written.parameters,
+    variant: saved.variant ?? undefined,
+    set: saved.parameters,
   });
   const hasSchedules = supports(configuration, 'schedules');
   const replayed: ScheduleReplay = await (!hasSchedules
-    ? runInMacrotask(() => replayTrace(written, configuration))
-    : stoppable(io, (signal) => replaySchedule(written, configuration, signal)));
+    ? runInMacrotask(() => replayTrace(saved, configuration))
+    : interruptible(io, (signal) => replaySchedule(saved, configuration, signal)));
   const trace =
     replayed.verdict === 'confirmed'
       ? withRuleComments(replayed.trace, spec.file, io.files.read)
       : hasSchedules
         ? replayed.current
-        : written;
+        : saved;
   const text =
     trace === undefined
       ? `${spec.name}: the schedule of ${file}`
@@ -49,7 +49,7 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
 }
 
 /** @throws UsageError if there is no such file, or it is no trace */
-export function traceIn(file: string, files: Files): Trace {
+export function readTrace(file: string, files: Files): Trace {
   const text = files.read(file);
   if (text !== undefined) return traceFromJson(text);
   const known = filesOnDisk(files).filter((path) => path.endsWith('.json'));

@@ -8,7 +8,7 @@ import { GRAPH_FORMATS, type OutputFile, type Shard, TRACE_FORMATS } from './opt
 import { EXPLORER_SECONDS, flagOf, type Options, RANDOM_SECONDS } from './options.ts';
 
 /** The options of a search with their defaults. `checkSpec` supplies those of `strategy` and `seed`, which depend on the variant. */
-const searchOf = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Options<'check'>) => {
+const searchFlags = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Options<'check'>) => {
   const { engine = 'auto', strategy, seed, workers, disk, queue } = options;
   const { symmetry = options.all ? 'prove' : 'on', keepGoing = false, strict = false } = options;
   const seconds = maxSeconds ?? options.for ?? (strategy === 'random' ? RANDOM_SECONDS : undefined);
@@ -34,9 +34,9 @@ const searchOf = ({ maxStates, maxDepth, maxSeconds, memory, ...options }: Optio
 };
 
 /** One spec or variant in its scopes, or in one of them, with the settings that differ, and how it is searched. */
-const chosen = (spec: string, options: Options<'check'>) => {
+const selectionAndFlags = (spec: string, options: Options<'check'>) => {
   const { variant, scope, set } = options;
-  return { ...searchOf(options), spec, variant, scope, set };
+  return { ...searchFlags(options), spec, variant, scope, set };
 };
 
 /** `check NAME`: checks one spec or variant. */
@@ -45,124 +45,131 @@ const checkOf = (spec: string, options: Options<'check'>) => {
   const page: readonly OutputFile[] =
     report === undefined ? [] : [{ format: 'html', path: report }];
   const outputs = [...output, ...page];
-  const shown = { format, details, outputs, show };
+  const display = { format, details, outputs, show };
   const { from } = options;
-  return { command: 'check', ...chosen(spec, options), ...shown, time, keep, from } as const;
+  return {
+    command: 'check',
+    ...selectionAndFlags(spec, options),
+    ...display,
+    time,
+    keep,
+    from,
+  } as const;
 };
 
 /** `check NAME --sweep`: checks one spec or variant with each combination of some settings. */
-const sweepOf = (
+const sweepRequest = (
   spec: string,
   sweep: Readonly<Record<string, readonly string[]>>,
   options: Options<'check'>,
 ) => {
   const { format = 'text' } = options;
-  return { command: 'sweep', ...chosen(spec, options), format, sweep } as const;
+  return { command: 'sweep', ...selectionAndFlags(spec, options), format, sweep } as const;
 };
 
-const WHOLE: Shard = { part: 1, of: 1 };
+const ONLY_SHARD: Shard = { part: 1, of: 1 };
 
 /** `check --all`: checks every spec and variant, or those of one spec, against its declaration. */
-const regressionOf = (spec: string | undefined, options: Options<'check'>) => {
-  refuseOthers(options, 'all');
-  const { format = 'text', output: outputs = [], update = false, shard = WHOLE } = options;
-  refuse(update && shard !== WHOLE, '--update cannot be combined with --shard.');
-  const ofOne = outputs.find((output) =>
+const regressionRequest = (spec: string | undefined, options: Options<'check'>) => {
+  rejectOtherOptions(options, 'all');
+  const { format = 'text', output: outputs = [], update = false, shard = ONLY_SHARD } = options;
+  rejectIf(update && shard !== ONLY_SHARD, '--update cannot be combined with --shard.');
+  const singleCheckOutput = outputs.find((output) =>
     [...TRACE_FORMATS, ...GRAPH_FORMATS].some((format) => format === output.format),
   );
-  refuse(
-    ofOne,
-    `--output ${ofOne?.format} cannot be combined with --all, because it describes a single check.`,
+  rejectIf(
+    singleCheckOutput,
+    `--output ${singleCheckOutput?.format} cannot be combined with --all, because it describes a single check.`,
   );
-  const choices = { ...searchOf(options), spec, format, outputs, update, shard };
+  const choices = { ...searchFlags(options), spec, format, outputs, update, shard };
   return { command: 'regression', ...choices } as const;
 };
 
 /** `check --mutate`: mutation testing of one spec, or of all. */
 const mutationRequest = (spec: string | undefined, options: Options<'check'>) => {
-  refuseOthers(options, 'mutate');
-  const { for: time, shard = WHOLE, ...others } = options;
-  return { command: 'mutation', ...searchOf(others), spec, shard, time } as const;
+  rejectOtherOptions(options, 'mutate');
+  const { for: time, shard = ONLY_SHARD, ...others } = options;
+  return { command: 'mutation', ...searchFlags(others), spec, shard, time } as const;
 };
 
-function checkRequest(
+function anyCheckRequest(
   { [FORMER_NAMES.mutate]: former, ...options }: Options<'check'>,
   spec?: string,
 ) {
   if (options.mutate || former) return mutationRequest(spec, options);
-  if (options.all) return regressionOf(spec, options);
-  refuse(options.shard, '--shard requires --all or --mutate.');
-  refuse(options.update, '--update requires --all.');
+  if (options.all) return regressionRequest(spec, options);
+  rejectIf(options.shard, '--shard requires --all or --mutate.');
+  rejectIf(options.update, '--update requires --all.');
   if (spec === undefined) {
     const { format = 'text', ...others } = options;
     const [needless = ''] = Object.keys(others);
-    refuse(needless, `${flagOf(needless)} requires a spec name: npm run check NAME -- …`);
+    rejectIf(needless, `${flagOf(needless)} requires a spec name: npm run check NAME -- …`);
     return { command: 'list', format } as const;
   }
-  if (options.from !== undefined) refuseWithFrom(options);
-  refuseConflicts(options);
+  if (options.from !== undefined) rejectConflictsWithFrom(options);
+  rejectConflicts(options);
   const { sweep } = options;
-  return sweep === undefined ? checkOf(spec, options) : sweepOf(spec, sweep, options);
+  return sweep === undefined ? checkOf(spec, options) : sweepRequest(spec, sweep, options);
 }
 
 /** @throws UsageError if the condition is truthy */
-function refuse(found: unknown, why: string): void {
-  if (found) throw new UsageError(why);
+function rejectIf(condition: unknown, message: string): void {
+  if (condition) throw new UsageError(message);
 }
 
 /** @throws UsageError if an option does not go with the chosen engine, strategy or number of workers, or with another one */
-function refuseConflicts(options: Options<'check'>): void {
+function rejectConflicts(options: Options<'check'>): void {
   const { engine, strategy = 'bfs', workers = 1, disk, for: time, sweep, report } = options;
-  const isAnother = engine === 'reference' || strategy !== 'bfs';
-  refuse(
+  const isOtherSearch = engine === 'reference' || strategy !== 'bfs';
+  rejectIf(
     engine === 'reference' && (strategy !== 'bfs' || workers > 1),
     '--engine reference supports only a single-threaded breadth-first search.',
   );
-  refuse(
+  rejectIf(
     ['dfs', 'random'].includes(strategy) && workers > 1,
     `--workers ${workers} cannot be combined with --strategy ${strategy}, which is single-threaded.`,
   );
-  refuse(disk && sweep, '--disk cannot be combined with --sweep.');
-  refuse(options.keep && !time, '--keep requires --for, as in --for 30m.');
-  refuse(time && (disk || sweep), '--for cannot be combined with --sweep or --disk.');
-  refuse(
-    time && isAnother,
+  rejectIf(disk && sweep, '--disk cannot be combined with --sweep.');
+  rejectIf(options.keep && !time, '--keep requires --for, as in --for 30m.');
+  rejectIf(time && (disk || sweep), '--for cannot be combined with --sweep or --disk.');
+  rejectIf(
+    time && isOtherSearch,
     '--for requires a breadth-first search with the fast engine, and adds guided search by itself. To limit another search, use --max-seconds.',
   );
-  refuse(disk && isAnother, '--disk requires a breadth-first search with the fast engine.');
-  refuse(sweep && options.show !== undefined, '--show cannot be combined with --sweep.');
-  refuse(sweep && options.details, '--details cannot be combined with --sweep.');
-  refuse(
+  rejectIf(disk && isOtherSearch, '--disk requires a breadth-first search with the fast engine.');
+  rejectIf(sweep && options.show !== undefined, '--show cannot be combined with --sweep.');
+  rejectIf(sweep && options.details, '--details cannot be combined with --sweep.');
+  rejectIf(
     sweep && (report !== undefined || options.output),
     `--${report ? 'report' : 'output'} cannot be combined with --sweep.`,
   );
 }
 
 /** @throws UsageError if an option needs a search from the initial states */
-function refuseWithFrom(options: Options<'check'>): void {
+function rejectConflictsWithFrom(options: Options<'check'>): void {
   const other = (['disk', 'for', 'keep', 'sweep'] as const).find((name) => name in options);
-  refuse(other, `--from cannot be combined with --${other}.`);
+  rejectIf(other, `--from cannot be combined with --${other}.`);
   const graph = options.output?.find(({ format }) => GRAPH_FORMATS.some((one) => one === format));
-  refuse(
+  rejectIf(
     graph,
     `--from cannot be combined with --output ${graph?.format}, which draws every state from the start.`,
   );
 }
 
 const LIMITS = ['maxStates', 'maxDepth', 'maxSeconds', 'memory'];
-const OF_BOTH = [...LIMITS, 'workers', 'queue', 'shard', 'watch', 'compact'];
+const BATCH_OPTIONS = [...LIMITS, 'workers', 'queue', 'shard', 'watch', 'compact'];
 
 /** The options that go with `--all` and with `--mutate`. Both check everything as it is declared, so all others are rejected. */
-const WITH = {
-  all: ['all', ...OF_BOTH, 'format', 'output', 'update', 'strict'],
-  mutate: ['mutate', ...OF_BOTH, 'for'],
+const ALLOWED_WITH = {
+  all: ['all', ...BATCH_OPTIONS, 'format', 'output', 'update', 'strict'],
+  mutate: ['mutate', ...BATCH_OPTIONS, 'for'],
 };
 
 /** @throws UsageError if there is an option that does not go with the command */
-function refuseOthers(options: Options<'check'>, command: keyof typeof WITH): void {
-  const other = Object.keys(options).find((name) => !WITH[command].includes(name));
+function rejectOtherOptions(options: Options<'check'>, command: keyof typeof ALLOWED_WITH): void {
+  const other = Object.keys(options).find((name) => !ALLOWED_WITH[command].includes(name));
   if (other === undefined) return;
-  const reason = WITH.all.includes(other)
+  const reason = ALLOWED_WITH.all.includes(other)
     ? ''
     : ', which always uses the settings declared in the spec';
   throw new UsageError(`${flagOf(other)} cannot be combined with --${command}${reason}.`);
@@ -176,9 +183,9 @@ function logRequest(
   ...files: readonly string[]
 ) {
   if (write === undefined)
-    refuse(files.length === 0, 'No log file was given. Usage: npm run log MAPPING.ts FILE…');
+    rejectIf(files.length === 0, 'No log file was given. Usage: npm run log MAPPING.ts FILE…');
   else
-    refuse(files.length > 0, '--write generates a log, so it cannot be combined with log files.');
+    rejectIf(files.length > 0, '--write generates a log, so it cannot be combined with log files.');
   return { command: 'log', files, format, report, write, seed } as const;
 }
 
@@ -189,9 +196,9 @@ const runsRequest = (options: Options<'runs'>, spec = ''): RunsRequest => {
 
 /** Builds the request of each command from its options and arguments. */
 export const REQUESTS = {
-  check: checkRequest,
+  check: anyCheckRequest,
   explore: ({ port, restarted, ...options }: Options<'explore'>, spec = '') => {
-    const selected = chosen(spec, { maxSeconds: EXPLORER_SECONDS, ...options });
+    const selected = selectionAndFlags(spec, { maxSeconds: EXPLORER_SECONDS, ...options });
     return { command: 'explore', ...selected, port, restarted } as const;
   },
   replay: (_: Options<'replay'>, file = '') => ({ command: 'replay', file }) as const,
@@ -201,10 +208,10 @@ export const REQUESTS = {
     ({ command: 'history', spec, files, states }) as const,
 };
 
-export type SearchFlags = ReturnType<typeof searchOf>;
+export type SearchFlags = ReturnType<typeof searchFlags>;
 export type CheckRequest = ReturnType<typeof checkOf>;
-export type SweepRequest = ReturnType<typeof sweepOf>;
-export type RegressionRequest = ReturnType<typeof regressionOf>;
+export type SweepRequest = ReturnType<typeof sweepRequest>;
+export type RegressionRequest = ReturnType<typeof regressionRequest>;
 export type MutationRequest = ReturnType<typeof mutationRequest>;
 export type ExploreRequest = ReturnType<(typeof REQUESTS)['explore']>;
 export type LogRequest = ReturnType<(typeof REQUESTS)['log']>;

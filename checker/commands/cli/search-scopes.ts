@@ -21,26 +21,26 @@ import { ProgressDisplay } from './progress.ts';
 import type { SearchFlags } from './request.ts';
 
 /** The services that a command uses. */
-export interface Tools {
+export interface CommandContext {
   readonly io: Io;
   readonly runSearch: SearchRunner;
-  readonly lanes: Concurrency;
+  readonly concurrency: Concurrency;
 }
 
 type ScopesRequest = SearchFlags &
   Pick<SearchOptions, 'show'> & { readonly prefix?: SearchPath | undefined };
 
 /** Runs searches so that Ctrl-C stops them with a report. At other times Ctrl-C ends the program. */
-export async function stoppable<Result>(
+export async function interruptible<Result>(
   io: Io,
   run: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
   const controller = new AbortController();
-  const done = io.onInterrupt(() => controller.abort());
+  const removeHandler = io.onInterrupt(() => controller.abort());
   try {
     return await run(controller.signal);
   } finally {
-    done();
+    removeHandler();
   }
 }
 
@@ -53,7 +53,7 @@ export async function stoppable<Result>(
 export async function searchScopes(
   configurations: readonly Configuration[],
   request: ScopesRequest,
-  { io, runSearch, lanes }: Tools,
+  { io, runSearch, concurrency }: CommandContext,
   signal: AbortSignal,
   label = '',
 ): Promise<CheckReport> {
@@ -67,7 +67,7 @@ export async function searchScopes(
     const scopeOptions: SearchOptions = {
       ...options,
       workers,
-      limits: limitsFor(configuration, options.limits),
+      limits: capMutantLimits(configuration, options.limits),
       ...(prefix && { prefix }),
       ...(show !== undefined && { show }),
       // A queue gives a search to one worker at a time.
@@ -80,15 +80,15 @@ export async function searchScopes(
       !configuration.environment.isAnyNetwork;
     try {
       return await (hasRounds
-        ? searchInRounds(configuration, scopeOptions, runSearch, lanes.max)
+        ? searchInRounds(configuration, scopeOptions, runSearch, concurrency.max)
         : runSearch(configuration, scopeOptions));
     } catch (error) {
-      throw withSpec(configuration.spec, error);
+      throw prefixWithSpec(configuration.spec, error);
     } finally {
       display.end();
     }
   };
-  const limits = limitsOf(request, io);
+  const limits = limitsWithMemory(request, io);
   const options = { engine, strategy, seed, symmetry, keepGoing, limits, hasTimeBudget, signal };
   const isParallel = supports(configurations[0]!, 'parallelism');
   const report = await checkSpec(configurations, { ...options, isParallel }, searchWithProgress);
@@ -114,25 +114,31 @@ function rejectOptions(
 /** The covering search of a mutant may store this many states. It is slow per state, and a mutant that needs unlimited faults fails early. */
 const MUTANT_COVERING_STATES = 20_000;
 
-const limitsFor = ({ removal, environment }: Configuration, limits: SearchLimits): SearchLimits =>
+const capMutantLimits = (
+  { removal, environment }: Configuration,
+  limits: SearchLimits,
+): SearchLimits =>
   removal !== undefined && environment.isAnyNetwork
     ? { ...limits, states: Math.min(limits.states ?? Infinity, MUTANT_COVERING_STATES) }
     : limits;
 
 /** The limits of a search, with a default for the memory. The workers of a queue know their own memory. */
-export const limitsOf = ({ queue, limits }: SearchFlags, { megabytes }: Io): SearchLimits => ({
+export const limitsWithMemory = (
+  { queue, limits }: SearchFlags,
+  { megabytes }: Io,
+): SearchLimits => ({
   ...(queue === undefined && { megabytes: Math.max(1, Math.floor(megabytes * MEMORY_SHARE)) }),
   ...limits,
 });
 
 /** Calls `configureScopes` so that the supervisor can name the model if its definition hangs. */
-export const configuredScopes: typeof configureScopes = (spec, ...chosen) =>
+export const buildScopes: typeof configureScopes = (spec, ...chosen) =>
   runAttributed(`${spec.name}: the definition of the model`, () =>
     configureScopes(spec, ...chosen),
   );
 
 /** Adds the name of the spec to the message of a `ModelError`. Returns other errors unchanged. */
-const withSpec = (spec: string, error: unknown): unknown =>
+const prefixWithSpec = (spec: string, error: unknown): unknown =>
   error instanceof ModelError && !error.message.startsWith(spec)
     ? new ModelError(`${spec}: ${error.message}`, { cause: error.cause })
     : error;

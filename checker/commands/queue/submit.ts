@@ -19,7 +19,7 @@ import { keyOfProgram, keyOfRun, MAX_WORKERS, QUEUE, SEARCH, type SearchJob } fr
 /** The time between renewals of the command's keys in Redis, in milliseconds. */
 const INTERVAL = 5000;
 
-/** How often a search on disk is submitted again after `MOST_WORKERS` workers have died in it. */
+/** How often a search on disk is submitted again after `MAX_WORKERS` workers have died in it. */
 const MOST_ROUNDS = 20;
 
 /** The lifetimes of keys in Redis after the last renewal, in seconds. A command whose `run` key has expired counts as ended. */
@@ -175,7 +175,7 @@ export class Submission {
     });
   }
 
-  /** @param text the `Answer` as JSON; undefined if `MOST_WORKERS` workers died in the search, empty if the worker dropped it */
+  /** @param text the `Answer` as JSON; undefined if `MAX_WORKERS` workers died in the search, empty if the worker dropped it */
   #finish(id: string, text: string | undefined): void {
     const job = this.#open.get(id)?.job;
     if (job === undefined) return;

@@ -1,4 +1,4 @@
-import type { Specs } from '../../../checker/commands/cli/load-specs.ts';
+import type { SpecSource } from '../../../checker/commands/cli/load-specs.ts';
 import { main } from '../../../checker/commands/cli/main.ts';
 import type { Io } from '../../../checker/commands/outside/io.ts';
 import type { Respond } from '../../../checker/output/explorer/server.ts';
@@ -34,7 +34,7 @@ export interface Ran {
 /** Runs a command without a disk or a terminal. */
 export async function run(
   line: readonly string[],
-  specs: Specs,
+  specs: SpecSource,
   outside: Outside = {},
 ): Promise<Ran> {
   const { files = new Map<string, string>(), isTerminal = false, takenByNpm = [] } = outside;

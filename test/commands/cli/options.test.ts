@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
+  buildCommand,
   COMMANDS,
   type CommandName,
-  commandOf,
   optionsTakenByNpm,
 } from '../../../checker/commands/cli/options.ts';
 import { managerOf, withPackageCommands } from '../../../checker/loading/package-commands.mjs';
@@ -50,7 +50,7 @@ test.each([
 test.each(Object.keys(COMMANDS) as CommandName[])(
   'in a project that has installed Holds, the help of %s names the command that the user has',
   (name) => {
-    const help = withPackageCommands(commandOf(name).helpInformation(), 'npx');
+    const help = withPackageCommands(buildCommand(name).helpInformation(), 'npx');
     expect(help).toContain(`Usage: npx holds ${name} `);
     expect(help).not.toContain('npm run');
   },
