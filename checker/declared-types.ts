@@ -3,7 +3,7 @@
  * declarations can only export values whose types have exported names.
  */
 
-export type { LiveView, ParametersAndBounds, View } from './async/definition.ts';
+export type { AsyncBounds, LiveView, ParametersAndBounds, View } from './async/definition.ts';
 export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';

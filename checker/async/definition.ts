@@ -4,8 +4,8 @@ import type {
   ValuesOf,
 } from '../language/model/parameters.ts';
 import type { Server } from './servers/server.ts';
-import type { Fault } from './snapshot/scheduler/state.ts';
 import type { RunOf } from './snapshot/scheduler/task.ts';
+import { type TaskFault } from './tasks/settings.ts';
 import type { Data } from './tasks/values/snapshot.ts';
 
 /** What a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
@@ -57,9 +57,25 @@ export type LiveView<World, Results> = {
   readonly [Name in keyof World]: World[Name] extends Server<infer Seen> ? Seen : World[Name];
 } & { readonly [Name in keyof Results]: RunOf<Results[Name]> };
 
-export type FaultParameters = Readonly<Record<Fault, IntegerParameter>>;
+export type FaultParameters = Readonly<Record<TaskFault, IntegerParameter>>;
 export type ParametersAndBounds<D extends ParameterDeclarations> = ValuesOf<D & FaultParameters> &
-  Readonly<Record<'interruptions' | 'answers', number>>;
+  Omit<AsyncBounds, keyof D>;
+
+/** The built-in bounds. A parameter of the user takes precedence over one with the same name. */
+export interface AsyncBounds {
+  /** The maximum number of preemptions. */
+  readonly preemptions: number;
+  /** The maximum number of steps of each task. */
+  readonly maxSteps: number;
+  /** @deprecated Use `preemptions`. */
+  readonly interruptions: number;
+  /** @deprecated Use `maxSteps`. */
+  readonly answers: number;
+}
+
+type Tasks<Clients, Results, D extends ParameterDeclarations> = {
+  readonly [Name in keyof Results]: (clients: Clients, values: ValuesOf<D>) => Results[Name];
+};
 
 export interface Definition<World, Results, D extends ParameterDeclarations> {
   readonly name: string;
@@ -68,25 +84,19 @@ export interface Definition<World, Results, D extends ParameterDeclarations> {
   /** The fakes, by name: objects that keep their state in fields and expose methods. */
   readonly world: World;
   /** The concurrent tasks, by name. A task is an async function, or a server: a function that returns requests that share its memory. */
-  readonly runs: {
-    readonly [Name in keyof Results]: (
-      clients: Clients<World>,
-      values: ValuesOf<D>,
-    ) => Results[Name];
-  };
+  readonly tasks?: Tasks<Clients<World>, Results, D>;
+  /** @deprecated Use `tasks`. */
+  readonly runs?: Tasks<Clients<World>, Results, D>;
   /** Objects that the code imports, such as a database client. Calls on them go to the fake with the same name. */
   readonly replaces?: { readonly [Name in keyof World]?: object };
 }
 
 export interface LiveDefinition<World, Results, D extends ParameterDeclarations>
-  extends Omit<Definition<World, Results, D>, 'world' | 'runs'> {
+  extends Omit<Definition<World, Results, D>, 'world' | 'tasks' | 'runs'> {
   /** Real servers by name, or a function that creates servers and live fakes for each execution. */
   readonly world: (() => World) | (World & Readonly<Record<string, Server>>);
   /** The concurrent tasks, by name. A task is an async function, or a server: a function that returns requests that share its memory. */
-  readonly runs: {
-    readonly [Name in keyof Results]: (
-      clients: LiveClients<World>,
-      values: ValuesOf<D>,
-    ) => Results[Name];
-  };
+  readonly tasks?: Tasks<LiveClients<World>, Results, D>;
+  /** @deprecated Use `tasks`. */
+  readonly runs?: Tasks<LiveClients<World>, Results, D>;
 }

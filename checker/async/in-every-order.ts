@@ -1,4 +1,5 @@
 import { ModelError } from '../language/errors.ts';
+import { bothNames, FORMER_NAMES } from '../language/former-names.ts';
 import { NO_HANG, NO_OPEN_TRANSACTION } from '../language/model/monitor.ts';
 import { integer, type ParameterDeclarations } from '../language/model/parameters.ts';
 import type { System } from '../language/model/system.ts';
@@ -29,7 +30,6 @@ import {
   reexecutedInstance,
 } from './reexecution/model.ts';
 import type { World as Members, Program } from './reexecution/program.ts';
-import { LIVE_FAULTS } from './reexecution/program.ts';
 import { replaceGlobals } from './runtime/globals.ts';
 import { connectTo, type Replaced } from './snapshot/clients.ts';
 import { type Fake, fakesOf } from './snapshot/fakes/fake.ts';
@@ -37,10 +37,10 @@ import { bypassFindings, fakeFindings } from './snapshot/fakes/fake-findings.ts'
 import type { Code } from './snapshot/replay/execution.ts';
 import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
 import { Process } from './snapshot/scheduler/process-steps.ts';
-import type { BuiltInBound, Settings, State } from './snapshot/scheduler/state.ts';
-import { FAULTS } from './snapshot/scheduler/state.ts';
+import type { State } from './snapshot/scheduler/state.ts';
 import { transitionSystem } from './snapshot/scheduler/transition-system.ts';
 import { watchBugClasses } from './tasks/deliberate-errors.ts';
+import { FAULTS, LIVE_FAULTS, settingsFrom, type TaskBound } from './tasks/settings.ts';
 
 export type { Client };
 
@@ -54,7 +54,7 @@ type NoRules = Record<never, never>;
  * inEveryOrder({
  *   name: 'booking',
  *   world: { db: postgres(process.env.DATABASE_URL) },
- *   runs: { ann: () => book('10:00', 'ann'), bob: () => book('10:00', 'bob') },
+ *   tasks: { ann: () => book('10:00', 'ann'), bob: () => book('10:00', 'bob') },
  * })
  * ```
  */
@@ -72,7 +72,7 @@ export function inEveryOrder<
  * inEveryOrder({
  *   name: 'booking',
  *   world: { store: new FakeStore() },
- *   runs: { ann: ({ store }) => book(store, '10:00'), bob: ({ store }) => book(store, '10:00') },
+ *   tasks: { ann: ({ store }) => book(store, '10:00'), bob: ({ store }) => book(store, '10:00') },
  * })
  * ```
  */
@@ -83,7 +83,9 @@ export function inEveryOrder<
 >(
   definition: Definition<World, Results, D>,
 ): System<View<World, Results>, ParametersAndBounds<D>, NoRules>;
-export function inEveryOrder(definition: Erased): ErasedSystem {
+export function inEveryOrder(options: object): ErasedSystem {
+  // The next line validates it.
+  const definition = withTasks(options) as Erased;
   validateArguments('inEveryOrder', { definition: DEFINITION }, { definition });
   const { name, world } = definition;
   const hasServers = typeof world !== 'function' && consistsOfServers(name, world);
@@ -100,8 +102,17 @@ interface Erased {
   readonly name: string;
   readonly parameters?: ParameterDeclarations;
   readonly world: Members | (() => Members);
-  readonly runs: Readonly<Record<string, (clients: never, values: never) => unknown>>;
+  readonly tasks: Readonly<Record<string, (clients: never, values: never) => unknown>>;
   readonly replaces?: Readonly<Record<string, object | undefined>>;
+}
+
+/** Accepts `tasks` under its former name too. */
+function withTasks(options: object): object {
+  if (!isObject(options) || !(FORMER_NAMES.tasks in options)) return options;
+  const { [FORMER_NAMES.tasks]: former, tasks = former, ...others } = options;
+  if (former !== undefined && options['tasks'] !== undefined)
+    throw new ModelError(bothNames(String(others['name']), 'tasks', FORMER_NAMES.tasks));
+  return { ...others, tasks };
 }
 
 type ErasedSystem = Omit<System<never, never, NoRules>, 'types'>;
@@ -119,12 +130,11 @@ function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
     builtInProperties: [NO_HANG, NO_OPEN_TRANSACTION],
     parameters: { ...definition.parameters, ...PARAMETERS, delay: budget },
     instantiate: (values) => {
-      const tasks = Object.entries(definition.runs).map(
+      const tasks = Object.entries(definition.tasks).map(
         ([task, code]) =>
           [task, (clients: object) => Reflect.apply(code, undefined, [clients, values])] as const,
       );
-      // The values were validated against these declarations.
-      const settings = values as Program['settings'];
+      const settings = settingsFrom(values);
       return reexecutedInstance(name, { world, tasks: new Map(tasks), replaces, settings });
     },
   };
@@ -133,7 +143,7 @@ function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
 function snapshotted(definition: Erased, world: Members): ErasedSystem {
   const { name } = definition;
   const fakes = fakesOf(world);
-  const tasks = Object.entries(definition.runs);
+  const tasks = Object.entries(definition.tasks);
   const replaced = Object.entries<object | undefined>(definition.replaces ?? {}).flatMap(
     ([of, object]) => (object === undefined ? [] : replacedBy(of, object, fakes.get(of))),
   );
@@ -146,8 +156,7 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
     isAsync: true,
     parameters: { ...definition.parameters, ...PARAMETERS },
     instantiate: (values) => {
-      // The values were validated against these declarations.
-      const settings = { ...DEFAULTS, ...values } as Settings;
+      const settings = settingsFrom({ ...DEFAULTS, ...values });
       const group = new ReplayGroup();
       const processOf = (task: string, original: string, code: (typeof tasks)[number][1]) => {
         const withValues: Code = (clients) => Reflect.apply(code, undefined, [clients, values]);
@@ -164,7 +173,7 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
         findings: (isComplete) => [
           ...group.findings(),
           ...(system.findings?.(isComplete) ?? []),
-          ...bypassFindings(fakes, definition.runs),
+          ...bypassFindings(fakes, definition.tasks),
           ...fakeFindings(fakes, definition.replaces, processes),
         ],
       };
@@ -172,9 +181,12 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
   };
 }
 
-function rejectNameClashes({ name, world, runs, parameters = {} }: Erased, settings: object): void {
-  const shared = Object.keys(runs).find(
-    (run) => typeof world !== 'function' && Object.hasOwn(world, run),
+function rejectNameClashes(
+  { name, world, tasks, parameters = {} }: Erased,
+  settings: object,
+): void {
+  const shared = Object.keys(tasks).find(
+    (task) => typeof world !== 'function' && Object.hasOwn(world, task),
   );
   if (shared !== undefined)
     throw new ModelError(
@@ -196,26 +208,28 @@ const PARAMETERS: FaultParameters = {
   pause: budget,
 };
 
-const beyond = (bound: BuiltInBound) => (view: unknown) =>
+const beyond = (bound: TaskBound) => (view: unknown) =>
   (view as State)[HIDDEN_FIELD].beyond === bound ? Infinity : 0;
 
 const BOUNDS = {
-  interruptions: {
+  [FORMER_NAMES.preemptions]: {
     limit: 2,
-    of: beyond('interruptions'),
+    of: beyond('preemptions'),
     words: (limit: number) =>
       `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'} per process`,
   },
-  answers: {
+  [FORMER_NAMES.maxSteps]: {
     limit: 50,
-    of: beyond('answers'),
+    of: beyond('maxSteps'),
     words: (limit: number) => `the first ${limit} responses and timers of each task`,
   },
 };
 
 const FAULTS_AND_BOUNDS = { ...PARAMETERS, ...BOUNDS };
 
-const DEFAULTS = { interruptions: BOUNDS.interruptions.limit, answers: BOUNDS.answers.limit };
+const DEFAULTS = Object.fromEntries(
+  Object.entries(BOUNDS).map(([name, { limit }]) => [name, limit]),
+);
 
 const MEMBERS = recordOf(
   a('an object with methods', (value) => typeof value === 'object' && value !== null),
@@ -225,7 +239,7 @@ const DEFINITION = fields({
   name: aString,
   parameters: optional(recordOf(() => undefined)),
   world: (value, place) => (typeof value === 'function' ? undefined : MEMBERS(value, place)),
-  runs: recordOf(a('an async function', (value) => typeof value === 'function')),
+  tasks: recordOf(a('an async function', (value) => typeof value === 'function')),
   replaces: optional(recordOf(a('an object', (value) => typeof value === 'object'))),
 });
 

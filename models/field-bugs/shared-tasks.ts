@@ -52,7 +52,7 @@ export const sharedTasks = inEveryOrder({
   name: 'field-bugs/shared-tasks',
   parameters: { claims: true },
   world: { list: new Tasks() },
-  runs: {
+  tasks: {
     alpha: ({ list }, { claims }) => work(list, 'alpha', claims),
     beta: ({ list }, { claims }) => work(list, 'beta', claims),
   },

@@ -46,7 +46,7 @@ export const webhookTwice = inEveryOrder({
   name: 'field-bugs/webhook-twice',
   parameters: { looksFirst: false },
   world: { orders: new Orders() },
-  runs: {
+  tasks: {
     webhook: ({ orders }, { looksFirst }) => (looksFirst ? looksAndSettles : onPaid)(orders),
   },
 });

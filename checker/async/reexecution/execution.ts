@@ -1,8 +1,9 @@
 import type { Servers } from '../servers/contract.ts';
+import { type LiveFault } from '../tasks/settings.ts';
 import { FakeMoves } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import { type Actor, isBeginning, isEnabling, type Move, type NamedMove, named } from './move.ts';
-import type { Fault, Program } from './program.ts';
+import type { Program } from './program.ts';
 import type { Scene } from './scene.ts';
 import { ServerMoves } from './server-moves.ts';
 import type { Stage } from './stage.ts';
@@ -31,7 +32,7 @@ export class Execution implements Scene {
   /** What the servers and fakes did in the last step, without values. */
   observed: string[] = [];
   readonly #fakeMoves = new FakeMoves(this);
-  readonly #budgets: Record<Fault, number>;
+  readonly #budgets: Record<LiveFault, number>;
   /** Every incarnation, and those of them that the servers and fakes know to be gone. */
   readonly #incarnations: Task[];
   readonly #disconnected = new Set<Task>();
@@ -53,7 +54,7 @@ export class Execution implements Scene {
     this.#incarnations = [...this.tasks];
   }
 
-  hasBudget = (fault: Fault): boolean => this.#budgets[fault] > 0;
+  hasBudget = (fault: LiveFault): boolean => this.#budgets[fault] > 0;
 
   observe = (shape: string): void => void this.observed.push(shape);
 

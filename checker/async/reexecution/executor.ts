@@ -13,7 +13,7 @@ import { WaitLimit } from '../servers/waiting.ts';
 import { taskCutOff } from '../tasks/endings.ts';
 import { LIVE_FAULTS } from '../tasks/settings.ts';
 import { exploredByPause } from '../tasks/time.ts';
-import { LIVE_FAULTS, type Program } from './program.ts';
+import { type Program } from './program.ts';
 import { ScheduleSearch } from './search/search.ts';
 import { type Session, withSession } from './session.ts';
 
@@ -106,7 +106,7 @@ function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
     states: search.executions,
     transitions: search.steps,
     actions: faults.map((name) => ({ name, taken: search.faults.get(name) ?? 0 })),
-    cuts: { interruptions: schedules.pruned, answers: runner.cuts },
+    cuts: { [FORMER_NAMES.preemptions]: schedules.pruned, [FORMER_NAMES.maxSteps]: runner.cuts },
     properties: [
       ...builtIn,
       ...declared.map((one) => decided.get(one.name) ?? undecided(one, isComplete, search)),
@@ -114,7 +114,7 @@ function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
     findings: [
       ...(isExhaustive ? search.judge.endings.findings(witnesses) : []),
       ...(isExhaustive && settings.pause === 0 ? runner.outrun.values() : []),
-      ...Array.from(runner.cutOff, (task) => taskCutOff(task, settings.answers)),
+      ...Array.from(runner.cutOff, (task) => taskCutOff(task, settings)),
       ...runner.findings.values(),
       ...search.choices.findings(),
       ...context.session.findings,
@@ -174,7 +174,7 @@ function rejectUnsupported(
   const bound = bounds.find(({ words }) => words === undefined);
   if (bound !== undefined)
     throw new ModelError(
-      `the bound ${bound.name} needs stored states, which real servers and live fakes do not have. Limit the search with the settings interruptions and answers.`,
+      `the bound ${bound.name} needs stored states, which real servers and live fakes do not have. Limit the search with the settings preemptions and maxSteps.`,
     );
   if (strategy !== 'bfs')
     requireFeature(spec, configuration, 'strategies', `--strategy ${strategy}`);

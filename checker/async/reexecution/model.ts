@@ -1,4 +1,5 @@
 import { ModelError } from '../../language/errors.ts';
+import { FORMER_NAMES } from '../../language/former-names.ts';
 import { type Capabilities } from '../../language/model/capabilities.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import type { BuiltInBound } from '../../language/model/model.ts';
@@ -15,13 +16,17 @@ export const LIVE_CAPABILITIES: Capabilities = {
 
 /** The executor applies these bounds itself. */
 export const LIVE_BOUNDS = {
-  interruptions: {
+  [FORMER_NAMES.preemptions]: {
     limit: 2,
     of: () => 0,
     words: (limit) =>
       `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'}`,
   },
-  answers: { limit: 200, of: () => 0, words: (limit) => `the first ${limit} steps of each task` },
+  [FORMER_NAMES.maxSteps]: {
+    limit: 200,
+    of: () => 0,
+    words: (limit) => `the first ${limit} steps of each task`,
+  },
 } satisfies Record<string, BuiltInBound>;
 
 /**

@@ -1,5 +1,5 @@
+import { type LiveFault } from '../tasks/settings.ts';
 import { callName } from '../tasks/status.ts';
-import type { Fault } from './program.ts';
 import type { Task } from './task.ts';
 
 /** A request to a server, or the task itself if `call` is empty. Preemptions are switches between actors. */
@@ -27,7 +27,7 @@ export interface Move {
   /** Describes it without values, so it is the same whenever a schedule is repeated. */
   readonly shape: string;
   /** The budget that it spends. */
-  readonly budget?: Fault;
+  readonly budget?: LiveFault;
   /** Whether it only completes the detour of the step before, which equals the move without the detour. */
   readonly endsDetour?: boolean;
   /** Whether a saved schedule takes it unless it names one of the alternatives. */

@@ -1,11 +1,4 @@
-import { FAULTS } from '../snapshot/scheduler/state.ts';
-
-/** Re-executed tasks may share memory, so a late response matters even to a task that waits for nothing else. */
-export const LIVE_FAULTS = [...FAULTS, 'delay'] as const;
-export type Fault = (typeof LIVE_FAULTS)[number];
-
-/** The fault budgets, the preemption bound, and the most steps of one task. */
-export type Settings = Readonly<Record<Fault | 'interruptions' | 'answers', number>>;
+import type { TaskSettings } from '../tasks/settings.ts';
 
 /** Servers and live fakes, by name. */
 export type World = Readonly<Record<string, object>>;
@@ -20,5 +13,5 @@ export interface Program {
   readonly tasks: ReadonlyMap<string, Code>;
   /** Imported objects whose calls go to the fake of the same name. */
   readonly replaces: Readonly<Record<string, object | undefined>>;
-  readonly settings: Settings;
+  readonly settings: TaskSettings;
 }

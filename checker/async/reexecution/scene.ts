@@ -1,7 +1,7 @@
 import type { Servers } from '../servers/contract.ts';
+import { type LiveFault } from '../tasks/settings.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import type { Actor } from './move.ts';
-import type { Fault } from './program.ts';
 import type { Stage } from './stage.ts';
 import type { Task } from './task.ts';
 
@@ -16,7 +16,7 @@ export interface Scene {
   readonly current: Actor | undefined;
   /** What the verdict must mention because of this execution. */
   readonly caveats: Set<string>;
-  hasBudget(fault: Fault): boolean;
+  hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
   switchTo(actor: Actor | undefined): void;
   /** Notes what a server or a fake has done in this step, without values. A repetition must observe the same. */

@@ -1,5 +1,4 @@
 import { isObject } from '../../language/validators.ts';
-import type { Request } from '../snapshot/replay/event-log.ts';
 
 /** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */
 export type Send = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;
@@ -35,22 +34,6 @@ export function setDriver({ prototype }: { readonly prototype: object }, driver:
 
 export const driverOf = (fake: unknown): Driver | undefined =>
   isObject(fake) ? Reflect.get(fake, DRIVER) : undefined;
-
-/** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
-export function connectionOf(
-  fake: object | undefined,
-  { of, method }: Request,
-): string | undefined {
-  const path = method.split('.').slice(0, -1);
-  const target = path.reduce((outer: unknown, part) => Reflect.get(Object(outer), part), fake);
-  return driverOf(target)?.keepsOrder ? [of, ...path].join('.') : undefined;
-}
-
-/** The request itself, followed by those that select the other behaviours of its fake. */
-export function variantsOf(fake: object | undefined, request: Request): readonly Request[] {
-  const alternatives = driverOf(fake)?.alternatives?.(request.method, request.given) ?? [];
-  return [request, ...alternatives.map((given) => ({ ...request, given }))];
-}
 
 /** The method through which `fakePrisma` receives all statements. */
 export const EXECUTE = '$execute';

@@ -2,6 +2,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
 import { BUG_CLASSES, isDeliberate } from './deliberate-errors.ts';
+import { type TaskSettings } from './settings.ts';
 import { clipped } from './step-text.ts';
 
 /**
@@ -127,10 +128,10 @@ export const constantResult = ({ task, text }: Ending): Finding => ({
 });
 
 /** The warning about a task that exceeds the bound on its steps. */
-export const taskCutOff = (task: string, answers: number): Finding => ({
+export const taskCutOff = (task: string, { maxSteps, maxStepsName }: TaskSettings): Finding => ({
   code: 'task-cut-off',
   subject: task,
-  seen: `Task ${task} was cut off after ${answers} responses and timer events.`,
+  seen: `Task ${task} was cut off after ${maxSteps} responses and timer events.`,
   why: 'Its later steps were not explored, and the clock stopped there for all other tasks too.',
-  remedy: `Raise the bound with --set answers=${2 * answers}, or limit its loop or heartbeat. If it is meant to run forever, accept this warning.`,
+  remedy: `Raise the bound with --set ${maxStepsName}=${2 * maxSteps}, or limit its loop or heartbeat. If it is meant to run forever, accept this warning.`,
 });

@@ -129,7 +129,7 @@ export function suitesOf(one: FinishedCheck, { files }: Io): readonly Suite[] {
     ...(found ? [{ ...suiteOfCheck(found, locator), command: reproduceCommand(spec, found) }] : []),
   ];
   return suites.map((suite, at) =>
-    beyond && at === 0 ? { ...suite, notes: wideningNotes(beyond) } : suite,
+    beyond && at === 0 ? { ...suite, notes: wideningNotes(spec, beyond) } : suite,
   );
 }
 

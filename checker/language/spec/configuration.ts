@@ -86,7 +86,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   const variant =
     selection.variant === undefined
       ? undefined
-      : chosen(`variant of ${specName}`, selection.variant, variants);
+      : lookUp(`variant of ${specName}`, selection.variant, variants);
   const change = removal === undefined ? variant : toModelChange(removal);
   const assigned: Record<string, ParameterValue> = {};
   for (const [name, parameter] of Object.entries(spec.parameters))

@@ -1,16 +1,21 @@
+import { withCurrentNames } from '../../language/former-names.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 
 /** Builds the shell command that reports print so that the user can repeat a check. A spec outside specs/ is identified by its file. */
 export function checkCommand(
-  { name, file = 'specs/' }: Pick<Spec, 'name' | 'file'>,
+  spec: Spec,
   { variant, scope, set = {} }: Partial<Selection>,
   extraOptions: readonly string[] = [],
 ): string {
+  const { name, file = 'specs/' } = spec;
   const options = [
     ...(variant === undefined ? [] : ['--variant', variant]),
     ...(scope === undefined ? [] : ['--scope', scope]),
-    ...Object.entries(set).flatMap(([setting, value]) => ['--set', `${setting}=${value}`]),
+    ...Object.entries(withCurrentNames(spec, set)).flatMap(([setting, value]) => [
+      '--set',
+      `${setting}=${value}`,
+    ]),
     ...extraOptions,
   ];
   return [

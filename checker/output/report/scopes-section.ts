@@ -2,6 +2,7 @@
  * Formats the parts of a report that describe a spec's scopes: the size of each search, and the guarantees of those with `network: 'any'`.
  */
 
+import { currentName } from '../../language/former-names.ts';
 import { UNLIMITED } from '../../language/model/parameters.ts';
 import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
 import { joinNames } from '../../language/values/format.ts';
@@ -9,7 +10,7 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { hanging, table } from './layout.ts';
 import { count, counted, duration } from './numbers.ts';
-import { sizeText } from './outcome.ts';
+import { boundsToShow, isAsync, sizeText } from './outcome.ts';
 
 /** Whether a result combines several scopes. */
 export const hasSeveralScopes = ({ scope, scopes }: CheckResult): boolean =>
@@ -33,11 +34,15 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
   ];
   const lines = table(all.map(rowOf), [1, 2]).map((line) => `  ${line}`.trimEnd());
   if (!isDetailed) return lines;
-  return all.flatMap(({ parameters, limits }, index) => {
-    const settings = headingSettings(parameters).filter(([name, value]) =>
-      all.some((other) => other.parameters[name] !== value),
+  return all.flatMap((search, index) => {
+    const differing = Object.keys(search.parameters).filter((name) =>
+      all.some((other) => other.parameters[name] !== search.parameters[name]),
     );
-    const pruned = limits
+    const labels = differing.map((name) => currentName(name, search.parameters, isAsync(search)));
+    const settings = headingSettings(search.parameters, isAsync(search)).filter(([name]) =>
+      labels.includes(name),
+    );
+    const pruned = boundsToShow(search)
       .filter(({ cut }) => cut > 0)
       .map(({ name, cut }) => `${count(cut)} by ${name}`);
     return [

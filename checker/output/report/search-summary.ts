@@ -10,7 +10,14 @@ import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
 import { WIDTH, wrapItems } from './layout.ts';
 import { count, counted, duration } from './numbers.ts';
-import { type CheckReport, continuationOf, faultSettings, sizeText, unitOf } from './outcome.ts';
+import {
+  boundsToShow,
+  type CheckReport,
+  continuationOf,
+  faultSettings,
+  sizeText,
+  unitOf,
+} from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 
 /** Lists the parameters, bounds, faults and network, summarised over all scopes, and then the strategy and size of the search. */
@@ -21,9 +28,9 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
   const valuesOf = (name: string) => [
     ...new Set(searches.flatMap(({ parameters }) => parameters[name] ?? [])),
   ];
-  const limits = searches.flatMap((search) => search.limits);
+  const limits = searches.flatMap(boundsToShow);
   const listedElsewhere = new Set([
-    ...limits.map(({ name }) => name),
+    ...searches.flatMap((search) => search.limits.map(({ name }) => name)),
     ...(hasFaults ? faultSettings(result) : []),
     ...(kind === 'protocol' ? ['network'] : []),
   ]);

@@ -324,7 +324,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
       ? `make the model wait for whatever falls behind, or use ordinary numbers and a guard (${bound.measure.family} < limit && …)`
       : 'add a guard to the pruned step, so that the model itself stays within the bound';
   return [
-    `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.name}=${bound.limit + 1}.`,
+    `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.label}=${bound.limit + 1}.`,
     `If it can continue like this forever, no bound is large enough. In that case, ${without && `leave out its faults (--set ${without}), or `}${remedy}.`,
   ];
 }

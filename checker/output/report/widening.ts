@@ -1,14 +1,19 @@
 /** Formats the report of `--for`, which spends the time left after the declared scopes on larger configurations and on guided search. */
 
+import { settingName } from '../../language/former-names.ts';
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { joinNames } from '../../language/values/format.ts';
-import { frontierOf, type Reach, unfinishedIn } from '../../search/widening/frontier.ts';
-import { changedFrom } from '../../search/widening/guided-targets.ts';
-import type { Searched } from '../../search/widening/results.ts';
-import type { Widened } from '../../search/widening/widen.ts';
+import {
+  type SettingExtent,
+  searchedExtents,
+  smallestUnfinished,
+} from '../../search/widening/extent.ts';
+import { changedParameters } from '../../search/widening/guided-targets.ts';
+import type { SearchSummary } from '../../search/widening/summaries.ts';
+import type { WideningResult } from '../../search/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
 import type { Colours } from './colours.ts';
 import { clip, hanging, table, WIDTH } from './layout.ts';
@@ -22,8 +27,8 @@ const MAX_NAME_WIDTH = 36;
 const MAX_TARGETS = 4;
 
 /** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
-export function wideningReport(spec: Spec, widened: Widened, paint: Colours): string {
-  const { scopes, situation, faults, isOutdated, violated } = widened;
+export function wideningReport(spec: Spec, widened: WideningResult, paint: Colours): string {
+  const { scopes, exhaustive: situation, errors: faults, isOutdated, violated } = widened;
   const isWithinScopes = scopes.unfinished.length > 0;
   if (!isWithinScopes && situation.raisable.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
@@ -35,8 +40,8 @@ export function wideningReport(spec: Spec, widened: Widened, paint: Colours): st
   if (violated !== undefined) return [...heading, ...guided, ''].join('\n');
   return [
     ...heading,
-    ...(isWithinScopes ? [] : [...frontierTable(widened), ...nextSearchLines(spec, widened)]),
-    ...guided.flatMap((title) => ['', title, ...guidedTable(widened)]),
+    ...(isWithinScopes ? [] : [...frontierTable(spec, widened), ...nextSearchLines(spec, widened)]),
+    ...guided.flatMap((title) => ['', title, ...guidedTable(spec, widened)]),
     ...faults.flatMap((error) => [
       '',
       ...hanging('  not checked  ', error.replaceAll(/\s+/g, ' ')),
@@ -47,26 +52,29 @@ export function wideningReport(spec: Spec, widened: Widened, paint: Colours): st
 }
 
 /** Sentences for the CI formats that say which configurations were searched exhaustively, and which only partly. */
-export function wideningNotes(widened: Widened): readonly string[] {
+export function wideningNotes(spec: Spec, widened: WideningResult): readonly string[] {
   const { scopes, guided } = widened;
   return [
     scopes.unfinished.length > 0 ? scopesText(widened) : largerTitle(widened),
-    ...guided.map((target) => `Guided search of ${targetText(target)}: ${effortText(target)}`),
+    ...guided.map(
+      (target) => `Guided search of ${targetText(spec, target)}: ${effortText(target)}`,
+    ),
     ...(guided.some(({ isComplete }) => !isComplete) ? [PARTIAL] : []),
   ].map((text) => text.replace(/\.?$/, '.'));
 }
 
-function largerTitle(widened: Widened): string {
-  const { situation, seconds, resumed, violated } = widened;
+function largerTitle(widened: WideningResult): string {
+  const { exhaustive: situation, seconds, resumed, violated } = widened;
   const { searched } = situation;
-  const countOf = (end: Searched['end']) => searched.filter((search) => search.end === end).length;
+  const countOf = (end: SearchSummary['end']) =>
+    searched.filter((search) => search.end === end).length;
   const searches = searched.length - countOf('refused') - resumed.searches;
   const outcome = violated === undefined ? noViolationText(widened) : 'one violation';
   return `Beyond the scopes: ${counted(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
 }
 
 /** A sentence on the scopes that the exhaustive search did not finish. */
-function scopesText({ scopes: { complete, unfinished } }: Widened): string {
+function scopesText({ scopes: { complete, unfinished } }: WideningResult): string {
   const [first, ...others] = unfinished;
   if (first?.scope === undefined) return 'The exhaustive search did not finish.';
   const before = complete.length === 0 ? [] : [`finished ${counted(complete.length, 'scope')}`];
@@ -74,7 +82,7 @@ function scopesText({ scopes: { complete, unfinished } }: Widened): string {
   return `The exhaustive search ${joinNames([...before, `stopped in scope '${first.scope}'`, ...after])}.`;
 }
 
-function guidedTitle(widened: Widened): string {
+function guidedTitle(widened: WideningResult): string {
   const { guided, resumed, violated } = widened;
   const rounds = guided.reduce((sum, target) => sum + target.rounds, 0);
   const before = Math.min(rounds, resumed.rounds);
@@ -82,19 +90,22 @@ function guidedTitle(widened: Widened): string {
   return `Guided search: ${counted(rounds - before, 'round')}${resumedText(before)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widened)}`}`;
 }
 
-const noViolationText = ({ scopes }: Widened): string =>
+const noViolationText = ({ scopes }: WideningResult): string =>
   scopes.isViolated ? 'not the declared violation' : 'no violation';
 
 const resumedText = (resumed: number): string =>
   resumed === 0 ? '' : ` (plus ${count(resumed)} resumed from --keep)`;
 
-const frontierTable = ({ situation }: Widened): readonly string[] => [
+const frontierTable = (
+  spec: Spec,
+  { exhaustive: situation }: WideningResult,
+): readonly string[] => [
   '',
   ...table([
-    ['', ...situation.raisable.map(({ name }) => name)],
-    ...frontierOf(situation).map((reaches, index) => [
+    ['', ...situation.raisable.map(({ name }) => settingName(spec, name))],
+    ...searchedExtents(situation).map((reaches, index) => [
       clip(situation.scopes[index]?.scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
-      ...reaches.map(frontierCell),
+      ...reaches.map((reach) => frontierCell(spec, reach)),
     ]),
   ]).map((line) => `  ${line}`.trimEnd()),
   '',
@@ -103,13 +114,13 @@ const frontierTable = ({ situation }: Widened): readonly string[] => [
   '  * the bound prunes nothing, so raising it has no effect',
 ];
 
-type Guided = Widened['guided'][number];
+type Guided = WideningResult['guided'][number];
 
-function guidedTable({ guided }: Widened): readonly string[] {
+function guidedTable(spec: Spec, { guided }: WideningResult): readonly string[] {
   const shown = guided.length > MAX_TARGETS ? guided.slice(0, MAX_TARGETS - 1) : guided;
   const rest = guided.length - shown.length;
   return [
-    ...table(shown.map((target) => [effortText(target), targetText(target)])).map((line) =>
+    ...table(shown.map((target) => [effortText(target), targetText(spec, target)])).map((line) =>
       clip(`  ${line}`.trimEnd(), WIDTH),
     ),
     ...(rest === 0 ? [] : [`  and ${count(rest)} more, which --format json lists`]),
@@ -120,10 +131,10 @@ function guidedTable({ guided }: Widened): readonly string[] {
 const effortText = ({ isComplete, states }: Guided): string =>
   isComplete ? 'complete' : `partial, ${counted(states, 'state')}`;
 
-const targetText = ({ scope, set = {} }: Guided): string =>
+const targetText = (spec: Spec, { scope, set = {} }: Guided): string =>
   [
     clip(scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
-    ...Object.entries(set).map(([name, value]) => `${name}=${value}`),
+    ...Object.entries(set).map(([name, value]) => `${settingName(spec, name)}=${value}`),
   ].join(', ');
 
 const OWN_SETTINGS = 'own settings';
@@ -133,17 +144,23 @@ const PARTIAL = 'A partial search can find a violation, but cannot show that the
 const OUTDATED_NOTE =
   '  Started from scratch: the --keep file is from another version of the model or of Holds.';
 
-const frontierCell = ({ own, to, with: others, isBegun, isAll }: Reach): string =>
+const frontierCell = (
+  spec: Spec,
+  { own, to, with: others, isBegun, isAll }: SettingExtent,
+): string =>
   [
     to === own ? `${own}` : `${own} → ${to}`,
-    ...Object.entries(others).map(([name, value]) => `(${name}=${value})`),
+    ...Object.entries(others).map(([name, value]) => `(${settingName(spec, name)}=${value})`),
     ...(isBegun ? ['…'] : []),
     ...(isAll ? ['*'] : []),
   ].join(' ');
 
 /** The command for the smallest exhaustive search that did not finish. */
-function nextSearchLines(spec: Spec, { situation, scopes }: Widened): readonly string[] {
-  const search = unfinishedIn(situation);
+function nextSearchLines(
+  spec: Spec,
+  { exhaustive: situation, scopes }: WideningResult,
+): readonly string[] {
+  const search = smallestUnfinished(situation);
   if (search === undefined) return [];
   return [
     '',
@@ -154,13 +171,13 @@ function nextSearchLines(spec: Spec, { situation, scopes }: Widened): readonly s
 
 /** Expresses parameter values as the most similar scope, plus the settings that differ from it. */
 function fromNearestScope(
-  scopes: Widened['scopes']['complete'],
+  scopes: WideningResult['scopes']['complete'],
   parameters: ParameterValues,
 ): Partial<Selection> {
   const all = scopes.map(({ variant, scope, set, parameters: own }) => ({
     variant,
     scope,
-    set: { ...set, ...changedFrom(own, parameters) },
+    set: { ...set, ...changedParameters(own, parameters) },
   }));
   const sizeOf = ({ set }: { readonly set: object }) => Object.keys(set).length;
   return all.toSorted((a, b) => sizeOf(a) - sizeOf(b))[0] ?? { set: parameters };
@@ -179,7 +196,7 @@ export function reproduceCommand(spec: Spec, { result, seed }: CheckReport): str
   if (strategy === 'guided') return checkCommand(spec, result, search);
   // Without --scope, every scope would be searched with these settings.
   const [scope] = Object.keys(spec.scopes);
-  const set = changedFrom(configure(spec, { variant, scope }).parameters, parameters);
+  const set = changedParameters(configure(spec, { variant, scope }).parameters, parameters);
   return checkCommand(spec, { variant, scope, set }, search);
 }
 
@@ -198,9 +215,9 @@ export function reproduceAdvice(spec: Spec, report: CheckReport): string {
 
 /** Formats parameter values as a scope declaration that the user can paste into the spec. */
 export function scopeLine(spec: Spec, parameters: ParameterValues): string {
-  const changed = Object.entries(parameters).filter(
-    ([name, value]) => value !== spec.parameters[name]?.default,
-  );
+  const changed = Object.entries(parameters)
+    .filter(([name, value]) => value !== spec.parameters[name]?.default)
+    .map(([name, value]) => [settingName(spec, name), value] as const);
   const name = changed.map(([name, value]) => `${name} ${value}`).join(', ');
   const line = `${JSON.stringify(name).replaceAll('"', "'")}: { ${changed.map(formatSetting).join(', ')} },`;
   const isFirst = Object.keys(spec.scopes).length === 0;
@@ -211,15 +228,21 @@ const formatSetting = ([name, value]: readonly [string, ParameterValue]): string
   `${/^[\w$]+$/.test(name) ? name : `'${name}'`}: ${typeof value === 'string' ? `'${value}'` : value}`;
 
 /** The report for `--format json`. */
-export const jsonWidening = ({ scopes, situation, guided, faults, seconds }: Widened): object => ({
+export const jsonWidening = ({
+  scopes,
+  exhaustive: situation,
+  guided,
+  errors: faults,
+  seconds,
+}: WideningResult): object => ({
   searches: situation.searched.length,
   complete: situation.searched.filter(({ end }) => end === 'complete').length,
   seconds: rounded(seconds, 1000),
-  scopes: frontierOf(situation).map((settings, index) => ({
+  scopes: searchedExtents(situation).map((settings, index) => ({
     name: situation.scopes[index]?.scope ?? null,
     settings,
   })),
-  next: unfinishedIn(situation) ?? null,
+  next: smallestUnfinished(situation) ?? null,
   unfinishedScopes: scopes.unfinished.map(({ scope }) => scope ?? null),
   guided: guided.map(({ scope, parameters, isComplete, rounds, states, seconds }) => ({
     scope: scope ?? null,

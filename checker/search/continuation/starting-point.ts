@@ -1,4 +1,10 @@
+/**
+ * Prepares `check --from`: replays a saved trace in the current model, to get the configuration and the path from which the search
+ * continues.
+ */
+
 import { UsageError } from '../../language/errors.ts';
+import { withFormerNames } from '../../language/former-names.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
@@ -17,7 +23,7 @@ import type { SearchPath, Trace } from '../trace/trace.ts';
 
 type Choices = Pick<Selection, 'variant' | 'scope' | 'set'>;
 
-/** Where a search continues a trace. */
+/** The point from which a search continues a trace. */
 export interface StartingPoint {
   readonly configuration: Configuration;
   /** The steps of the trace, as the model takes them in this configuration. */
@@ -25,10 +31,10 @@ export interface StartingPoint {
 }
 
 /**
- * Fits a trace to a spec. The variant and the settings are the trace's, unless the user chooses a scope, overrides a setting, or adds a
- * variant to a trace of the original model. The property that the trace shows plays no part.
- * @param source what messages call the trace, such as the name of its file
- * @throws UsageError if the trace is of another spec or variant, or with the first step that the model does not take as the trace does
+ * Replays a trace in a spec. The variant and the settings are the trace's, unless the user chooses a scope, overrides a setting, or adds a
+ * variant to a trace of the original model. The property that the trace shows is ignored.
+ * @param source the name of the trace in messages, such as its file name
+ * @throws UsageError if the trace is of another spec or variant, or naming the first step at which the model differs
  */
 export const findStartingPoint = (
   spec: Spec,
@@ -70,7 +76,7 @@ function resolveChoices(spec: Spec, trace: Trace, chosen: Choices): Choices {
     );
   const added = trace.variant === null && variant !== undefined && spec.variants[variant]?.set;
   const saved = scope === undefined && { ...trace.parameters, ...added };
-  return { variant, scope, set: { ...saved, ...chosen.set } };
+  return { variant, scope, set: { ...saved, ...withFormerNames(spec, chosen.set ?? {}) } };
 }
 
 /** The slots of a protocol's state that show the fault budgets. They change with the settings, and follow from the transitions. */

@@ -1,3 +1,6 @@
+/** Determines which settings of a spec `check --for` may raise above the declared scopes, and when one search subsumes another. */
+
+import { settingName } from '../../language/former-names.ts';
 import { supports } from '../../language/model/capabilities.ts';
 import type { Parameter, ParameterValues } from '../../language/model/parameters.ts';
 import { hasAnyNetwork } from '../../language/spec/any-network.ts';
@@ -8,14 +11,17 @@ import { type Spec, spreadName } from '../../language/spec/spec.ts';
  * A setting that may be raised above the scopes. Raising a `bound` only adds executions. A `size` is the number of processes of a role, and
  * raising it makes a different system, with other majorities for example. Fault budgets are assumptions of the protocol, so they stay.
  */
-export interface Raisable {
+export interface RaisableSetting {
   readonly name: string;
   readonly kind: 'bound' | 'size';
-  readonly most: number;
+  readonly max: number;
 }
 
 /** The settings of a spec that may be raised, sizes first. @param scopes the parameters of its scopes */
-export function raisableIn(spec: Spec, scopes: readonly ParameterValues[]): readonly Raisable[] {
+export function raisableSettings(
+  spec: Spec,
+  scopes: readonly ParameterValues[],
+): readonly RaisableSetting[] {
   const bounds = [...Object.keys(spec.bounds), ...spec.rising.map(spreadName)];
   const sizes = Object.keys(spec.model.parameters).filter((name) =>
     scopes.some((scope) => isSize(spec, name, scope)),
@@ -30,18 +36,21 @@ export function raisableIn(spec: Spec, scopes: readonly ParameterValues[]): read
   });
 }
 
-/** The option of `check` that tries larger settings; undefined if there are no larger settings. */
-export function optionBeyond(spec: Spec, scopes: readonly ParameterValues[]): string | undefined {
+/** The option of `check` that a report suggests for trying larger settings; undefined if there are none. */
+export function largerSettingsOption(
+  spec: Spec,
+  scopes: readonly ParameterValues[],
+): string | undefined {
   const hasStates = supports(spec.model, 'states');
   if (
     hasStates &&
-    raisableIn(spec, scopes).length > 0 &&
+    raisableSettings(spec, scopes).length > 0 &&
     !scopes.every((one) => hasAnyNetwork(spec, one))
   )
     return '--for 10m';
   for (const name of Object.keys(hasStates ? spec.model.parameters : spec.bounds)) {
-    const most = Math.max(...scopes.map((scope) => Number(scope[name])));
-    if (most < mostOf(spec.parameters[name])) return `--set ${name}=${most + 1}`;
+    const max = Math.max(...scopes.map((scope) => Number(scope[name])));
+    if (max < maxOf(spec.parameters[name])) return `--set ${settingName(spec, name)}=${max + 1}`;
   }
   return undefined;
 }
@@ -50,7 +59,7 @@ export function optionBeyond(spec: Spec, scopes: readonly ParameterValues[]): st
 function isSize(spec: Spec, name: string, scope: ParameterValues): boolean {
   const processes = (parameters: ParameterValues): number =>
     spec.model.instantiate(parameters).processes.length;
-  const larger = raised(scope, { name, most: mostOf(spec.parameters[name]) });
+  const larger = increment(scope, { name, max: maxOf(spec.parameters[name]) });
   try {
     return larger !== undefined && processes(larger) > processes(scope);
   } catch {
@@ -59,16 +68,16 @@ function isSize(spec: Spec, name: string, scope: ParameterValues): boolean {
   }
 }
 
-const mostOf = (parameter: Parameter | undefined): number =>
+const maxOf = (parameter: Parameter | undefined): number =>
   parameter?.type === 'integer' ? parameter.to : 0;
 
 /** The parameters with one of them higher by one; undefined if it is at its maximum. */
-export function raised(
+export function increment(
   parameters: ParameterValues,
-  { name, most }: Pick<Raisable, 'name' | 'most'>,
+  { name, max }: Pick<RaisableSetting, 'name' | 'most'>,
 ): ParameterValues | undefined {
   const value = parameters[name];
-  return typeof value === 'number' && value < most
+  return typeof value === 'number' && value < max
     ? { ...parameters, [name]: value + 1 }
     : undefined;
 }
@@ -79,8 +88,8 @@ export const isFault = (name: string): boolean => FAULTS.some((fault) => fault =
  * Whether every execution of the smaller search is also one of the larger: they differ only in bounds and fault budgets, and none of these is
  * lower in the larger.
  */
-export const covers = (
-  raisable: readonly Raisable[],
+export const subsumes = (
+  raisable: readonly RaisableSetting[],
   larger: ParameterValues,
   smaller: ParameterValues,
 ): boolean =>

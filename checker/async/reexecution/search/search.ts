@@ -5,9 +5,9 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isInterrupted, noteProgress } from '../../../search/engine/limits/running-call.ts';
 import { startStopwatch } from '../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
+import { type TaskSettings } from '../../tasks/settings.ts';
 import type { NamedMove } from '../move.ts';
 import { OwnChoices } from '../own-choices.ts';
-import type { Settings } from '../program.ts';
 import type { Session } from '../session.ts';
 import { Divergence, PrefixGuide, SavedGuide } from './guides.ts';
 import { type Decision, Judge } from './judge.ts';
@@ -52,16 +52,16 @@ export class ScheduleSearch {
   constructor(
     session: Session,
     configuration: Configuration,
-    settings: Settings,
+    settings: TaskSettings,
     options: SearchOptions,
   ) {
-    const { interruptions, answers } = settings;
+    const { preemptions, maxSteps } = settings;
     const ignore = configuration.properties.find(({ serial }) => serial)?.serial?.ignore;
     this.serial = ignore && new SerialOutcomes(session, settings, ignore);
     this.judge = new Judge(configuration.properties, this.serial);
-    this.runner = new Runner(session, this.judge, answers);
-    this.schedules = new Schedules(interruptions);
-    this.#preemptions = interruptions;
+    this.runner = new Runner(session, this.judge, maxSteps);
+    this.schedules = new Schedules(preemptions);
+    this.#preemptions = preemptions;
     this.choices = session.hasServers ? new OwnChoices() : new RandomChoices();
     this.#configuration = configuration;
     this.#options = options;

@@ -1,9 +1,9 @@
 import { ModelError } from '../../../language/errors.ts';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
+import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
 import { withKeyTraits } from '../forms.ts';
 import { isBeginning, ownerOf } from '../move.ts';
-import { LIVE_FAULTS, type Settings } from '../program.ts';
 import type { Session } from '../session.ts';
 import { hangIn } from './endings.ts';
 import { type Evidence, Moment } from './evaluation.ts';
@@ -33,14 +33,14 @@ const WHOLE_SECOND = /\dT\d\d:\d\d:\d\d["+-]/;
  */
 export class SerialOutcomes {
   readonly #session: Session;
-  readonly #settings: Settings;
+  readonly #settings: TaskSettings;
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
   /** The masked outcomes, by their text. It is empty until `collect` has finished. */
   readonly #allowed = new Map<string, { readonly order: readonly string[]; readonly form: Json }>();
   #fakes: readonly string[] = [];
 
-  constructor(session: Session, settings: Settings, ignore: readonly string[]) {
+  constructor(session: Session, settings: TaskSettings, ignore: readonly string[]) {
     const fault = LIVE_FAULTS.find((name) => name !== 'delay' && settings[name] > 0);
     if (fault !== undefined)
       throw new ModelError(
@@ -64,7 +64,7 @@ export class SerialOutcomes {
   }
 
   async collect(mustStop: () => boolean): Promise<void> {
-    const schedules = new Schedules(this.#settings.interruptions);
+    const schedules = new Schedules(this.#settings.preemptions);
     const executions: SerialExecution[] = [];
     while (schedules.size > 0) {
       if (mustStop()) return;
@@ -126,7 +126,7 @@ export class SerialOutcomes {
     this.#fakes = Object.keys(execution.fakes.byName);
     const order: string[] = [];
     const stops: Stop[] = [];
-    while (schedule.length < this.#settings.answers * (tasks.length + 1)) {
+    while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
       const moves = execution.moves();
       const move = guide.choose(moves, execution);
       if (move === undefined && hangIn(execution) !== undefined) break;

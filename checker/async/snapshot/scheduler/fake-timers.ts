@@ -1,6 +1,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { START } from '../../runtime/virtual-host.ts';
+import { type TaskSettings } from '../../tasks/settings.ts';
 import { LATENCY } from '../../tasks/time.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { nextEventTime } from './clock.ts';
@@ -12,15 +13,14 @@ export class FakeTimers {
   readonly name: string;
   readonly #fake: Fake;
   readonly #all: readonly Process[];
-  readonly #most: number;
+  readonly #settings: TaskSettings;
   #wasCutOff = false;
 
-  /** @param most how often its timers may fire before none is pending */
-  constructor(fake: Fake, all: readonly Process[], most: number) {
+  constructor(fake: Fake, all: readonly Process[], settings: TaskSettings) {
     this.name = fake.name;
     this.#fake = fake;
     this.#all = all;
-    this.#most = most;
+    this.#settings = settings;
   }
 
   /** A timer fires when the clock reaches it. A short one imitates latency, so it may fire at any moment. */
@@ -32,9 +32,9 @@ export class FakeTimers {
     const { time } = state[HIDDEN_FIELD];
     const isReady = timer.due <= time || (timer.wait <= LATENCY && !timer.isInterval);
     if (!isReady && nextEventTime(this.#all, state) !== timer.due) return [];
-    if (events.filter(({ method }) => method === undefined).length >= this.#most) {
+    if (events.filter(({ method }) => method === undefined).length >= this.#settings.maxSteps) {
       this.#wasCutOff ||= hasTasks;
-      return [prunedStep(state, 'answers')];
+      return [prunedStep(state, 'maxSteps')];
     }
     const then = isReady ? time : timer.due;
     const changes = this.#fake.afterTimer(state, () => START + then);
@@ -44,13 +44,14 @@ export class FakeTimers {
 
   findings(): readonly Finding[] {
     if (!this.#wasCutOff) return [];
+    const { maxSteps, maxStepsName } = this.#settings;
     return [
       {
         code: 'task-cut-off',
         subject: this.name,
-        seen: `The fake ${this.name} was cut off after ${this.#most} timer events.`,
+        seen: `The fake ${this.name} was cut off after ${maxSteps} timer events.`,
         why: 'The clock stopped there for all tasks, so their later steps were not explored.',
-        remedy: `Raise the bound with --set answers=${2 * this.#most}, or let the fake compare stored times with Date.now() instead of using a repeating timer.`,
+        remedy: `Raise the bound with --set ${maxStepsName}=${2 * maxSteps}, or let the fake compare stored times with Date.now() instead of using a repeating timer.`,
       },
     ];
   }

@@ -1,17 +1,18 @@
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { type TaskFault } from '../../tasks/settings.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';
 import type { Outcome } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
 import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
 import { effectOf, type LiveProcess, type ReadyEvent } from './ready-events.ts';
-import { type Fault, type State, type Step, withShared } from './state.ts';
+import { type State, type Step, withShared } from './state.ts';
 import { requestText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task.ts';
 
 type Steps = (actor: Process, state: State, all: readonly Process[]) => readonly Step[];
 
-const STEPS: Readonly<Record<Fault, Steps>> = {
+const STEPS: Readonly<Record<TaskFault, Steps>> = {
   crash: crashSteps,
   restart: (actor, state, all) =>
     actor.taskIn(state).at === 'down' ? startSteps('restarts', actor, state, all) : [],
@@ -26,7 +27,7 @@ const STEPS: Readonly<Record<Fault, Steps>> = {
 
 /** The steps in which a fault happens to a process within its budget, or an earlier fault has its delayed effect. */
 export function faultSteps(
-  fault: Fault,
+  fault: TaskFault,
   budget: number,
   actor: Process,
   state: State,

@@ -2,6 +2,7 @@ import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { type Failure, isViolation } from '../../tasks/endings.ts';
+import { type TaskSettings } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { type Event, type EventLog, type ProcessSnapshot, START } from '../replay/event-log.ts';
@@ -9,11 +10,11 @@ import type { Replayer } from '../replay/replayer.ts';
 import { nextEventTime, nextWakeOf } from './clock.ts';
 import { forfeitedBy, waitsForMore, withoutPreemption } from './preemption.ts';
 import { type LiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
-import { prunedStep, type Settings, type State, type Step, withShared } from './state.ts';
+import { prunedStep, type State, type Step, withShared } from './state.ts';
 import { progressText } from './step-text.ts';
 import { type Progress, startedTask, type TaskState, taskAfter } from './task.ts';
 
-/** More pending requests than this are rejected, unless the bound `answers` allows for them. */
+/** More pending requests than this are rejected, unless the bound `maxSteps` allows for them. */
 const MOST_PENDING = 100;
 
 /** A task or a server, and the steps that it can take in each state. */
@@ -24,7 +25,7 @@ export class Process {
   readonly fakes: ReadonlyMap<string, Fake>;
   #readsClock = false;
   readonly #code: Replayer;
-  readonly #settings: Settings;
+  readonly #settings: TaskSettings;
   /** The latest error behind each failed status. States hold no stacks, because any edit of the source would then outdate saved traces. */
   readonly #failures = new Map<string, Failure>();
 
@@ -32,7 +33,7 @@ export class Process {
     names: Pick<Process, 'name' | 'original'>,
     code: Replayer,
     fakes: ReadonlyMap<string, Fake>,
-    settings: Settings,
+    settings: TaskSettings,
   ) {
     this.name = names.name;
     this.original = names.original;
@@ -65,7 +66,7 @@ export class Process {
     if (replayed === undefined) return undefined;
     const { progress, snapshot } = replayed;
     const { name, fakes } = this;
-    if (snapshot.requests.size > Math.max(MOST_PENDING, this.#settings.answers))
+    if (snapshot.requests.size > Math.max(MOST_PENDING, this.#settings.maxSteps))
       throw new ModelError(
         `${name} has ${snapshot.requests.size} requests pending at once, which have too many interleavings to explore. Check the code with a small input: two or three parallel requests show the same races.`,
       );
@@ -93,8 +94,8 @@ export class Process {
 
   #stepsOf(live: LiveProcess): readonly Step[] {
     const { state, progress, snapshot, ready } = live;
-    const { answers, interruptions: most } = this.#settings;
-    if (progress.events.length >= answers) return [prunedStep(state, 'answers')];
+    const { maxSteps, preemptions: most } = this.#settings;
+    if (progress.events.length >= maxSteps) return [prunedStep(state, 'maxSteps')];
     const spent = Math.max(progress.preemptions ?? 0, forfeitedBy(live, most));
     const free = withoutPreemption(
       ready.filter(({ isQueued }) => !isQueued),
@@ -110,7 +111,7 @@ export class Process {
         ...(canDelay && preemptions < most ? [this.delay(live, one, preemptions + 1)] : []),
       ]);
     });
-    return isPruned ? [...steps, prunedStep(state, 'interruptions')] : steps;
+    return isPruned ? [...steps, prunedStep(state, 'preemptions')] : steps;
   }
 
   /** The step in which the code receives an event and continues. */

@@ -1,5 +1,5 @@
 import { readyTimers } from '../../runtime/virtual-timers.ts';
-import { connectionOf, variantsOf } from '../../tasks/driver.ts';
+import { driverOf } from '../../tasks/driver.ts';
 import { inCall } from '../../tasks/step-text.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';
@@ -152,4 +152,17 @@ export function heldBackCalls<Entry extends readonly [id: number, request: Reque
     ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
   );
   return calls.filter(([, { of }], at) => calls.findIndex(([, first]) => first.of === of) < at);
+}
+
+/** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
+function connectionOf(fake: object | undefined, { of, method }: Request): string | undefined {
+  const path = method.split('.').slice(0, -1);
+  const target = path.reduce((outer: unknown, part) => Reflect.get(Object(outer), part), fake);
+  return driverOf(target)?.keepsOrder ? [of, ...path].join('.') : undefined;
+}
+
+/** The request itself, followed by those that select the other behaviours of its fake. */
+function variantsOf(fake: object | undefined, request: Request): readonly Request[] {
+  const alternatives = driverOf(fake)?.alternatives?.(request.method, request.given) ?? [];
+  return [request, ...alternatives.map((given) => ({ ...request, given }))];
 }

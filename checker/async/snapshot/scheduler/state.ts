@@ -2,16 +2,6 @@ import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Request } from '../replay/event-log.ts';
 
-/** The faults that may happen to tasks. Their budgets are parameters, so `--set crash=1` and scopes set them. */
-export const FAULTS = ['crash', 'restart', 'loss', 'duplication', 'pause'] as const;
-export type Fault = (typeof FAULTS)[number];
-
-/** The public names of the preemption bound and of the bound on a task's events. */
-export type BuiltInBound = 'interruptions' | 'answers';
-
-/** How often each fault may happen, and the limits of the built-in bounds. */
-export type Settings = Readonly<Record<Fault | BuiltInBound, number>>;
-
 /** A request that has timed out for its task, but may still take effect. */
 export interface StrayRequest {
   readonly task: string;
@@ -21,14 +11,14 @@ export interface StrayRequest {
 }
 
 /** The hidden state that belongs to no task or fake, including how often each fault has happened. */
-export interface SharedState extends Partial<Readonly<Record<Fault, number>>> {
+export interface SharedState extends Partial<Readonly<Record<TaskFault, number>>> {
   /** The virtual time in milliseconds. */
   readonly time: number;
   readonly strays?: readonly StrayRequest[];
   /** Whether a task has failed in a way that may be a violation. */
   readonly hasFailure?: true;
   /** The bound that this state exceeds, so that the search prunes it. */
-  readonly beyond?: BuiltInBound;
+  readonly beyond?: TaskBound;
 }
 
 /** The data of each fake and the status of each task, by name. */
@@ -56,7 +46,7 @@ export function withShared(state: State, step: Step, change: Partial<SharedState
 }
 
 /** A step that a bound prunes. The search counts it, but does not continue there. */
-export const prunedStep = (state: State, beyond: BuiltInBound): Step =>
+export const prunedStep = (state: State, beyond: TaskBound): Step =>
   withShared(
     state,
     { words: () => `more than the bound ${beyond} allows`, changes: {} },

@@ -11,11 +11,12 @@ import {
 } from '../../tasks/endings.ts';
 import { TaskOutcomes } from '../../tasks/outcomes.ts';
 import { noticesWaiting, reactionTo } from '../../tasks/property-reactions.ts';
+import { type TaskSettings } from '../../tasks/settings.ts';
 import { callName, isStatus, pathOf, type Run } from '../../tasks/status.ts';
 import { exploredByPause } from '../../tasks/time.ts';
 import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
-import type { Settings, State } from './state.ts';
+import type { State } from './state.ts';
 import { requestText } from './step-text.ts';
 import { unexploredIn } from './unexplored.ts';
 
@@ -24,13 +25,13 @@ export class TaskMonitor implements Monitor {
   readonly probes: readonly ((state: State) => boolean)[];
   readonly refuted: Monitor['refuted'];
   readonly #all: readonly Process[];
-  readonly #settings: Settings;
+  readonly #settings: TaskSettings;
   readonly #tests: readonly PropertyTest[];
   readonly #outcomes = new TaskOutcomes();
   readonly #waits = new Map<string, Ending & { readonly isNoticed: boolean }>();
   readonly #unexplored = new Map<string, Finding>();
 
-  constructor(all: readonly Process[], settings: Settings, tests: readonly PropertyTest[]) {
+  constructor(all: readonly Process[], settings: TaskSettings, tests: readonly PropertyTest[]) {
     this.#all = all;
     this.#settings = settings;
     this.#tests = tests;

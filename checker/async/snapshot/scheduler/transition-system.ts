@@ -1,11 +1,12 @@
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import { IDLE } from '../../tasks/status.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { FakeTimers } from './fake-timers.ts';
 import { faultSteps } from './faults.ts';
 import type { Process } from './process-steps.ts';
-import { FAULTS, type Settings, type State, type Step } from './state.ts';
+import { type State, type Step } from './state.ts';
 import { STARTED } from './task.ts';
 import { TaskMonitor } from './task-monitor.ts';
 
@@ -14,9 +15,9 @@ export function transitionSystem(
   name: string,
   processes: readonly Process[],
   fakes: readonly Fake[],
-  settings: Settings,
+  settings: TaskSettings,
 ): SystemInstance {
-  const timers = fakes.map((fake) => new FakeTimers(fake, processes, settings.answers));
+  const timers = fakes.map((fake) => new FakeTimers(fake, processes, settings));
   const initial = Object.fromEntries([
     ...fakes.flatMap((fake) => Object.entries(fake.initial)),
     ...processes.map((one) => [one.name, one.name === one.original ? STARTED : IDLE]),
@@ -43,7 +44,7 @@ export function transitionSystem(
 const actionsOf = (
   actor: Process,
   all: readonly Process[],
-  settings: Settings,
+  settings: TaskSettings,
 ): readonly SystemAction[] => [
   actionOf(actor.name, actor.name, (state) => actor.steps(state, all)),
   ...FAULTS.filter((fault) => settings[fault] > 0).map((fault) =>

@@ -1,38 +1,40 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { taskCutOff } from '../../tasks/endings.ts';
+import { type TaskSettings } from '../../tasks/settings.ts';
 import { outrunTimers } from '../../tasks/time.ts';
 import { dependsOnDelay } from './clock-dependence.ts';
 import { forfeitedBy } from './preemption.ts';
 import type { Process } from './process-steps.ts';
 import { heldBackCalls } from './ready-events.ts';
-import type { Settings, State } from './state.ts';
+import type { State } from './state.ts';
 
 /** The findings about executions that the scheduler leaves out, as far as they concern one process in one state. */
 export function unexploredIn(
   actor: Process,
   state: State,
   all: readonly Process[],
-  { answers, interruptions, pause }: Settings,
+  settings: TaskSettings,
 ): readonly Finding[] {
+  const { maxSteps, preemptions, pause } = settings;
   const live = actor.liveIn(state);
   if (live === undefined) return [];
   const { requests, timers } = live.snapshot;
   const task = actor.original;
   const isCutOff =
-    live.progress.events.length >= answers &&
+    live.progress.events.length >= maxSteps &&
     (timers.size > 0 || live.ready.length > 0) &&
     all.some((one) => one.taskIn(state).at === 'running');
-  const forfeited = forfeitedBy(live, interruptions);
+  const forfeited = forfeitedBy(live, preemptions);
   const outrun = outrunTimers(task, timers, () => state[HIDDEN_FIELD].time, [...requests.values()]);
   const isOutrun = pause === 0 && outrun.length > 0 && all.some((one) => hasRequest(one, state));
   const needsDelay =
-    pause === 0 && live.progress.events.length < answers && dependsOnDelay(actor, live);
+    pause === 0 && live.progress.events.length < maxSteps && dependsOnDelay(actor, live);
   return [
     ...(needsDelay ? [clockStandsStill(task)] : []),
     ...heldBackCalls(live, [...requests]).map(([, { of }]) => synchronousCalls(of)),
-    ...(isCutOff ? [taskCutOff(task, answers)] : []),
-    ...(forfeited > 0 ? [manyRequests(task, requests.size, interruptions - forfeited)] : []),
+    ...(isCutOff ? [taskCutOff(task, settings)] : []),
+    ...(forfeited > 0 ? [manyRequests(task, requests.size, preemptions - forfeited)] : []),
     ...(isOutrun ? outrun : []),
   ];
 }
