@@ -1,3 +1,5 @@
+/** `holds init --agents` puts instructions for coding assistants into a project's AGENTS.md. */
+
 import { readFileSync } from 'node:fs';
 
 /** The instructions for coding assistants that `holds init --agents` adds to a project. */

@@ -37,8 +37,9 @@ for (const name of readdirSync(TO, { recursive: true })) {
 }
 
 /**
- * Packages that become part of this one, with what they export. Vitest cannot load a package that this one depends on in its pool
- * `vmThreads`, a service that imports `holds/core` needs only Immutable.js, and the parser of EDN does not declare all that it imports.
+ * Dependencies that are vendored into the package, with the exports that it uses. Vitest cannot load a package that this one depends on in
+ * its pool `vmThreads`, a service that imports `holds/core` needs only Immutable.js, and the parser of EDN does not declare all that it
+ * imports.
  */
 const OWN = {
   acorn: 'parse, tokenizer',
@@ -92,7 +93,7 @@ async function buildCommonJs(folder) {
   const entries = Object.values(exports).flatMap(({ require: file, default: module }) =>
     file ? [[posix.basename(file, '.cjs'), posix.join('../..', module)]] : [],
   );
-  // Modules find the kernel and other files relative to their own places.
+  // Modules find the kernel and other files relative to their own locations.
   const withOwnUrl = ({ path }) => {
     const place = JSON.stringify(relative(folder, path).replaceAll('\\', '/'));
     const url = `require('node:url').pathToFileURL(require('node:path').join(__dirname, ${place})).href`;

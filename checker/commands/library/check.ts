@@ -1,3 +1,5 @@
+/** The entry point `holds/check`: checks specs, histories and transactions from tests and scripts, without the command line. */
+
 import { replaceSavedFunctions } from '../../async/runtime/globals.ts';
 import { UsageError } from '../../language/errors.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
@@ -137,11 +139,11 @@ export interface Checked {
   readonly counterexample?: Counterexample;
 }
 
-/** A run that violates a property. */
+/** An execution that violates a property. */
 export interface Counterexample {
   readonly property: string;
   readonly trace: Trace;
-  /** The run, step by step, for people. */
+  /** The execution, step by step, as readable text. */
   readonly text: string;
 }
 

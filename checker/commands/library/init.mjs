@@ -1,3 +1,5 @@
+/** `holds init`: sets up a project with an example model and spec, or with instructions for coding assistants. */
+
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +14,7 @@ const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
 
 const FIRST = 'lock-server';
 
-/** What the compiler needs to check the types of models. */
+/** The compiler settings for type-checking models. */
 const TSCONFIG = `{
   "compilerOptions": {
     "strict": true,
@@ -31,10 +33,10 @@ const MODULES = '{ "type": "module" }\n';
 
 const AGENTS = 'AGENTS.md';
 
-/** What some assistants read in place of `AGENTS.md`. */
+/** The files that some assistants read instead of `AGENTS.md`. */
 const OTHER_AGENTS = ['CLAUDE.md', 'GEMINI.md'];
 
-/** Writes a model and its spec into the current folder, and says how to check it; or what a coding assistant needs to know. */
+/** Writes the files into the current folder, and prints the next step. */
 export function init(args) {
   const command = new Command('npx holds init')
     .description('Add an example model and spec to models/ and specs/, with their configuration.')
@@ -106,7 +108,7 @@ function allowsImportsOfTypeScript() {
   return /^[^/\n]*"allowImportingTsExtensions":\s*true/m.test(settings);
 }
 
-/** The text of a file without a byte-order mark, or another one if it is missing. @throws an Error in one line if it is no text */
+/** The text of a file without a byte-order mark, or `fallback` if it is missing. @throws an Error in one line if it is not text */
 function textOf(path, missing) {
   if (!existsSync(path)) return missing;
   const bytes = readFileSync(path);
@@ -115,7 +117,7 @@ function textOf(path, missing) {
   return bytes.toString().replace(/^\uFEFF/, '');
 }
 
-/** The content of a package.json. @throws an Error in one line if it has none */
+/** Parses a package.json. @throws an Error in one line if it is invalid */
 function manifestIn(text) {
   try {
     return { ...JSON.parse(text) };
@@ -139,7 +141,7 @@ function exampleNames() {
     .sort();
 }
 
-/** The texts of an example and of what it imports, by their paths. */
+/** The source of an example and of the modules that it imports, by their paths. */
 function withImports(path, found = new Map()) {
   if (found.has(path)) return found;
   const text = readFileSync(join(EXAMPLES, path), 'utf8');

@@ -1,3 +1,5 @@
+/** The entry point `holds/jest`: adds the matchers of Holds to Jest's `expect`. */
+
 import { UsageError } from '../../language/errors.ts';
 import { matchers, type SpecMatchers } from './matchers.ts';
 

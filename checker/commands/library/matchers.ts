@@ -1,3 +1,5 @@
+/** The matchers, such as `toHold` and `toBeLinearizable`, that `holds/vitest` and `holds/jest` add to `expect`. */
+
 import { inspect } from 'node:util';
 import { UsageError } from '../../language/errors.ts';
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
@@ -49,16 +51,16 @@ export interface ViolationOptions extends CheckOptions {
 }
 
 export interface SpecMatchers {
-  /** The lines of a log, or its text, are a run of the model of a mapping (see `logOf`), and violate no property of its spec. */
+  /** The lines of a log, or its text, are an execution of the model of a mapping (see `logOf`), and violate no property of its spec. */
   toBeARunOf(mapping: LogMapping): void;
-  /** The calls of a `recorder` are linearizable: some order of them explains all answers of the object. */
+  /** The calls of a `recorder` are linearizable: in some order, the sequential specification returns all their results. */
   toBeLinearizable<C extends Call, Answer, State>(
     object: SequentialObject<C, Answer, State>,
     options?: HistoryOptions,
   ): void;
   /** The recorded `transactions` are isolated from each other as a level promises: `toBeIsolated('snapshot isolation')`. */
   toBeIsolated(level: Level): void;
-  /** The recorded `transactions` have the answers that they would have one after the other. */
+  /** The recorded `transactions` have the results that they would have if they ran one after the other. */
   toBeSerializable(): void;
   /** The spec holds in all its scopes, and every witness is reached. */
   toHold(options?: HoldOptions): Promise<void>;
@@ -66,7 +68,7 @@ export interface SpecMatchers {
   toBeViolated(options?: ViolationOptions): Promise<void>;
 }
 
-/** What a test runner passes to a matcher as `this`. */
+/** The `this` of a matcher. */
 interface Context {
   readonly isNot: boolean;
 }

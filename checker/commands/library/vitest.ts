@@ -1,3 +1,5 @@
+/** The entry point `holds/vitest`: adds the matchers of Holds to Vitest's `expect`, and exports the functions for model-based testing. */
+
 import { expect } from 'vitest';
 import { matchers, type SpecMatchers } from './matchers.ts';
 
@@ -11,7 +13,9 @@ export type { HoldOptions, ViolationOptions } from './matchers.ts';
 
 declare global {
   namespace Chai {
-    /** What Vitest's own `Matchers` extend. These have other type parameters in each version, which a declaration here would have to repeat. */
+    /**
+     * The base of Vitest's own `Matchers`. Those have other type parameters in each version, which a declaration here would have to repeat.
+     */
     interface Assertion extends SpecMatchers {}
   }
 }

@@ -10,7 +10,7 @@ import {
 import { dirname } from 'node:path';
 
 /**
- * Writes files into the current folder and says so; those that have their text already are left alone.
+ * Writes the files of `holds init`, all or none, and lists them. Files that already have their content are left alone.
  * @throws an Error in one line if one cannot be written; then all files are as before
  */
 export function writeAll(files) {

@@ -1,3 +1,5 @@
+/** The file access of commands, behind an interface that tests replace. */
+
 import {
   appendFileSync,
   existsSync,
@@ -32,7 +34,7 @@ export interface Files {
    * @throws Error if the file cannot be written
    */
   write(path: string, text: string): void;
-  /** Writes a text behind what a file has, or into a new file. @throws Error if this fails */
+  /** Appends to a file, or creates it. @throws Error if this fails */
   append(path: string, text: string): void;
   /** The size of a file in bytes; 0 if there is none. */
   sizeOf(path: string): number;
@@ -65,7 +67,7 @@ export const files: Files = {
       const bytes = readFileSync(path);
       const flaw = describeEncodingError(bytes);
       if (flaw !== undefined) throw new Error(flaw);
-      // Without what Windows adds: a byte-order mark, and a second character at the end of each line.
+      // Editors on Windows add a byte-order mark and carriage returns.
       return bytes
         .toString()
         .replace(/^\ufeff/, '')

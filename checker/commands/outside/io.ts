@@ -1,3 +1,5 @@
+/** Everything that a command needs from its environment, as one interface, so that tests can run commands without a disk or a terminal. */
+
 import type { Bundle } from '../../output/explorer/html.ts';
 import type { Respond } from '../../output/explorer/server.ts';
 import type { Graphviz } from '../../output/render/graphviz-svg.ts';
@@ -6,7 +8,7 @@ import type { Files } from './files.ts';
 
 /** An output stream. */
 export interface Output {
-  /** @param hasCommands whether the text has commands for GitHub, which it would not read from other texts */
+  /** @param hasCommands whether the text contains workflow commands for GitHub Actions; in other text they are escaped */
   write(text: string, hasCommands?: boolean): void;
   /** Whether the output is a terminal, which shows colours and can rewrite a line. */
   readonly isTerminal: boolean;
@@ -14,18 +16,17 @@ export interface Output {
   readonly columns: number;
 }
 
-/** The access of commands to the outside world. Tests replace it. */
 export interface Io {
   readonly out: Output;
   readonly err: Output;
   readonly files: Files;
-  /** Replaces the commands in a text by those that the user has: `npx holds …` in a project that has installed Holds. */
+  /** Rewrites the commands that a message suggests to `npx holds …` in a project that has installed Holds. */
   withOwnCommands(text: string): string;
   /** The memory of the machine or its container, in megabytes. */
   readonly megabytes: number;
   /** The number of threads that can run in parallel. */
   readonly cores: number;
-  /** Calls `stop` when the user interrupts the program. Returns a function that ends this. */
+  /** Calls `stop` when the user interrupts the program. Returns a function that removes the handler. */
   onInterrupt(stop: () => void): () => void;
   /** Ends the program after this time if a function of the model does not return. */
   endsWithin(seconds: number | undefined): void;
@@ -35,7 +36,7 @@ export interface Io {
   onDisk(folder: string): NonNullable<SearchOptions['disk']>;
   /** Runs Graphviz. */
   readonly graphviz: Graphviz;
-  /** Makes the program of the explorer's page, with these modules of models and specs in it. */
+  /** Bundles the script of the explorer's page with these modules of models and specs. */
   bundle(modules: readonly string[]): Promise<Bundle>;
   /** Serves pages to browsers on this machine until the program ends. Returns the address. */
   serve(respond: Respond, port?: number): Promise<string>;

@@ -1,9 +1,11 @@
+/** Reads logs and histories line by line, since they may be too large for one string. */
+
 import { closeSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../../language/errors.ts';
 import { describeEncodingError } from '../../loading/encoding.mjs';
 import { LINE_END } from '../../systems/log/entries.ts';
 
-/** The size of the parts in which a file is read, in bytes. */
+/** The size of the chunks in which a file is read, in bytes. */
 const PART = 2 ** 20;
 
 const LINE_FEED = 10;
@@ -25,7 +27,7 @@ export function* linesOf(path: string): Generator<string> {
   if (isWhole) yield '';
 }
 
-/** The bytes of a file in parts that end with a line. */
+/** The bytes of a file, in chunks that end with a line. */
 function* wholeLinesOf(path: string): Generator<Buffer> {
   const file = ifExisting(path, () => openSync(path, 'r'));
   if (file === undefined) throw new UsageError(`The file ${path} does not exist.`);
@@ -35,7 +37,7 @@ function* wholeLinesOf(path: string): Generator<Buffer> {
   try {
     for (let size = read(); size > 0; size = read()) {
       const bytes = Buffer.concat([rest, part.subarray(0, size)]);
-      // Neither is a part of another character. A line feed may follow the last byte.
+      // Neither byte occurs inside a UTF-8 character. A final carriage return is held back, because a line feed may follow it.
       const end =
         bytes.lastIndexOf(LINE_FEED) + 1 || bytes.subarray(0, -1).lastIndexOf(CARRIAGE_RETURN) + 1;
       rest = bytes.subarray(end);

@@ -1,3 +1,5 @@
+/** Finds how much memory and how many cores searches may use, respecting the limits of a container. */
+
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 
@@ -8,7 +10,7 @@ export function allowedMegabytes(): number {
   return Math.min(constrained, totalmem()) / 2 ** 20;
 }
 
-/** Where Linux says how much processor time a container may use, and in which period: in one file, or before in two. */
+/** The files in which Linux gives the CPU quota and period of a container: one in cgroup v2, two in v1. */
 const QUOTAS = [
   ['/sys/fs/cgroup/cpu.max'],
   ['/sys/fs/cgroup/cpu/cpu.cfs_quota_us', '/sys/fs/cgroup/cpu/cpu.cfs_period_us'],

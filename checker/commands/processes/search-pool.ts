@@ -1,3 +1,5 @@
+/** Spreads the searches of a command over the cores of this machine. */
+
 import { setMaxListeners } from 'node:events';
 import { supports } from '../../language/model/capabilities.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -14,14 +16,13 @@ import { SearchProcesses } from './search-processes.ts';
 /** A search that waits longer gets a new process, in milliseconds. Starting one takes about as long, so small searches never need it. */
 const LONGEST_WAIT = 500;
 
-/** The part of the machine's memory for all child processes together. */
+/** The share of the machine's memory for all child processes together. */
 const SHARE = 1 / 4;
-/** The least memory for one child process, in megabytes. */
+/** The minimum memory for one child process, in megabytes. */
 const LEAST_MEMORY = 512;
 
 const isNeedless = ({ signal }: SearchOptions): boolean => signal?.reason === RESULT_NOT_NEEDED;
 
-/** A search that has not begun. */
 interface Waiting {
   readonly configuration: Configuration;
   readonly options: SearchOptions;
@@ -32,7 +33,7 @@ interface Waiting {
 interface Machine {
   /** The program of the command as one script, which each child process loads. */
   readonly script: string;
-  /** The most searches at a time. */
+  /** The maximum number of searches at a time. */
   readonly most: number;
   /** The memory of the machine. */
   readonly megabytes: number;
@@ -45,10 +46,10 @@ export class SearchPool {
   readonly #machine: Machine;
   readonly #mostProcesses: number;
   readonly #processes: SearchProcesses;
-  /** How many searches may run in child processes now. */
+  /** The number of searches that may run in child processes now. */
   #lanes = 0;
   readonly #waiting: Waiting[] = [];
-  /** What can begin a search: this thread, and the lanes without one. */
+  /** The runners that can take a search now: this thread, and idle child processes. */
   readonly #idle: SearchRunner[];
   /** Settles with the last search of this thread, which runs one at a time. */
   #last: Promise<unknown> = Promise.resolve();
@@ -70,8 +71,9 @@ export class SearchPool {
   }
 
   /**
-   * Runs a search in the next idle process or thread. A command asks for most searches at the start. A later one belongs to a row of its
-   * report that an earlier search left open, such as the next scope of a variant. It goes before all that wait, so that the row is shown soon.
+   * Runs a search in the next idle process or thread. A command submits most searches at its start. A later one belongs to a row of its
+   * report that an earlier search left open, such as the next scope of a variant. It goes before all that wait, so that the row is printed
+   * soon.
    */
   readonly run: SearchRunner = (configuration, options) =>
     new Promise((settle) => {
@@ -81,7 +83,7 @@ export class SearchPool {
       setTimeout(() => this.#addLane(), LONGEST_WAIT);
     });
 
-  /** Drops the searches that have not begun, and ends the child processes. */
+  /** Drops the waiting searches, and ends the child processes. */
   close(): void {
     this.#waiting.length = 0;
     this.#processes.end();

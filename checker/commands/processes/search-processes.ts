@@ -1,12 +1,14 @@
+/** Starts and reuses the child processes in which a command or a queue worker runs its searches. */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from './messages.ts';
 
-/** The length of the error output that is kept, in characters. */
+/** The number of characters of error output that are retained. */
 const LONGEST_OUTPUT = 2000;
 
-/** A process that ends within this time after an output has explained its end with it, in milliseconds. */
+/** If a process ends within this many milliseconds of writing to standard error, that output is taken as the reason. */
 const LAST_WORDS = 500;
 
 /** The exit code of the supervisor if JavaScript ran out of memory, or a function did not return within the time limit. */
@@ -17,7 +19,7 @@ const INTERRUPTED = 130;
 
 const KILLED = 'the process was killed';
 
-/** What `loading/child.mjs` runs. The script has all modules, and errors name its file. */
+/** The program for `loading/child.mjs`. The script contains all modules, and errors name its file. */
 interface Program {
   readonly file: string;
   readonly script: string;
@@ -25,15 +27,15 @@ interface Program {
   readonly task: 'searches';
 }
 
-/** A message from `loading/child.mjs`: an `Answer` as JSON, or the progress of the search. */
+/** A message from `loading/child.mjs`: a `SearchResponse` as JSON, or the progress of the search. */
 interface Reply {
   readonly answer?: string;
   readonly progress?: SearchProgress;
 }
 
 /**
- * The child processes of a command or a worker. Each has loaded a program, and runs one search of it at a time. Each search so has its own
- * memory, and the thread of a worker stays free to renew its locks in Redis.
+ * Each process has loaded a program, and runs one search of it at a time. A search thus has its own memory, and the thread of a worker
+ * stays free to renew its locks in Redis.
  */
 export class SearchProcesses {
   readonly #onOutput: (text: string) => void;
@@ -41,15 +43,15 @@ export class SearchProcesses {
   readonly #busy = new Set<SearchProcess>();
   #isOver = false;
 
-  /** @param onOutput receives error output after which a process went on */
+  /** @param onOutput receives the error output of processes that keep running */
   constructor(onOutput: (text: string) => void) {
     this.#onOutput = onOutput;
   }
 
   /**
-   * Runs a search in a process that has loaded its program, or in a new one, for which an idle one makes room.
-   * @param signal stops the search, whose answer then has the states so far; as `NEEDLESS` it ends the process
-   * @returns an `Answer` as JSON
+   * Runs a search in an idle process that has loaded its program, or else in a new one, which replaces an idle one.
+   * @param signal stops the search, whose response then has the states so far; with the reason `RESULT_NOT_NEEDED` it ends the process
+   * @returns a `SearchResponse` as JSON
    * @throws Error if the process was killed
    */
   async answer(
@@ -107,7 +109,7 @@ class SearchProcess {
     this.#process = fork(file, { detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     this.#process.stderr?.on('data', (text) => {
       this.#errorOutput = `${this.#errorOutput}${text}`.slice(-LONGEST_OUTPUT);
-      // The last output before the end becomes the message of the answer.
+      // The last output before the process ends becomes the message of the response.
       setTimeout(() => this.isRunning && onOutput(String(text)), LAST_WORDS);
     });
     this.#send({ file, script, args: [], task: 'searches' });
@@ -118,7 +120,7 @@ class SearchProcess {
     return this.#process.connected;
   }
 
-  /** Runs a search. Its answer is a failure if the process ends by itself, also while it loads the program. */
+  /** Runs a search. The response is a failure if the process ends by itself, even while it loads the program. */
   answer(question: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
     return new Promise((resolve, reject) => {
       const onEnd = (code: number | null) => {
@@ -141,7 +143,7 @@ class SearchProcess {
     });
   }
 
-  /** Stops the search, whose answer then has the states so far. */
+  /** Stops the search, whose response then has the states so far. */
   interrupt(): void {
     this.#send('SIGINT');
   }
@@ -150,7 +152,7 @@ class SearchProcess {
     this.#process.kill('SIGKILL');
   }
 
-  /** Sends a message to `loading/child.mjs`. A process that has ended does not take it, and is noticed by its end. */
+  /** Sends a message to `loading/child.mjs`. Errors are ignored, because the `close` event reports a process that has ended. */
   #send(message: SearchRequest | 'SIGINT' | Program): void {
     this.#process.send(message, () => {});
   }

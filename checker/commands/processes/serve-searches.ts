@@ -1,3 +1,5 @@
+/** The child's side of `SearchProcesses`: receives search requests, checks them, and sends back the progress and the responses. */
+
 import { parentPort } from 'node:worker_threads';
 import { LimitReached, ModelError, messageWithStack, UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -25,7 +27,7 @@ export function serveSearches(specs: readonly Spec[], tools: Tools): void {
   });
 }
 
-/** Runs a search with the specs of this program. Errors become failure answers. */
+/** Runs a search with the specs of this program. An error becomes a failure response. */
 async function answerTo(
   question: SearchRequest,
   specs: readonly Spec[],

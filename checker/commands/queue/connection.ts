@@ -1,3 +1,5 @@
+/** Connects `check --queue` and `holds worker` to Redis. */
+
 import { createRequire } from 'node:module';
 import type { QueueOptions } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -12,9 +14,9 @@ export interface Connection {
   readonly redis: Redis;
   /** The URL of the server without the password, for messages. */
   readonly place: string;
-  /** What queues and workers of BullMQ need. */
+  /** The options for BullMQ's queues and workers. */
   readonly options: QueueOptions;
-  /** One line that says why the queue cannot be used any more. */
+  /** Explains in one line why the queue can no longer be used. */
   readonly refusal: (error: unknown) => string;
 }
 
@@ -38,7 +40,7 @@ export async function connect(url: string, warn: (line: string) => void): Promis
     maxRetriesPerRequest: null,
     retryStrategy: (times) => (times <= MOST_RETRIES ? 1000 : null),
     socketTimeout: LONGEST_SILENCE,
-    // BullMQ repeats a refused command at once. This makes it wait for a new connection.
+    // BullMQ retries a rejected command at once. This makes it wait for a new connection.
     reconnectOnError: isRefusal,
   });
   // Commands fail with the same error.
@@ -53,7 +55,7 @@ export async function connect(url: string, warn: (line: string) => void): Promis
   };
 }
 
-/** @throws UsageError if it is no URL of a Redis server */
+/** @throws UsageError if it is not a Redis URL */
 function serverOf(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url !== undefined && ['redis:', 'rediss:'].includes(url.protocol) && url.host !== '')

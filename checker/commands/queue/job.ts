@@ -1,22 +1,24 @@
+/** The data and the Redis keys that `check --queue` and `holds worker` share. */
+
 import type { SearchRequest } from '../processes/messages.ts';
 
 /** The name of the queue. */
 export const QUEUE = 'holds';
 
-/** The beginning of all keys in Redis. Because of the braces, a cluster keeps them on one server. */
+/** The prefix of all keys in Redis. Because of the braces, a cluster keeps them on one server. */
 export const PREFIX = '{holds}';
 
 /** The name of the only kind of job. */
 export const SEARCH = 'search';
 
-/** A search is given up after this number of workers has died in it. */
+/** A search is abandoned after this many workers have died in it. */
 export const MAX_WORKERS = 3;
 
-/** The data of a search in the queue. */
+/** A search in the queue. Workers of other versions read these fields before they reject the job, so the names must not change. */
 export interface SearchJob {
   /** The version of Holds that submitted the search, see `ownVersion`. */
   readonly version: string;
-  /** The id of the command that waits for the answer. Its key in Redis expires after the command has ended. */
+  /** The id of the command that waits for the response. Its key in Redis expires after the command has ended. */
   readonly run: string;
   /** The digest of the program, whose script is in Redis. */
   readonly program: string;

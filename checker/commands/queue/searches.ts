@@ -1,3 +1,8 @@
+/**
+ * The part of `holds worker` that runs a job: it fetches the program from Redis and searches in a child process, within a share of the
+ * memory.
+ */
+
 import type { Redis } from 'ioredis';
 import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from '../processes/messages.ts';
@@ -20,7 +25,7 @@ export class Searches {
   #last: { readonly program: string; readonly script: string } | undefined;
 
   /**
-   * @param atOnce the most searches at a time
+   * @param concurrency the maximum number of searches at a time
    * @param megabytes the memory of all searches together
    */
   constructor(
@@ -41,7 +46,7 @@ export class Searches {
   /**
    * Runs a search with its share of the memory, and again with all memory if that was too little.
    * @param onProgress is called once a second
-   * @returns an `Answer` as JSON; empty if the command that submitted the search has ended
+   * @returns a `SearchResponse` as JSON; empty if the command that submitted the search has ended
    * @throws Error if the process of the search was killed
    */
   async answerTo(job: SearchJob, onProgress: (progress: SearchProgress) => void): Promise<string> {

@@ -1,4 +1,7 @@
-/** Divides the memory of a machine into equal shares, which are given out in the order of the requests. */
+/**
+ * A first-in, first-out counting semaphore. A queue worker has one permit for each share of its memory, so that a large search can wait for
+ * all of them.
+ */
 export class Shares {
   #free: number;
   readonly #waiting: { readonly shares: number; readonly enter: () => void }[] = [];
@@ -7,7 +10,7 @@ export class Shares {
     this.#free = all;
   }
 
-  /** Waits until that many shares are free, and holds them while `run` runs. */
+  /** Waits until that many permits are free, and holds them while `run` runs. */
   async during<Result>(shares: number, run: () => Promise<Result>): Promise<Result> {
     await new Promise<void>((enter) => {
       this.#waiting.push({ shares, enter });

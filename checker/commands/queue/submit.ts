@@ -1,3 +1,8 @@
+/**
+ * The command's side of `check --queue`: submits searches to Redis, waits for the workers' responses, and resubmits searches that were
+ * lost.
+ */
+
 import { createHash, randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
@@ -19,30 +24,33 @@ import { keyOfProgram, keyOfRun, MAX_WORKERS, QUEUE, SEARCH, type SearchJob } fr
 /** The time between renewals of the command's keys in Redis, in milliseconds. */
 const INTERVAL = 5000;
 
-/** How often a search on disk is submitted again after `MAX_WORKERS` workers have died in it. */
+/** How often a search on disk is submitted again after `MAX_ATTEMPTS` workers have died in it. */
 const MOST_ROUNDS = 20;
 
 /** The lifetimes of keys in Redis after the last renewal, in seconds. A command whose `run` key has expired counts as ended. */
-const EXPIRY = { run: 30, program: 3600, answer: 600 };
+const EXPIRY = { run: 30, program: 3600, response: 600 };
 
-/** The most events in Redis. Each answer is in one, and they never expire; a command that has missed one asks for the answer itself. */
+/**
+ * The maximum number of events in Redis. Each response is in one, and they never expire; a command that has missed one fetches the response
+ * itself.
+ */
 const EVENTS = 500;
 
-/** How many searches a command has submitted, how many are finished, and whether a worker has begun any. */
+/** The numbers of submitted and finished searches, and whether a worker has started any. */
 export interface Counts {
   readonly submitted: number;
   readonly finished: number;
   readonly isBegun: boolean;
 }
 
-/** A search that no worker has answered yet. */
+/** A search that has no response yet. */
 interface Open {
   readonly job: SearchJob;
   readonly settle: (answer: SearchResponse | Stop) => void;
   readonly onProgress: SearchOptions['onProgress'];
 }
 
-/** Submits the searches of one command to a queue, and collects the answers. */
+/** The searches of one command in a queue. */
 export class Submission {
   readonly #run: string;
   readonly #version = ownVersion();
@@ -58,16 +66,16 @@ export class Submission {
   /** How often a search on disk was submitted again. */
   #rounds = 0;
   #isBegun = false;
-  /** The searches that workers have begun and not answered. */
+  /** The searches that workers have started and not finished. */
   readonly #running = new Set<string>();
-  /** The answer to all searches after the server has failed. */
+  /** The response to all searches after the server has failed. */
   #refusal: SearchResponse | undefined;
 
   /**
    * Connects to the queue on a Redis server.
    * @param script the program of this command, which the workers run
    * @param warn receives a line if the server may lose searches
-   * @param identity equal for a command and its repetition after a kill, which then gets the answers of the first; random if not given
+   * @param identity equal for a command and its repetition after a kill, which then gets the responses of the first; random by default
    * @throws UsageError in one line if there is no such queue
    */
   static async to(
@@ -107,7 +115,7 @@ export class Submission {
       this.#running.add(jobId);
     };
     this.#events.on('active', begin);
-    // A search may have begun before this command, for one that was killed.
+    // A search may have been started for an earlier command that was killed.
     this.#events.on('progress', begin);
     this.#events.on('completed', ({ jobId, returnvalue }) => this.#finish(jobId, returnvalue));
     this.#events.on('failed', ({ jobId }) => this.#finish(jobId, undefined));
@@ -117,7 +125,7 @@ export class Submission {
     });
   }
 
-  /** Submits a search, and returns its result; an unfinished one if it was interrupted or given up. */
+  /** Submits a search, and returns its result, which is inconclusive if the search was interrupted or abandoned. */
   readonly run: SearchRunner = async (configuration, { signal, onProgress, ...options }) => {
     const id = this.#idOf(++this.#submitted);
     const job: SearchJob = {
@@ -147,14 +155,14 @@ export class Submission {
     return this.#running.size;
   }
 
-  /** Removes the searches that have not begun, and has workers end the others. */
+  /** Removes the waiting searches, and makes workers end the others. */
   async close(): Promise<void> {
     this.#closed.abort();
     const { redis } = this.#server;
     if (redis.status === 'ready' && this.#refusal === undefined) {
       await redis.del(keyOfRun(this.#run));
       const ids = Array.from({ length: this.#submitted }, (_, index) => this.#idOf(index + 1));
-      // A search that a worker has begun cannot be removed. The worker ends it since the `run` key is gone.
+      // A running search cannot be removed. The worker ends it because the command's key is gone.
       await Promise.all(ids.map((id) => this.#queue.remove(id)));
     }
     await this.#events.close();
@@ -170,12 +178,12 @@ export class Submission {
     await this.#queue.add(SEARCH, job, {
       jobId: id,
       attempts: MAX_WORKERS,
-      removeOnComplete: { age: EXPIRY.answer },
-      removeOnFail: { age: EXPIRY.answer },
+      removeOnComplete: { age: EXPIRY.response },
+      removeOnFail: { age: EXPIRY.response },
     });
   }
 
-  /** @param text the `Answer` as JSON; undefined if `MAX_WORKERS` workers died in the search, empty if the worker dropped it */
+  /** @param json the `SearchResponse`; undefined if `MAX_ATTEMPTS` workers died in the search, empty if the worker dropped it */
   #finish(id: string, text: string | undefined): void {
     const job = this.#open.get(id)?.job;
     if (job === undefined) return;
@@ -237,7 +245,7 @@ export class Submission {
 
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-/** The result of a search that ended without an answer. */
+/** The result of a search that ended without a response. */
 function unfinished(
   configuration: Configuration,
   strategy: CheckResult['strategy'],

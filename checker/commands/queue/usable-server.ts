@@ -1,12 +1,14 @@
+/** Probes a Redis server before a queue uses it, and turns its errors into messages with a remedy. */
+
 import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { PREFIX } from './job.ts';
 
-/** The longest time that a server may take to answer, in milliseconds. */
+/** The time that a server may take to respond, in milliseconds. */
 const PATIENCE = 10_000;
 
-/** What to do about an error, by a part of its message. */
+/** The remedy for an error, by a pattern of its message. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/READONLY/, 'The server is a replica. Use the URL of its primary.'],
   [/OOM/, 'The server is out of memory. Raise its maxmemory.'],
@@ -26,12 +28,12 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Whether a server that gave this error will refuse the next command, too. */
+/** Whether a server that returned this error will reject the next command, too. */
 export const isRefusal = ({ message }: Error): boolean =>
   /\b(READONLY|OOM|NOPERM|MISCONF|NOREPLICAS|MOVED|CLUSTERDOWN)\b/.test(message);
 
-/** One line that says why a queue cannot be used, and what to do. */
-export function refusalOf(url: URL, cause: string): string {
+/** Explains in one line why a queue cannot be used, and what to do. */
+export function failureOf(url: URL, cause: string): string {
   const remedy = REMEDIES.find(([pattern]) => pattern.test(cause))?.[1];
   const reason = cause.replace(/ (script: .*|Please report this\.)$/, '').replace(/\.?$/, '.');
   const line = `The queue at ${placeOf(url)} cannot be used: ${reason}`;
@@ -42,7 +44,7 @@ export function refusalOf(url: URL, cause: string): string {
 export const placeOf = ({ protocol, host }: URL): string => `${protocol}//${host}`;
 
 /**
- * Tests whether a Redis server can serve a queue. One that answers `PING` may still refuse every search.
+ * Tests whether a Redis server can serve a queue. One that responds to `PING` may still reject every search.
  * @param warn receives a line if the server may lose searches
  * @param isRedirected whether another server of a cluster named this one
  * @returns the URL of the server; in a cluster, of the one that has the keys of the queue
@@ -54,14 +56,14 @@ export async function usableServer(
   warn: (line: string) => void,
   isRedirected = false,
 ): Promise<URL> {
-  const { info, refusal } = await answerOf(url, client);
-  if (refusal.startsWith('LOADING')) {
+  const { info, failure } = await answerOf(url, client);
+  if (failure.startsWith('LOADING')) {
     await setTimeout(1000);
     return usableServer(url, client, warn, isRedirected);
   }
-  const moved = isRedirected ? undefined : movedFrom(url, refusal);
+  const moved = isRedirected ? undefined : movedFrom(url, failure);
   if (moved !== undefined) return usableServer(moved, client, warn, true);
-  if (refusal !== '') throw new UsageError(refusalOf(url, refusal));
+  if (failure !== '') throw new UsageError(failureOf(url, failure));
   const { maxmemory, maxmemory_policy: policy } = info;
   if (maxmemory !== '0' && policy !== 'noeviction')
     warn(
@@ -71,11 +73,11 @@ export async function usableServer(
 }
 
 /**
- * The server of a cluster that a refusal names, as in `MOVED 5 10.0.0.2:6379`; undefined if it names none. Without a host it is another port of
- * the same host, and an IPv6 address has no brackets.
+ * The server of a cluster that an error names, as in `MOVED 5 10.0.0.2:6379`; undefined if it names none. Without a host it is another port
+ * of the same host, and an IPv6 address has no brackets.
  */
-export function movedFrom(url: URL, refusal: string): URL | undefined {
-  const [, host, port] = /^MOVED \d+ (.*):(\d+)/.exec(refusal) ?? [];
+export function movedFrom(url: URL, failure: string): URL | undefined {
+  const [, host, port] = /^MOVED \d+ (.*):(\d+)/.exec(failure) ?? [];
   if (host === undefined || port === undefined) return undefined;
   const moved = new URL(url);
   moved.port = port;
@@ -83,7 +85,7 @@ export function movedFrom(url: URL, refusal: string): URL | undefined {
   return moved;
 }
 
-/** What a server says of itself, and why it refuses to be read or written; empty if it does not. */
+/** Returns the `INFO` of a server, and the error with which it rejects a read or a write, or an empty string. */
 async function answerOf(url: URL, client: typeof Redis) {
   const redis = new client(url.href, {
     lazyConnect: true,
@@ -101,9 +103,9 @@ async function answerOf(url: URL, client: typeof Redis) {
     const lines = (await redis.info()).split(/\r?\n/);
     await redis.set(`${PREFIX}:test`, '', 'PX', 1);
     const info: Record<string, string> = Object.fromEntries(lines.map((line) => line.split(':')));
-    return { info, refusal: '' };
+    return { info, failure: '' };
   } catch (error) {
-    return { info: {}, refusal: cause || thrownMessage(error) };
+    return { info: {}, failure: cause || thrownMessage(error) };
   } finally {
     redis.disconnect();
   }

@@ -1,3 +1,5 @@
+/** `holds worker`: takes the searches that `check --queue` has put into Redis and runs them, until it is interrupted. */
+
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -15,7 +17,7 @@ import { Searches } from './searches.ts';
 /** The part of the machine's memory that all searches may take together. */
 const MEMORY_SHARE = 0.75;
 
-/** The least memory for each search in megabytes, unless `--searches` is given. */
+/** The minimum memory for each search in megabytes, unless `--searches` is set. */
 const LEAST_MEMORY = 1024;
 
 /** A worker that has not renewed its lock for this time counts as dead, in milliseconds. */
@@ -33,7 +35,6 @@ Options:
   --disk <folder>  the path on this machine of the folder given to check --disk
   -h, --help       show this help`;
 
-/** `holds worker`: runs the searches of a queue until the process is interrupted. */
 async function work(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
     return void process.stdout.write(`${withOwnCommands(USAGE)}\n`);
@@ -68,7 +69,7 @@ async function work(args: readonly string[]): Promise<void> {
       maxStalledCount: MAX_WORKERS - 1,
     },
   );
-  // An error that repeats is said again only after a search.
+  // A repeated error is printed again only after a search.
   const said = new Set<string>();
   worker.on('active', () => said.clear());
   worker.on('error', (error) => {

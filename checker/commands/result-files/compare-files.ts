@@ -1,3 +1,8 @@
+/**
+ * `check --all` compares the files that it would write with the committed ones. A file that differs only in wording or format is accepted,
+ * so that upgrading Holds does not fail a project's CI.
+ */
+
 import { UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -11,8 +16,8 @@ import type { Files } from '../outside/files.ts';
 import { firstLineOf, type TextFile } from './counterexample-files.ts';
 
 /**
- * Whether the text of a file, which differs from the new one, means the same. Another version of Holds may have written it.
- * `partly` means that only the verdicts and visible steps of async code could be compared.
+ * Whether a committed file is equivalent to the new one, although its text differs. `partly` means that only the verdicts and visible steps
+ * of async code could be compared.
  */
 export type HasMeaning = (path: string, text: string) => boolean | 'partly';
 
@@ -57,8 +62,8 @@ function stateAfter(
 }
 
 /**
- * The meaning of the files of a counterexample: the trace on file is one of the same property with the same settings, and the model confirms
- * it. Its pictures are only compared by their trace.
+ * The files of a counterexample are equivalent if the committed trace has the same property and settings, and the model confirms it.
+ * Diagrams are compared only through their trace.
  */
 export function meaningOfTrace(trace: Trace, spec: Spec, files: Files): HasMeaning {
   let isConfirmed: ReturnType<HasMeaning> | undefined;

@@ -1,3 +1,5 @@
+/** Names, writes and lists the files in counterexamples/, where each trace is saved as JSON with its diagrams. */
+
 import { createHash } from 'node:crypto';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -6,7 +8,7 @@ import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 
-/** A file to be written or compared. `text` may throw, for instance if a chart is too large. */
+/** A file to be written or compared. `text` may throw, for instance if a diagram is too large. */
 export interface TextFile {
   readonly path: string;
   text(): string | Promise<string>;
@@ -16,7 +18,7 @@ export interface TextFile {
 export const COUNTEREXAMPLES = 'counterexamples';
 
 /**
- * The files of a counterexample: JSON to replay, and a chart as DOT and SVG. They are named after the variant, or else
+ * The files of a counterexample: JSON to replay, and a diagram as DOT and SVG. They are named after the variant, or else
  * after the property. Equal traces give identical files.
  */
 export function filesOf(trace: Trace, path: string = ownPath(trace)): readonly TextFile[] {
@@ -49,8 +51,8 @@ const ownPath = ({ spec, variant, property }: Trace): string =>
   pathOf(spec, variant ?? property.name);
 
 /**
- * The path for the files of a trace, without their endings. A spec outside the folder specs/ may have the name of another one, whose files
- * are kept: then the path also has the name of its file.
+ * The path for the files of a trace, without the extension. A spec outside the folder specs/ may have the name of another one, whose files
+ * must not be overwritten: then the path also has the name of its file.
  */
 export function freePath(trace: Trace, files: Files): string {
   const path = ownPath(trace);
@@ -68,14 +70,16 @@ export const pathBeside = ({ spec, variant, property }: Trace): string =>
 export const within = (folder: string, path: string): string =>
   path.replace(/[^/]*$/, `${folder}/$&`);
 
-/** The path of the files of a counterexample, without their endings. @param name that of a variant, or else of a property */
+/** The path of the files of a counterexample, without the extension. @param name that of a variant, or else of a property */
 const pathOf = (spec: string, name: string): string =>
   `${folderOf(spec)}/${alike.has(`${spec}/${name}`) ? withDigest(name) : fileNameOf(name)}`;
 
 /** The names of specs, and of their variants and properties, that would share the files of another one. */
 const alike = new Set<string>();
 
-/** Gives files of their own to names that differ only in case or punctuation. The first one keeps the shorter name. */
+/**
+ * Records the names that differ only in case or punctuation, so that they get distinct files. The first one keeps the shorter file name.
+ */
 export function distinguish(specs: readonly Spec[]): void {
   const add = (names: readonly string[], prefix = '') => {
     const all = [...new Set(names)];
@@ -101,9 +105,9 @@ export async function committedTrace(spec: string, variant: string, files: Files
 
 /**
  * The counterexample files that no check writes any more: of removed or renamed variants, and of `--show`. Only files that Holds has
- * written are returned: traces whose content matches their path, and their charts.
- * @param knows `all`: whether there are no other specs, so that the files of others are returned, too; `holding`: the names of the specs
- * that hold. The others need the pictures of their violated properties
+ * written are returned: traces whose content matches their path, and their diagrams.
+ * @param knows `all`: whether there are no other specs, so that the files of unknown specs are returned, too; `holding`: the names of the
+ * specs that hold. The others need the diagrams of their violated properties
  */
 export async function obsoleteFiles(
   specs: readonly Spec[],
@@ -136,7 +140,6 @@ export async function obsoleteFiles(
   });
 }
 
-/** The endings of the files of a counterexample. */
 const ENDINGS = ['json', 'dot', 'svg'];
 
 /** Writes files. If one fails, its `failure` is set and the others are still written. */
@@ -173,18 +176,18 @@ export const filesOnDisk = (files: Files, folder = COUNTEREXAMPLES): readonly st
     return inside.length === 0 ? [path] : inside;
   });
 
-/** The most bytes of a name in a path, so that an ending of five characters fits into the 255 that file systems allow. */
+/** The maximum size of a name in a path, so that an extension of five characters fits into the 255 bytes that file systems allow. */
 const MOST_BYTES = 250;
 
-/** The number of characters that remain of a longer name. */
+/** The number of characters to which a longer name is truncated. */
 const REMAINING = 40;
 
-/** The names of devices, which Windows also finds before an ending. */
+/** The names of devices, which Windows reserves even with an extension. */
 const DEVICE = /^(con|prn|aux|nul|(com|lpt)\d)$/;
 
 /**
- * The name of a variant, property or spec for a path: lower-case words joined by hyphens. Where these are no file name on every system, the
- * name is cut, and gets a digest.
+ * The name of a variant, property or spec for a path: lower-case words joined by hyphens. If that is not a valid file name on every system,
+ * it is truncated and gets a digest.
  */
 export function fileNameOf(name: string): string {
   const words = name

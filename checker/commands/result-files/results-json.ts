@@ -1,3 +1,8 @@
+/**
+ * Builds counterexamples/results.json, the committed verdicts and state counts of all specs, and compares it with the file of any earlier
+ * release.
+ */
+
 import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
@@ -98,8 +103,8 @@ function agree(one: Json, other: Json): boolean {
 }
 
 /**
- * Refuses to update the results of one spec if this would lose the results of the others.
- * @throws UsageError if `results.json` is damaged, or missing although other specs have counterexamples on file
+ * Rejects an update of one spec that would lose the results of the others.
+ * @throws UsageError if `results.json` is damaged, or missing although other specs have committed counterexamples
  */
 export function refuseToLoseResults(spec: string, files: Files): void {
   const isMissing = files.read(RESULTS) === undefined;
@@ -112,7 +117,7 @@ export function refuseToLoseResults(spec: string, files: Files): void {
 
 /**
  * The results in `results.json`; undefined if the file is missing or damaged.
- * @param form gives a result of an earlier version the present form
+ * @param migrate converts a result of an earlier version to the current format
  */
 export function resultsOnFile(
   files: Pick<Files, 'read'>,
@@ -131,7 +136,9 @@ export function resultsOnFile(
 
 const FIGURES = ['parameters', 'states', 'transitions', 'depth'];
 
-/** A result in the present form. The first release had no scopes, and wrote the figures of its search beside the properties. */
+/**
+ * Converts a result to the current format. The first release had no scopes, and wrote the statistics of its search beside the properties.
+ */
 function withScopes(written: Json): Json {
   if (!isObject(written) || written['scopes'] !== undefined) return written;
   const members = Object.entries(written);
@@ -142,8 +149,8 @@ function withScopes(written: Json): Json {
 }
 
 /**
- * A result without figures that are known to be wrong. In the first release the depth was one too high in some searches, and synchronous
- * networks had too many states.
+ * Like `withScopes`, but drops the statistics that are known to be wrong. In the first release the depth was one too high in some searches,
+ * and synchronous networks had too many states.
  */
 function withRightFigures(written: Json): Json {
   if (!isObject(written) || written['scopes'] !== undefined) return withScopes(written);
