@@ -4,7 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { buildCommand } from '../checker/commands/cli/options.ts';
 import { folderOf } from '../checker/commands/result-files/counterexample-files.ts';
-import { resultsOnFile } from '../checker/commands/result-files/results-json.ts';
+import { readResults } from '../checker/commands/result-files/results-json.ts';
 import { exportedSpecs } from '../checker/language/spec/exported-specs.ts';
 import { withSpecTable } from '../checker/output/report/spec-table.ts';
 import { allSpecs } from './all-specs.ts';
@@ -192,7 +192,7 @@ test('docs/commands.md has every option, and no other', () => {
 
 test('the table of specs is that of the results on file', () => {
   const page = pages.get('docs/specs.md') ?? '';
-  expect(withSpecTable(page, resultsOnFile({ read: textOf }) ?? [], folderOf)).toBe(page);
+  expect(withSpecTable(page, readResults({ read: textOf }) ?? [], folderOf)).toBe(page);
 });
 
 const textOf = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);

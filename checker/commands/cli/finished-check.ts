@@ -36,11 +36,11 @@ import { largerSettingsOption } from '../../search/widening/raisable.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
 import type { Io } from '../outside/io.ts';
 import {
-  filesOf,
-  freePath,
-  pathBeside,
-  save,
-  within,
+  inSubfolder,
+  primaryPath,
+  saveFiles,
+  secondaryPath,
+  traceFiles,
 } from '../result-files/counterexample-files.ts';
 import { areRulesUnused, failsAnyway } from './control-search.ts';
 import { type ExitCode, exitCodeOf } from './exit-code.ts';
@@ -229,7 +229,7 @@ export async function saveTraces(
 ): Promise<void> {
   const colours = createColours(io.out.isTerminal);
   for (const [at, trace] of traces.entries()) {
-    const defaultPath = at === 0 ? freePath(trace, io.files) : pathBeside(trace);
+    const defaultPath = at === 0 ? primaryPath(trace, io.files) : secondaryPath(trace);
     const folder =
       trace.property.shows === 'pruned'
         ? 'pruned'
@@ -238,11 +238,11 @@ export async function saveTraces(
           : undefined;
     const path =
       from !== undefined
-        ? within('continued', pathBeside(trace))
+        ? inSubfolder('continued', secondaryPath(trace))
         : folder
-          ? within(folder, defaultPath)
+          ? inSubfolder(folder, defaultPath)
           : defaultPath;
-    const saved = await save(filesOf(trace, path), io.files);
+    const saved = await saveFiles(traceFiles(trace, path), io.files);
     (format === 'json' ? io.err : io.out).write(
       savedTraceLines(path, saved, colours, trace.schedule === undefined),
     );

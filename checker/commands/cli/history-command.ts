@@ -11,7 +11,7 @@ import {
   readTransactions,
 } from '../../systems/transactions/read-transactions.ts';
 import type { Io } from '../outside/io.ts';
-import { folderOf, save } from '../result-files/counterexample-files.ts';
+import { folderOf, saveFiles } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { isFile, type LoadedSpecs } from './load-specs.ts';
 import type { HistoryRequest } from './request.ts';
@@ -38,7 +38,7 @@ export async function runHistory(
     if (picture === undefined) continue;
     const name = file.replace(/^[./\\]+/, '').replace(/\.\w+$/, '');
     const diagramFile = { path: `${folderOf(`histories/${name}`)}.svg`, text: () => picture };
-    io.out.write(savedFileLines(await save([diagramFile], io.files), colours));
+    io.out.write(savedFileLines(await saveFiles([diagramFile], io.files), colours));
   }
   return [EXIT.violated, EXIT.inconclusive].find((code) => codes.includes(code)) ?? EXIT.ok;
 }

@@ -11,7 +11,12 @@ import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/
 import { validateLog } from '../../systems/log/validate-log.ts';
 import { writeLog } from '../../systems/log/write.ts';
 import type { Io } from '../outside/io.ts';
-import { filesOf, folderOf, save, type TextFile } from '../result-files/counterexample-files.ts';
+import {
+  folderOf,
+  saveFiles,
+  type TextFile,
+  traceFiles,
+} from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import type { LoadedSpecs } from './load-specs.ts';
 import type { LogRequest } from './request.ts';
@@ -50,7 +55,7 @@ export async function runLog(
   if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(comparison), null, 2)}\n`);
   else io.out.write(formatLogReport(comparison, createColours(io.out.isTerminal), text));
   const plain = formatLogReport(comparison, createColours(false), text);
-  const saved = await save(filesOfLog(trace, report, plain), io.files);
+  const saved = await saveFiles(filesOfLog(trace, report, plain), io.files);
   if (saved.length > 0) notices.write(savedFileLines(saved, createColours(notices.isTerminal)));
   return isValidLog(comparison) ? EXIT.ok : EXIT.violated;
 }
@@ -64,7 +69,9 @@ function filesOfLog(
   const diagrams =
     trace === undefined
       ? []
-      : filesOf(trace, `${folderOf(trace.spec)}/log`).filter(({ path }) => path.endsWith('.svg'));
+      : traceFiles(trace, `${folderOf(trace.spec)}/log`).filter(({ path }) =>
+          path.endsWith('.svg'),
+        );
   if (report === undefined) return diagrams;
   const page = async () => textPage('log', text, await diagrams[0]?.text());
   return [...diagrams, { path: report, text: page }];

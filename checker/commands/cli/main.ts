@@ -12,8 +12,8 @@ import type { SearchRunner } from '../../search/search-runner.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
 import type { Io } from '../outside/io.ts';
 import { SearchPool } from '../processes/search-pool.ts';
-import { type Counts, Submission } from '../queue/submit.ts';
-import { distinguish } from '../result-files/counterexample-files.ts';
+import { type QueueCounts, Submission } from '../queue/submit.ts';
+import { recordNameCollisions } from '../result-files/counterexample-files.ts';
 import { parseCommandLine } from './arguments.ts';
 import { runCheck } from './check-command.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
@@ -48,7 +48,7 @@ export async function main(
     if ('spec' in request) rejectMissingFile(request.spec, io);
     if ('limits' in request) io.endsWithin(request.limits.seconds);
     const all = await loadSpecs(specs);
-    distinguish(all.specs);
+    recordNameCollisions(all.specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (tools) => dispatch(request, all, tools));
     const searchInThread: SearchRunner = (configuration, options) => {
@@ -58,7 +58,7 @@ export async function main(
     const max = maxParallelSearches(request, io);
     const { script = '', megabytes, err } = io;
     const onOutput = (text: string) => err.write(text);
-    const pool = new SearchPool({ script, most: max, megabytes, onOutput }, searchInThread);
+    const pool = new SearchPool({ script, maxSearches: max, megabytes, onOutput }, searchInThread);
     try {
       const concurrency = { most: max, served: () => max };
       return await dispatch(request, all, { io, runSearch: pool.run, concurrency });
@@ -96,15 +96,15 @@ async function withQueue<Result>(
 ): Promise<Result> {
   const line = new ProgressLine(io.err);
   const seconds = startStopwatch();
-  const onChange = (counts: Counts) => {
+  const onChange = (counts: QueueCounts) => {
     // A single search shows its own progress.
-    if (counts.submitted > 1 || !counts.isBegun)
+    if (counts.submitted > 1 || !counts.hasStarted)
       line.show(() => formatQueueProgress(counts), seconds());
   };
   // A search on disk continues if the command is killed and started again.
   const identity = request.disk && JSON.stringify([io.onDisk(request.disk), request]);
   const warn = (text: string) => io.err.write(`${text}\n`);
-  const submission = await Submission.to(url, io.script ?? '', onChange, warn, identity);
+  const submission = await Submission.connect(url, io.script ?? '', onChange, warn, identity);
   const write = (text: string) => {
     line.end();
     io.out.write(text);

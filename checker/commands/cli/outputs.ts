@@ -20,7 +20,7 @@ import { buildStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 import type { Io } from '../outside/io.ts';
-import { save } from '../result-files/counterexample-files.ts';
+import { saveFiles } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
 
 /** The results of a command, for all output formats. */
@@ -96,7 +96,7 @@ export async function writeOutputs(
     else if (summaries.includes(path)) files.append(path, text);
     else files.write(path, text);
   };
-  const saved = await save(outputFiles, { ...files, write });
+  const saved = await saveFiles(outputFiles, { ...files, write });
   const listed = saved.filter(({ path, failure }) => path !== STDOUT_PATH || failure !== undefined);
   const stream = format === 'json' ? err : out;
   if (listed.length > 0) stream.write(savedFileLines(listed, createColours(stream.isTerminal)));

@@ -5,7 +5,7 @@ import { clip } from '../../output/report/layout.ts';
 import { count, counted, duration, perSecond } from '../../output/report/numbers.ts';
 import type { DiskProgress, SearchProgress } from '../../search/engine/result.ts';
 import type { Output } from '../outside/io.ts';
-import type { Counts } from '../queue/submit.ts';
+import type { QueueCounts } from '../queue/submit.ts';
 
 /** The time between two lines if the output is no terminal, in seconds. */
 const INTERVAL = 10;
@@ -65,7 +65,11 @@ export class ProgressDisplay {
 }
 
 /** The progress of the searches in a queue. */
-export function formatQueueProgress({ submitted, finished, isBegun }: Counts): string {
+export function formatQueueProgress({
+  submitted,
+  finished,
+  hasStarted: isBegun,
+}: QueueCounts): string {
   const line = `${count(finished)} of ${counted(submitted, 'search', 'searches')}`;
   return isBegun
     ? line

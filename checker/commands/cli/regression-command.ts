@@ -41,9 +41,13 @@ import { collectSpecResults, type SpecResults } from '../../output/report/spec-r
 import { violates } from '../../search/engine/combined-result.ts';
 import { runBatch } from '../batch.ts';
 import type { Files } from '../outside/files.ts';
-import { compared, meaningOfTrace } from '../result-files/compare-files.ts';
-import { committedTrace, filesOf, obsoleteFiles } from '../result-files/counterexample-files.ts';
-import { refuseToLoseResults, resultsFiles } from '../result-files/results-json.ts';
+import { compareFiles, traceEquivalence } from '../result-files/compare-files.ts';
+import {
+  findObsoleteFiles,
+  readCommittedTrace,
+  traceFiles,
+} from '../result-files/counterexample-files.ts';
+import { assertNoResultsLost, resultsFiles } from '../result-files/results-json.ts';
 import { failsAnyway } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
@@ -65,7 +69,7 @@ export async function runRegression(
   const plan = chosen.flatMap(withVariants);
   const planned = errors.length + plan.length;
   const width = maxLength([...errors, ...plan].map(checkName));
-  if (request.spec !== undefined && request.update) refuseToLoseResults(request.spec, io.files);
+  if (request.spec !== undefined && request.update) assertNoResultsLost(request.spec, io.files);
   const done: RegressionRow[] = [];
   const finish = (row: RegressionRow) => {
     done.push(row);
@@ -89,12 +93,12 @@ export async function runRegression(
   const knowsAll = all.errors.length === 0 && !isFile(request.spec ?? '');
   const names = all.specs.map(({ name }) => name);
   const overall = resultsFiles(names, knowsAll, fresh, io.files);
-  const shared = await compared(overall.files, request.update, io.files, overall.hasMeaning);
+  const shared = await compareFiles(overall.files, request.update, io.files, overall.isEquivalent);
   const holding = results
     .filter(({ report: answer }) => answer.violates === undefined && isAsDeclared(answer))
     .map(({ report: answer }) => answer.result.spec);
   const knows = { all: knowsAll && request.spec === undefined, holding };
-  const obsolete = await obsoleteFiles(selected, knows, io.files);
+  const obsolete = await findObsoleteFiles(selected, knows, io.files);
   const isRemoved = request.update && !isInterrupted;
   if (isRemoved) for (const path of obsolete) io.files.remove(path);
   const report = (format: Format, to: Colours) =>
@@ -197,9 +201,13 @@ async function checkAndCompare(
   const scope = isDeep(answer.result.scope) ? answer.result.scope : undefined;
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report: answer, command, files: [] };
-  const all = filesOf(withRuleComments(trace, spec.file, files.read));
-  const hasMeaning = meaningOfTrace(trace, spec, files);
-  return { report: answer, command, files: await compared(all, request.update, files, hasMeaning) };
+  const all = traceFiles(withRuleComments(trace, spec.file, files.read));
+  const hasMeaning = traceEquivalence(trace, spec, files);
+  return {
+    report: answer,
+    command,
+    files: await compareFiles(all, request.update, files, hasMeaning),
+  };
 }
 
 /**
@@ -210,7 +218,7 @@ async function scopeOfTrace(configurations: readonly Configuration[], files: Fil
   const [first, second] = configurations;
   if (first?.variant === undefined || first.search !== undefined || second === undefined)
     return undefined;
-  const trace = await committedTrace(first.spec, first.variant, files);
+  const trace = await readCommittedTrace(first.spec, first.variant, files);
   // An earlier version may have had fewer settings.
   const settings = Object.entries(trace?.parameters ?? {});
   const scope = configurations.find(({ parameters }) =>

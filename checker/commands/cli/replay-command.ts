@@ -14,7 +14,7 @@ import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../outside/files.ts';
 import type { Io } from '../outside/io.ts';
-import { filesOnDisk } from '../result-files/counterexample-files.ts';
+import { listSavedFiles } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { specNamed } from './load-specs.ts';
 import { interruptible } from './search-scopes.ts';
@@ -52,6 +52,6 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
 export function readTrace(file: string, files: Files): Trace {
   const text = files.read(file);
   if (text !== undefined) return traceFromJson(text);
-  const known = filesOnDisk(files).filter((path) => path.endsWith('.json'));
+  const known = listSavedFiles(files).filter((path) => path.endsWith('.json'));
   throw new UsageError(`The file ${file} does not exist.${suggestion(file, known)}`);
 }

@@ -41,7 +41,7 @@ for (const name of readdirSync(TO, { recursive: true })) {
  * its pool `vmThreads`, a service that imports `holds/core` needs only Immutable.js, and the parser of EDN does not declare all that it
  * imports.
  */
-const OWN = {
+const VENDORED = {
   acorn: 'parse, tokenizer',
   'eslint-scope': 'analyze',
   'json-stable-stringify': 'default',
@@ -49,22 +49,22 @@ const OWN = {
   '@nextjournal/lezer-clojure': 'parser',
 };
 
-for (const [own, names] of Object.entries(OWN)) {
+for (const [vendored, names] of Object.entries(VENDORED)) {
   const { metafile, outputFiles } = buildSync({
-    stdin: { contents: `export { ${names} } from '${own}';`, resolveDir: '.' },
+    stdin: { contents: `export { ${names} } from '${vendored}';`, resolveDir: '.' },
     bundle: true,
     format: 'esm',
     write: false,
     metafile: true,
   });
-  mkdirSync(dirname(join(TO, own)), { recursive: true });
-  writeFileSync(join(TO, `${own}.js`), licencesOf(metafile) + outputFiles[0].text);
+  mkdirSync(dirname(join(TO, vendored)), { recursive: true });
+  writeFileSync(join(TO, `${vendored}.js`), licencesOf(metafile) + outputFiles[0].text);
   for (const name of readdirSync(TO, { recursive: true })) {
     if (!/\.m?js$/.test(name)) continue;
     const file = join(TO, name);
     const text = readFileSync(file, 'utf8');
-    const path = `${name.replaceAll('\\', '/').replaceAll(/[^/]+/g, '..').slice(0, -2) || './'}${own}.js`;
-    const changed = text.replace(`from '${own}'`, `from '${path}'`);
+    const path = `${name.replaceAll('\\', '/').replaceAll(/[^/]+/g, '..').slice(0, -2) || './'}${vendored}.js`;
+    const changed = text.replace(`from '${vendored}'`, `from '${path}'`);
     if (changed !== text) writeFileSync(file, changed);
   }
 }
@@ -74,12 +74,12 @@ function licencesOf({ inputs }) {
   const paths = Object.keys(inputs).flatMap(
     (path) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? [],
   );
-  const texts = [...new Set(paths)].map((path) => {
+  const licences = [...new Set(paths)].map((path) => {
     const { name, license } = JSON.parse(readFileSync(join(path, 'package.json'), 'utf8'));
     const file = readdirSync(path).find((one) => /^license/i.test(one));
     return `${name}: ${license}\n\n${file ? readFileSync(join(path, file), 'utf8') : ''}`;
   });
-  return `/*!\n${texts.join('\n')}*/\n`;
+  return `/*!\n${licences.join('\n')}*/\n`;
 }
 
 await buildCommonJs(join(TO, 'commonjs'));
@@ -95,8 +95,8 @@ async function buildCommonJs(folder) {
   );
   // Modules find the kernel and other files relative to their own locations.
   const withOwnUrl = ({ path }) => {
-    const place = JSON.stringify(relative(folder, path).replaceAll('\\', '/'));
-    const url = `require('node:url').pathToFileURL(require('node:path').join(__dirname, ${place})).href`;
+    const location = JSON.stringify(relative(folder, path).replaceAll('\\', '/'));
+    const url = `require('node:url').pathToFileURL(require('node:path').join(__dirname, ${location})).href`;
     const code = readFileSync(path, 'utf8');
     if (!code.includes('import.meta.url')) return undefined;
     return { contents: `const $url = ${url};\n${code.replaceAll('import.meta.url', '$$url')}` };

@@ -148,7 +148,7 @@ export interface Counterexample {
 }
 
 const LIMIT = optional(aNumber);
-const EXPECTED = {
+const VALIDATORS = {
   spec: a('created with spec', isSpec),
   options: fields({
     variant: optional(aString),
@@ -183,7 +183,7 @@ const EXPECTED = {
 export async function check(spec: Spec, options: CheckOptions = {}): Promise<Checked> {
   if (process.versions['bun'] !== undefined)
     throw new UsageError('Holds does not support Bun. Run this test with Node.js.');
-  validateArguments('check', EXPECTED, { spec, options });
+  validateArguments('check', VALIDATORS, { spec, options });
   const {
     engine,
     strategy,
@@ -200,7 +200,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     throw new UsageError(
       `${spec.name}: the schedule is empty, so it would test only one arbitrary interleaving. Pass the schedule of a counterexample, or leave the option out.`,
     );
-  const start = from === undefined ? undefined : await startFrom(spec, from, chosen);
+  const start = from === undefined ? undefined : await loadStartingPoint(spec, from, chosen);
   const configurations = start ? [start.configuration] : configureScopes(spec, chosen);
   rejectOptionsForAnyNetwork(configurations, {
     'the option from': start,
@@ -217,16 +217,16 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     ...(schedule && { schedule }),
     ...(start && { prefix: start.prefix }),
   });
-  return checkedOf(report, schedule !== undefined);
+  return toChecked(report, schedule !== undefined);
 }
 
 /** @param isWhole whether the text of the counterexample shows every step */
-function checkedOf(report: CheckReport, isWhole: boolean): Checked {
+function toChecked(report: CheckReport, isWhole: boolean): Checked {
   const { result, traceOf, declaredLimit } = report;
   // An unreachable witness has no counterexample.
   const properties = result.properties.filter(({ status }) => status === 'violated');
-  const shown = failureToShow({ ...report, result: { ...result, properties } });
-  const trace = shown && traceOf(shown);
+  const violation = failureToShow({ ...report, result: { ...result, properties } });
+  const trace = violation && traceOf(violation);
   const continuation = continuationOf(result);
   return {
     outcome: result.outcome,
@@ -241,15 +241,15 @@ function checkedOf(report: CheckReport, isWhole: boolean): Checked {
     only: describePruningBounds(result),
     diagnostics: result.diagnostics ?? [],
     notes: notesOf(result),
-    ...(shown &&
+    ...(violation &&
       trace && {
-        counterexample: { property: shown.name, trace, text: traceToText(trace, { isWhole }) },
+        counterexample: { property: violation.name, trace, text: traceToText(trace, { isWhole }) },
       }),
   };
 }
 
 /** @throws UsageError if there is no such trace, or it does not fit the model */
-function startFrom(
+function loadStartingPoint(
   spec: Spec,
   from: string | Trace,
   chosen: Pick<CheckOptions, 'variant' | 'scope' | 'set'>,

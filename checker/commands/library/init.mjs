@@ -12,7 +12,7 @@ import { writeAll } from './write-all.mjs';
 /** The examples of the package: models/ and specs/. The repository has them at its top instead. */
 const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
 
-const FIRST = 'lock-server';
+const DEFAULT_EXAMPLE = 'lock-server';
 
 /** The compiler settings for type-checking models. */
 const TSCONFIG = `{
@@ -43,7 +43,7 @@ export function init(args) {
     .addOption(
       new Option('--example <name>', 'the bundled model to copy')
         .choices(exampleNames())
-        .default(FIRST),
+        .default(DEFAULT_EXAMPLE),
     )
     .option('--agents', `instead, add a section for coding assistants to ${AGENTS}`)
     .helpOption('-h, --help', 'show this help')
@@ -60,7 +60,7 @@ export function init(args) {
 }
 
 function writeAgentsSection() {
-  writeAll(new Map([[AGENTS, withAgentsSection(textOf(AGENTS, ''))]]));
+  writeAll(new Map([[AGENTS, withAgentsSection(readText(AGENTS, ''))]]));
   const unaware = OTHER_AGENTS.filter(
     (path) =>
       existsSync(path) &&
@@ -77,15 +77,15 @@ function writeExample(example) {
   const spec = `specs/${example}.ts`;
   const files = new Map();
   const isForNode = allowsImportsOfTypeScript();
-  for (const [path, text] of withImports(spec)) {
+  for (const [path, text] of readWithImports(spec)) {
     const forNode = text.replaceAll(/(?<= from '\..*)\.js(?=';$)/gm, '.ts');
-    const isThere = existsSync(path);
-    if (isThere && (path === spec || ![text, forNode].includes(readFileSync(path, 'utf8'))))
+    const exists = existsSync(path);
+    if (exists && (path === spec || ![text, forNode].includes(readFileSync(path, 'utf8'))))
       throw new Error(`${path} already exists.`);
     files.set(path, isForNode ? forNode : text);
   }
-  const manifest = textOf('package.json', '{}');
-  const parsed = manifestIn(manifest);
+  const manifest = readText('package.json', '{}');
+  const parsed = parseManifest(manifest);
   if (parsed.type !== 'module')
     for (const folder of ['models', 'specs']) files.set(`${folder}/package.json`, MODULES);
   files.set('tsconfig.json', TSCONFIG);
@@ -109,8 +109,8 @@ function allowsImportsOfTypeScript() {
 }
 
 /** The text of a file without a byte-order mark, or `fallback` if it is missing. @throws an Error in one line if it is not text */
-function textOf(path, missing) {
-  if (!existsSync(path)) return missing;
+function readText(path, fallback) {
+  if (!existsSync(path)) return fallback;
   const bytes = readFileSync(path);
   const flaw = describeEncodingError(bytes);
   if (flaw !== undefined) throw new Error(`${path} cannot be read: ${flaw}.`);
@@ -118,7 +118,7 @@ function textOf(path, missing) {
 }
 
 /** Parses a package.json. @throws an Error in one line if it is invalid */
-function manifestIn(text) {
+function parseManifest(text) {
   try {
     return { ...JSON.parse(text) };
   } catch (error) {
@@ -142,12 +142,12 @@ function exampleNames() {
 }
 
 /** The source of an example and of the modules that it imports, by their paths. */
-function withImports(path, found = new Map()) {
+function readWithImports(path, found = new Map()) {
   if (found.has(path)) return found;
   const text = readFileSync(join(EXAMPLES, path), 'utf8');
   found.set(path, text);
   for (const [, imported] of text.matchAll(/ from '(\..*)\.js';$/gm))
-    withImports(`${join(dirname(path), imported).replaceAll('\\', '/')}.ts`, found);
+    readWithImports(`${join(dirname(path), imported).replaceAll('\\', '/')}.ts`, found);
   return found;
 }
 

@@ -76,13 +76,13 @@ interface Context {
 /** The argument of `expect.extend`, which is the same in Vitest and Jest. */
 export const matchers = {
   toBeARunOf(log: string | Iterable<unknown>, mapping: LogMapping) {
-    validateArguments('toBeARunOf', EXPECTED, { log, mapping });
+    validateArguments('toBeARunOf', VALIDATORS, { log, mapping });
     const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split(LINE_END) });
-    const compared = lines ? validateLog(mapping, lines, lines) : validateLog(mapping, log);
-    const trace = differenceTrace(compared);
+    const comparison = lines ? validateLog(mapping, lines, lines) : validateLog(mapping, log);
+    const trace = differenceTrace(comparison);
     return {
-      pass: isValidLog(compared),
-      message: () => formatLogReport(compared, createColours(false), trace && traceToText(trace)),
+      pass: isValidLog(comparison),
+      message: () => formatLogReport(comparison, createColours(false), trace && traceToText(trace)),
     };
   },
   toBeLinearizable<C extends Call, Answer, State>(
@@ -91,13 +91,13 @@ export const matchers = {
     object: SequentialObject<C, Answer, State>,
     options?: HistoryOptions,
   ) {
-    return holding(this.isNot, checkHistory(history, object, options));
+    return historyMatch(this.isNot, checkHistory(history, object, options));
   },
   toBeIsolated(this: Context, history: readonly RecordedTransaction[], level: Level) {
-    return holding(this.isNot, checkTransactions(history, level));
+    return historyMatch(this.isNot, checkTransactions(history, level));
   },
   toBeSerializable(this: Context, history: readonly RecordedTransaction[]) {
-    return holding(this.isNot, checkTransactions(history));
+    return historyMatch(this.isNot, checkTransactions(history));
   },
   async toHold(this: Context, spec: Spec, { strict = false, ...options }: HoldOptions = {}) {
     validateArguments('toHold', { strict: aBoolean }, { strict });
@@ -108,14 +108,14 @@ export const matchers = {
       checked.unreached.length === 0 &&
       !isUntested(checked) &&
       !(strict && warnings.length > 0);
-    const shown = checked.diagnostics
+    const messages = checked.diagnostics
       .filter((one) => warnings.includes(one) || one.code === 'sampled-symmetry')
       .map(diagnosticText);
     // A test runner shows the message only if the test fails.
-    if (holds) for (const text of shown) console.warn(`${spec.name}: ${text}`);
+    if (holds) for (const text of messages) console.warn(`${spec.name}: ${text}`);
     return {
       pass: passes(this.isNot, checked, holds),
-      message: () => [`${spec.name}: ${textOf(checked, spec)}`, ...shown].join('\n\n'),
+      message: () => [`${spec.name}: ${formatResult(checked, spec)}`, ...messages].join('\n\n'),
     };
   },
   async toBeViolated(this: Context, spec: Spec, { by, ...options }: ViolationOptions = {}) {
@@ -130,17 +130,17 @@ export const matchers = {
     if (by !== undefined && !names.includes(by))
       throw new UsageError(`${spec.name}: ${unknownName('property', by, names)}`);
     const { counterexample } = checked;
-    const isBroken =
+    const isViolated =
       counterexample !== undefined && (by === undefined || counterexample.property === by);
     return {
-      pass: passes(this.isNot, checked, isBroken),
+      pass: passes(this.isNot, checked, isViolated),
       message: () =>
-        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${textOf(checked, spec)}`,
+        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${formatResult(checked, spec)}`,
     };
   },
 };
 
-const EXPECTED = {
+const VALIDATORS = {
   log: a(
     'the lines of a log, or the whole log as a string',
     (value) => typeof value === 'string' || (isObject(value) && Symbol.iterator in value),
@@ -152,24 +152,24 @@ const EXPECTED = {
 const passes = (
   isNot: boolean,
   { outcome, missedLimit }: Pick<Checked, 'outcome' | 'missedLimit'>,
-  answer: boolean,
-): boolean => (outcome === 'inconclusive' || missedLimit !== undefined ? isNot : answer);
+  isSatisfied: boolean,
+): boolean => (outcome === 'inconclusive' || missedLimit !== undefined ? isNot : isSatisfied);
 
 /** The result of a matcher for recorded calls or transactions. */
-const holding = (isNot: boolean, checked: Pick<CheckedHistory, 'outcome' | 'text'>) => ({
+const historyMatch = (isNot: boolean, checked: Pick<CheckedHistory, 'outcome' | 'text'>) => ({
   pass: passes(isNot, checked, checked.outcome === 'holds'),
   message: () => checked.text,
 });
 
 /** The result of a check as text, with the counterexample. */
-function textOf(checked: Checked, spec: Spec): string {
+function formatResult(checked: Checked, spec: Spec): string {
   const { outcome, unreached, counterexample } = checked;
   const size = `${checked.states} ${unitOf(checked)}s`;
   if (checked.missedLimit !== undefined)
     return declaredLimitText(checked.missedLimit, unitOf(checked));
   if (counterexample !== undefined) {
     const { property, text, trace } = counterexample;
-    const steps = trace.schedule === undefined ? text : withFoldedChanges(text);
+    const steps = trace.schedule === undefined ? text : wrapChanges(text);
     const isMissed = checked.properties.some(({ foundByAudit }) => foundByAudit);
     return `"${property}" is violated.\n\n${steps}${replayHint(trace, spec)}${isMissed ? `\n${MISSED_BY_ENGINE}` : ''}`;
   }
@@ -191,7 +191,7 @@ function textOf(checked: Checked, spec: Spec): string {
 }
 
 /** A step on a real server may change many wide rows. They have an indented line of their own, whereas a statement is best read unbroken. */
-const withFoldedChanges = (trace: string): string =>
+const wrapChanges = (trace: string): string =>
   trace.replace(/^ {6}.*$/gm, (line) => wrapLines(line).join('\n'));
 
 /** The options that run only the schedule of a trace, if it has one. */

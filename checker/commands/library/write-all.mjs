@@ -14,7 +14,7 @@ import { dirname } from 'node:path';
  * @throws an Error in one line if one cannot be written; then all files are as before
  */
 export function writeAll(files) {
-  const drafts = new Map();
+  const temporaries = new Map();
   const folders = [];
   for (const [path, text] of files) {
     if (existsSync(path) && readFileSync(path, 'utf8') === text) {
@@ -25,17 +25,17 @@ export function writeAll(files) {
       folders.push(mkdirSync(dirname(path), { recursive: true }) ?? []);
       // The file behind a link is replaced, not the link.
       const target = existsSync(path) ? realpathSync(path) : path;
-      const draft = `${target}.${process.pid}.draft`;
-      drafts.set(draft, { target, verb: existsSync(path) ? 'changed' : 'written', path });
-      writeFileSync(draft, text);
+      const temporary = `${target}.${process.pid}.draft`;
+      temporaries.set(temporary, { target, verb: existsSync(path) ? 'changed' : 'written', path });
+      writeFileSync(temporary, text);
     } catch (error) {
-      for (const one of [...drafts.keys(), ...folders.flat()])
-        rmSync(one, { recursive: true, force: true });
+      for (const created of [...temporaries.keys(), ...folders.flat()])
+        rmSync(created, { recursive: true, force: true });
       throw new Error(`${path} cannot be written: ${error.message}.`);
     }
   }
-  for (const [draft, { target, verb, path }] of drafts) {
-    renameSync(draft, target);
+  for (const [temporary, { target, verb, path }] of temporaries) {
+    renameSync(temporary, target);
     process.stdout.write(`${verb}  ${path}\n`);
   }
 }

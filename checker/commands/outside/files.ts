@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { describeEncodingError } from '../../loading/encoding.mjs';
-import { ifExisting, linesOf } from './lines.ts';
+import { ifExisting, readLines } from './lines.ts';
 
 /** File access, with paths relative to the project folder. */
 export interface Files {
@@ -47,10 +47,10 @@ export interface Files {
 }
 
 /** The size of the largest file that is read, in bytes: enough for a trace of 100,000 steps. */
-const MOST_BYTES = 16 * 2 ** 20;
+const MAX_BYTES = 16 * 2 ** 20;
 
 /** The root of the Git repository around the current folder; the current folder if there is none. */
-function repository(): string {
+function repositoryRoot(): string {
   for (let folder = resolve(); ; folder = dirname(folder)) {
     if (existsSync(join(folder, '.git'))) return folder;
     if (folder === dirname(folder)) return resolve();
@@ -63,7 +63,7 @@ export const files: Files = {
       const stat = statSync(path);
       if (stat.isDirectory()) return undefined;
       if (!stat.isFile()) throw new Error('it is not a regular file');
-      if (stat.size > MOST_BYTES) throw new Error(`it is larger than ${MOST_BYTES / 2 ** 20} MB`);
+      if (stat.size > MAX_BYTES) throw new Error(`it is larger than ${MAX_BYTES / 2 ** 20} MB`);
       const bytes = readFileSync(path);
       const flaw = describeEncodingError(bytes);
       if (flaw !== undefined) throw new Error(flaw);
@@ -73,19 +73,19 @@ export const files: Files = {
         .replace(/^\ufeff/, '')
         .replaceAll('\r\n', '\n');
     }),
-  lines: linesOf,
+  lines: readLines,
   write(path, text) {
     const folder = dirname(path);
     // A device, a pipe or a link is written to, not replaced.
     if (lstatSync(path, { throwIfNoEntry: false })?.isFile() === false)
       return writeFileSync(path, text);
-    const draft = join(folder, `.draft-${process.pid}`);
+    const temporary = join(folder, `.draft-${process.pid}`);
     mkdirSync(folder, { recursive: true });
     try {
-      writeFileSync(draft, text);
-      renameSync(draft, path);
+      writeFileSync(temporary, text);
+      renameSync(temporary, path);
     } catch (error) {
-      rmSync(draft, { force: true });
+      rmSync(temporary, { force: true });
       throw error;
     }
   },
@@ -94,7 +94,7 @@ export const files: Files = {
     appendFileSync(path, text);
   },
   sizeOf: (path) => statSync(path, { throwIfNoEntry: false })?.size ?? 0,
-  inRepository: (path) => relative(repository(), resolve(path)).replaceAll(sep, '/'),
+  inRepository: (path) => relative(repositoryRoot(), resolve(path)).replaceAll(sep, '/'),
   remove(path) {
     rmSync(path);
     if (readdirSync(dirname(path)).length === 0) rmdirSync(dirname(path));

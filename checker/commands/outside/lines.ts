@@ -6,37 +6,37 @@ import { describeEncodingError } from '../../loading/encoding.mjs';
 import { LINE_END } from '../../systems/log/entries.ts';
 
 /** The size of the chunks in which a file is read, in bytes. */
-const PART = 2 ** 20;
+const CHUNK_SIZE = 2 ** 20;
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 
 /** The lines of a file, whatever their ends, and without a byte-order mark. The last one is empty if the file ends with a line end. */
-export function* linesOf(path: string): Generator<string> {
+export function* readLines(path: string): Generator<string> {
   let number = 0;
-  let isWhole = true;
-  for (const lines of wholeLinesOf(path)) {
+  let endsWithNewline = true;
+  for (const lines of readLineChunks(path)) {
     const flaw = describeEncodingError(lines);
     if (flaw !== undefined)
       throw new UsageError(`${path} cannot be read after line ${number}: ${flaw}.`);
-    const texts = lines.toString().split(LINE_END);
-    isWhole = texts.at(-1) === '';
-    for (const line of isWhole ? texts.slice(0, -1) : texts)
+    const parts = lines.toString().split(LINE_END);
+    endsWithNewline = parts.at(-1) === '';
+    for (const line of endsWithNewline ? parts.slice(0, -1) : parts)
       yield number++ === 0 ? line.replace(/^\ufeff/, '') : line;
   }
-  if (isWhole) yield '';
+  if (endsWithNewline) yield '';
 }
 
 /** The bytes of a file, in chunks that end with a line. */
-function* wholeLinesOf(path: string): Generator<Buffer> {
+function* readLineChunks(path: string): Generator<Buffer> {
   const file = ifExisting(path, () => openSync(path, 'r'));
   if (file === undefined) throw new UsageError(`The file ${path} does not exist.`);
-  const part = Buffer.allocUnsafe(PART);
-  const read = () => ifExisting(path, () => readSync(file, part)) ?? 0;
+  const chunk = Buffer.allocUnsafe(CHUNK_SIZE);
+  const read = () => ifExisting(path, () => readSync(file, chunk)) ?? 0;
   let rest = Buffer.alloc(0);
   try {
     for (let size = read(); size > 0; size = read()) {
-      const bytes = Buffer.concat([rest, part.subarray(0, size)]);
+      const bytes = Buffer.concat([rest, chunk.subarray(0, size)]);
       // Neither byte occurs inside a UTF-8 character. A final carriage return is held back, because a line feed may follow it.
       const end =
         bytes.lastIndexOf(LINE_FEED) + 1 || bytes.subarray(0, -1).lastIndexOf(CARRIAGE_RETURN) + 1;

@@ -17,7 +17,7 @@ const QUOTAS = [
 ];
 
 /** The cores of the machine, or as many as its container may use, at least one. Node.js 20 knows nothing of the latter. */
-export function allowedCores(read = textOf, cores = availableParallelism()): number {
+export function allowedCores(read = readOrEmpty, cores = availableParallelism()): number {
   const allowed = QUOTAS.map((files) => {
     const [quota, period] = files.flatMap((file) => read(file).trim().split(' ')).map(Number);
     // Without a limit the quota is `max`, or negative.
@@ -26,7 +26,7 @@ export function allowedCores(read = textOf, cores = availableParallelism()): num
   return Math.max(1, Math.min(cores, ...allowed));
 }
 
-function textOf(file: string): string {
+function readOrEmpty(file: string): string {
   try {
     return readFileSync(file, 'utf8');
   } catch {

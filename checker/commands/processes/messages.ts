@@ -21,7 +21,7 @@ export type SearchResponse =
     };
 
 /** Returns the result in a response. @throws the error of the search, if it failed */
-export function resultOf(response: SearchResponse): CheckResult {
+export function unwrapResponse(response: SearchResponse): CheckResult {
   if ('result' in response) return response.result;
   throw new { ModelError, UsageError, LimitReached, Error }[response.failure](response.message);
 }

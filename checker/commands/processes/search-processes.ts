@@ -6,21 +6,21 @@ import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/resu
 import type { SearchRequest, SearchResponse } from './messages.ts';
 
 /** The number of characters of error output that are retained. */
-const LONGEST_OUTPUT = 2000;
+const MAX_ERROR_OUTPUT = 2000;
 
 /** If a process ends within this many milliseconds of writing to standard error, that output is taken as the reason. */
-const LAST_WORDS = 500;
+const EXIT_GRACE_PERIOD = 500;
 
 /** The exit code of the supervisor if JavaScript ran out of memory, or a function did not return within the time limit. */
-const LIMIT = 3;
+const EXIT_LIMIT = 3;
 
 /** The exit code of the supervisor if a signal ended it, while the program was loaded or in a function that did not return. */
-const INTERRUPTED = 130;
+const EXIT_INTERRUPTED = 130;
 
 const KILLED = 'the process was killed';
 
 /** The program for `loading/child.mjs`. The script contains all modules, and errors name its file. */
-interface Program {
+interface ChildProgram {
   readonly file: string;
   readonly script: string;
   readonly args: readonly string[];
@@ -28,7 +28,7 @@ interface Program {
 }
 
 /** A message from `loading/child.mjs`: a `SearchResponse` as JSON, or the progress of the search. */
-interface Reply {
+interface ChildMessage {
   readonly answer?: string;
   readonly progress?: SearchProgress;
 }
@@ -41,7 +41,7 @@ export class SearchProcesses {
   readonly #onOutput: (text: string) => void;
   readonly #idle: SearchProcess[] = [];
   readonly #busy = new Set<SearchProcess>();
-  #isOver = false;
+  #isClosed = false;
 
   /** @param onOutput receives the error output of processes that keep running */
   constructor(onOutput: (text: string) => void) {
@@ -56,41 +56,40 @@ export class SearchProcesses {
    */
   async answer(
     script: string,
-    question: SearchRequest,
+    request: SearchRequest,
     signal?: AbortSignal,
     onProgress: (progress: SearchProgress) => void = () => {},
   ): Promise<string> {
-    if (this.#isOver) throw new Error(KILLED);
-    const at = this.#idle.findIndex((one) => one.script === script && one.isRunning);
-    const [known] = at < 0 ? [] : this.#idle.splice(at, 1);
-    if (known === undefined) this.#idle.shift()?.end();
-    const searcher = known ?? new SearchProcess(script, this.#onOutput);
-    const stop = () =>
-      signal?.reason === RESULT_NOT_NEEDED ? searcher.end() : searcher.interrupt();
+    if (this.#isClosed) throw new Error(KILLED);
+    const index = this.#idle.findIndex((one) => one.script === script && one.isRunning);
+    const [reusable] = index < 0 ? [] : this.#idle.splice(index, 1);
+    if (reusable === undefined) this.#idle.shift()?.end();
+    const child = reusable ?? new SearchProcess(script, this.#onOutput);
+    const stop = () => (signal?.reason === RESULT_NOT_NEEDED ? child.end() : child.interrupt());
     signal?.addEventListener('abort', stop);
-    this.#busy.add(searcher);
-    let isFit = false;
+    this.#busy.add(child);
+    let isReusable = false;
     try {
-      const answer = await searcher.answer(question, onProgress);
+      const answer = await child.answer(request, onProgress);
       // The supervisor of an interrupted process ends it at the next signal, or if a function takes long.
-      isFit = searcher.isRunning && !signal?.aborted && !ranOutOfMemory(answer);
+      isReusable = child.isRunning && !signal?.aborted && !ranOutOfMemory(answer);
       return answer;
     } finally {
       signal?.removeEventListener('abort', stop);
-      this.#busy.delete(searcher);
-      if (isFit) this.#idle.push(searcher);
-      else searcher.end();
+      this.#busy.delete(child);
+      if (isReusable) this.#idle.push(child);
+      else child.end();
     }
   }
 
   /** Ends all processes. */
   end(): void {
-    this.#isOver = true;
-    for (const searcher of [...this.#busy, ...this.#idle]) searcher.end();
+    this.#isClosed = true;
+    for (const child of [...this.#busy, ...this.#idle]) child.end();
   }
 
-  get isOver(): boolean {
-    return this.#isOver;
+  get isClosed(): boolean {
+    return this.#isClosed;
   }
 }
 
@@ -108,9 +107,9 @@ class SearchProcess {
     // Detached, so that Ctrl-C reaches only the parent. The child ends when the parent disconnects.
     this.#process = fork(file, { detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     this.#process.stderr?.on('data', (text) => {
-      this.#errorOutput = `${this.#errorOutput}${text}`.slice(-LONGEST_OUTPUT);
+      this.#errorOutput = `${this.#errorOutput}${text}`.slice(-MAX_ERROR_OUTPUT);
       // The last output before the process ends becomes the message of the response.
-      setTimeout(() => this.isRunning && onOutput(String(text)), LAST_WORDS);
+      setTimeout(() => this.isRunning && onOutput(String(text)), EXIT_GRACE_PERIOD);
     });
     this.#send({ file, script, args: [], task: 'searches' });
   }
@@ -121,25 +120,25 @@ class SearchProcess {
   }
 
   /** Runs a search. The response is a failure if the process ends by itself, even while it loads the program. */
-  answer(question: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
+  answer(request: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
     return new Promise((resolve, reject) => {
       const onEnd = (code: number | null) => {
-        if (code === null || code === INTERRUPTED) return reject(new Error(KILLED));
-        const failure = code === LIMIT ? 'LimitReached' : 'Error';
+        if (code === null || code === EXIT_INTERRUPTED) return reject(new Error(KILLED));
+        const failure = code === EXIT_LIMIT ? 'LimitReached' : 'Error';
         resolve(
           JSON.stringify({ failure, message: this.#errorOutput.trim() } satisfies SearchResponse),
         );
       };
-      const onReply = ({ answer, progress }: Reply) => {
+      const onMessage = ({ answer, progress }: ChildMessage) => {
         if (progress !== undefined) onProgress(progress);
         if (answer === undefined) return;
         this.#process.off('close', onEnd);
-        this.#process.off('message', onReply);
+        this.#process.off('message', onMessage);
         resolve(answer);
       };
       this.#process.once('close', onEnd);
-      this.#process.on('message', onReply);
-      this.#send(question);
+      this.#process.on('message', onMessage);
+      this.#send(request);
     });
   }
 
@@ -153,7 +152,7 @@ class SearchProcess {
   }
 
   /** Sends a message to `loading/child.mjs`. Errors are ignored, because the `close` event reports a process that has ended. */
-  #send(message: SearchRequest | 'SIGINT' | Program): void {
+  #send(message: SearchRequest | 'SIGINT' | ChildProgram): void {
     this.#process.send(message, () => {});
   }
 }

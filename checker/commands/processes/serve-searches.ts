@@ -9,18 +9,18 @@ import type { SearchProgress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from './messages.ts';
 
 /** The part of a command's `Io` that searches need. */
-interface Tools {
+interface SearchIo {
   onInterrupt(stop: () => void): () => void;
   endsWithin(seconds: number | undefined): void;
 }
 
 /** Runs the searches that another process sends to this thread. */
-export function serveSearches(specs: readonly Spec[], tools: Tools): void {
-  parentPort?.on('message', async (question: SearchRequest | 'interrupt') => {
+export function serveSearches(specs: readonly Spec[], io: SearchIo): void {
+  parentPort?.on('message', async (request: SearchRequest | 'interrupt') => {
     // `onInterrupt` handles it.
-    if (question === 'interrupt') return;
-    tools.endsWithin(question.options.limits.seconds);
-    const answer = await answerTo(question, specs, tools);
+    if (request === 'interrupt') return;
+    io.endsWithin(request.options.limits.seconds);
+    const answer = await handleRequest(request, specs, io);
     // `onInterrupt` calls `unref`, which would let this thread end.
     parentPort?.ref();
     parentPort?.postMessage({ answer: JSON.stringify(answer) });
@@ -28,13 +28,13 @@ export function serveSearches(specs: readonly Spec[], tools: Tools): void {
 }
 
 /** Runs a search with the specs of this program. An error becomes a failure response. */
-async function answerTo(
-  question: SearchRequest,
+async function handleRequest(
+  request: SearchRequest,
   specs: readonly Spec[],
-  tools: Tools,
+  io: SearchIo,
 ): Promise<SearchResponse> {
   const controller = new AbortController();
-  const done = tools.onInterrupt(() => controller.abort());
+  const removeHandler = io.onInterrupt(() => controller.abort());
   let lastReport = 0;
   const onProgress = (progress: SearchProgress) => {
     if (progress.seconds < lastReport + 1) return;
@@ -42,22 +42,22 @@ async function answerTo(
     parentPort?.postMessage({ progress });
   };
   try {
-    const spec = specs.find(({ name }) => name === question.spec);
+    const spec = specs.find(({ name }) => name === request.spec);
     if (spec === undefined)
-      throw new Error(`the submitted program has no spec named ${question.spec}`);
-    const configuration = configure(spec, question);
+      throw new Error(`the submitted program has no spec named ${request.spec}`);
+    const configuration = configure(spec, request);
     const { signal } = controller;
     return {
-      result: await checkConfiguration(configuration, { ...question.options, onProgress, signal }),
+      result: await checkConfiguration(configuration, { ...request.options, onProgress, signal }),
     };
   } catch (error) {
-    return failureFrom(error);
+    return toFailure(error);
   } finally {
-    done();
+    removeHandler();
   }
 }
 
-function failureFrom(error: unknown): SearchResponse {
+function toFailure(error: unknown): SearchResponse {
   const isKnown =
     error instanceof ModelError || error instanceof UsageError || error instanceof LimitReached;
   if (isKnown) return { failure: error.name, message: messageWithStack(error) };

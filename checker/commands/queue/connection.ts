@@ -6,57 +6,57 @@ import type { Redis } from 'ioredis';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { PREFIX } from './job.ts';
-import { isRefusal, placeOf, refusalOf, usableServer } from './usable-server.ts';
+import { findUsableServer, isPersistentError, publicAddress, refusalOf } from './usable-server.ts';
 
 /** A connection to a Redis server, and the packages of the queue, which are loaded only when a queue is used. */
-export interface Connection {
+export interface QueueConnection {
   readonly bullmq: typeof import('bullmq');
   readonly redis: Redis;
   /** The URL of the server without the password, for messages. */
-  readonly place: string;
+  readonly address: string;
   /** The options for BullMQ's queues and workers. */
   readonly options: QueueOptions;
   /** Explains in one line why the queue can no longer be used. */
-  readonly refusal: (error: unknown) => string;
+  readonly describeError: (error: unknown) => string;
 }
 
 /** The number of attempts to restore a lost connection, one a second. */
-const MOST_RETRIES = 120;
+const MAX_RETRIES = 120;
 
 /** A server that is silent for this time is lost, in milliseconds. Commands that wait for a search take a third of it. */
-const LONGEST_SILENCE = 30_000;
+const SOCKET_TIMEOUT = 30_000;
 
 /**
  * Connects to the Redis server of a queue. The connection survives a restart of the server.
  * @param warn receives a line if the server may lose searches
  * @throws UsageError in one line if the packages are missing, or the server cannot be used
  */
-export async function connect(url: string, warn: (line: string) => void): Promise<Connection> {
-  const given = serverOf(url);
-  const { bullmq, ioredis } = packages();
-  const server = await usableServer(given, ioredis.Redis, warn);
+export async function connect(url: string, warn: (line: string) => void): Promise<QueueConnection> {
+  const parsed = parseRedisUrl(url);
+  const { bullmq, ioredis } = loadPackages();
+  const server = await findUsableServer(parsed, ioredis.Redis, warn);
   const redis = new ioredis.Redis(server.href, {
     // BullMQ repeats commands for as long as it takes.
     maxRetriesPerRequest: null,
-    retryStrategy: (times) => (times <= MOST_RETRIES ? 1000 : null),
-    socketTimeout: LONGEST_SILENCE,
+    retryStrategy: (times) => (times <= MAX_RETRIES ? 1000 : null),
+    socketTimeout: SOCKET_TIMEOUT,
     // BullMQ retries a rejected command at once. This makes it wait for a new connection.
-    reconnectOnError: isRefusal,
+    reconnectOnError: isPersistentError,
   });
   // Commands fail with the same error.
   redis.on('error', () => {});
   return {
     bullmq,
     redis,
-    place: placeOf(server),
+    address: publicAddress(server),
     // BullMQ would warn of the server once for each of its connections.
     options: { connection: redis, prefix: PREFIX, skipVersionCheck: true },
-    refusal: (error) => refusalOf(server, thrownMessage(error)),
+    describeError: (error) => refusalOf(server, thrownMessage(error)),
   };
 }
 
 /** @throws UsageError if it is not a Redis URL */
-function serverOf(text: string): URL {
+function parseRedisUrl(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url !== undefined && ['redis:', 'rediss:'].includes(url.protocol) && url.host !== '')
     return url;
@@ -64,7 +64,7 @@ function serverOf(text: string): URL {
 }
 
 /** Loads the packages of the queue. @throws UsageError with the command that installs them */
-function packages() {
+function loadPackages() {
   const load = createRequire(import.meta.url);
   try {
     const bullmq: typeof import('bullmq') = load('bullmq');

@@ -9,10 +9,10 @@ export const QUEUE = 'holds';
 export const PREFIX = '{holds}';
 
 /** The name of the only kind of job. */
-export const SEARCH = 'search';
+export const SEARCH_JOB = 'search';
 
 /** A search is abandoned after this many workers have died in it. */
-export const MAX_WORKERS = 3;
+export const MAX_ATTEMPTS = 3;
 
 /** A search in the queue. Workers of other versions read these fields before they reject the job, so the names must not change. */
 export interface SearchJob {
@@ -25,6 +25,6 @@ export interface SearchJob {
   readonly question: SearchRequest;
 }
 
-export const keyOfRun = (run: string): string => `${PREFIX}:run:${run}`;
+export const commandKey = (commandId: string): string => `${PREFIX}:run:${commandId}`;
 
-export const keyOfProgram = (digest: string): string => `${PREFIX}:program:${digest}`;
+export const programKey = (digest: string): string => `${PREFIX}:program:${digest}`;

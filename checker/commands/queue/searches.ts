@@ -7,19 +7,19 @@ import type { Redis } from 'ioredis';
 import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
 import type { SearchRequest, SearchResponse } from '../processes/messages.ts';
 import { ranOutOfMemory, type SearchProcesses } from '../processes/search-processes.ts';
-import { keyOfProgram, keyOfRun, type SearchJob } from './job.ts';
-import { Shares } from './shares.ts';
+import { commandKey, programKey, type SearchJob } from './job.ts';
+import { Semaphore } from './shares.ts';
 
 /** The time between checks whether a command still waits, in milliseconds. */
-const INTERVAL = 2000;
+const POLL_INTERVAL = 2000;
 
 /** Runs the searches of one worker, several at a time. */
-export class Searches {
+export class JobRunner {
   readonly #redis: Redis;
   readonly #version: string;
-  readonly #atOnce: number;
+  readonly #concurrency: number;
   readonly #megabytes: number;
-  readonly #shares: Shares;
+  readonly #memory: Semaphore;
   readonly #processes: SearchProcesses;
   /** The script of the last program, and its digest. */
   #last: { readonly program: string; readonly script: string } | undefined;
@@ -31,16 +31,16 @@ export class Searches {
   constructor(
     redis: Redis,
     version: string,
-    atOnce: number,
+    concurrency: number,
     megabytes: number,
     processes: SearchProcesses,
   ) {
     this.#redis = redis;
     this.#version = version;
-    this.#atOnce = atOnce;
+    this.#concurrency = concurrency;
     this.#megabytes = megabytes;
     this.#processes = processes;
-    this.#shares = new Shares(atOnce);
+    this.#memory = new Semaphore(concurrency);
   }
 
   /**
@@ -49,35 +49,38 @@ export class Searches {
    * @returns a `SearchResponse` as JSON; empty if the command that submitted the search has ended
    * @throws Error if the process of the search was killed
    */
-  async answerTo(job: SearchJob, onProgress: (progress: SearchProgress) => void): Promise<string> {
-    const { version, question } = job;
-    if (version !== this.#version) return refusal(version, this.#version);
-    const { megabytes = Infinity } = question.options.limits;
-    const most = Math.min(megabytes, this.#megabytes);
-    const share = Math.floor(this.#megabytes / this.#atOnce);
+  async run(job: SearchJob, onProgress: (progress: SearchProgress) => void): Promise<string> {
+    const { version, question: request } = job;
+    if (version !== this.#version) return versionMismatch(version, this.#version);
+    const { megabytes = Infinity } = request.options.limits;
+    const maxMegabytes = Math.min(megabytes, this.#megabytes);
+    const share = Math.floor(this.#megabytes / this.#concurrency);
     const search = (shares: number, memory: number) =>
-      this.#shares.during(shares, () =>
-        this.#search(job, withMemory(question, memory), onProgress),
+      this.#memory.withPermits(shares, () =>
+        this.#search(job, withMemory(request, memory), onProgress),
       );
-    const answer = await search(1, Math.min(most, share));
-    return most > share && ranOutOfMemory(answer) ? search(this.#atOnce, most) : answer;
+    const response = await search(1, Math.min(maxMegabytes, share));
+    return maxMegabytes > share && ranOutOfMemory(response)
+      ? search(this.#concurrency, maxMegabytes)
+      : response;
   }
 
   async #search(
-    { run, program }: SearchJob,
-    question: SearchRequest,
+    { run: commandId, program }: SearchJob,
+    request: SearchRequest,
     onProgress: (progress: SearchProgress) => void,
   ): Promise<string> {
-    const script = (await this.#isWaiting(run)) ? await this.#scriptOf(program) : null;
+    const script = (await this.#isWaiting(commandId)) ? await this.#fetchScript(program) : null;
     if (script === null) return '';
     const abandoned = new AbortController();
-    const look = async () => (await this.#isWaiting(run)) || abandoned.abort(RESULT_NOT_NEEDED);
+    const poll = async () =>
+      (await this.#isWaiting(commandId)) || abandoned.abort(RESULT_NOT_NEEDED);
     // The worker reports errors of the server.
-    const timer = setInterval(() => look().catch(() => {}), INTERVAL);
+    const timer = setInterval(() => poll().catch(() => {}), POLL_INTERVAL);
     try {
-      return await this.#processes.answer(script, question, abandoned.signal, onProgress);
+      return await this.#processes.answer(script, request, abandoned.signal, onProgress);
     } catch (error) {
-      if (await this.#isWaiting(run)) throw error;
+      if (await this.#isWaiting(commandId)) throw error;
       return '';
     } finally {
       clearInterval(timer);
@@ -85,26 +88,26 @@ export class Searches {
   }
 
   /** The script of a program; null if it is not in Redis any more. */
-  async #scriptOf(program: string): Promise<string | null> {
+  async #fetchScript(program: string): Promise<string | null> {
     if (this.#last?.program === program) return this.#last.script;
-    const script = await this.#redis.get(keyOfProgram(program));
+    const script = await this.#redis.get(programKey(program));
     if (script !== null) this.#last = { program, script };
     return script;
   }
 
   /** Whether the command with this id still waits for its searches. */
-  async #isWaiting(run: string): Promise<boolean> {
-    return (await this.#redis.exists(keyOfRun(run))) === 1;
+  async #isWaiting(commandId: string): Promise<boolean> {
+    return (await this.#redis.exists(commandKey(commandId))) === 1;
   }
 }
 
-const withMemory = (question: SearchRequest, megabytes: number): SearchRequest => {
-  const { options } = question;
-  return { ...question, options: { ...options, limits: { ...options.limits, megabytes } } };
+const withMemory = (request: SearchRequest, megabytes: number): SearchRequest => {
+  const { options } = request;
+  return { ...request, options: { ...options, limits: { ...options.limits, megabytes } } };
 };
 
-const refusal = (asked: string, own: string): string =>
+const versionMismatch = (submitted: string, own: string): string =>
   JSON.stringify({
     failure: 'UsageError',
-    message: `A worker runs Holds ${own}, but the search was submitted with ${asked}. Install the same version on both machines.`,
+    message: `A worker runs Holds ${own}, but the search was submitted with ${submitted}. Install the same version on both machines.`,
   } satisfies SearchResponse);

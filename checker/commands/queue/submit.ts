@@ -17,15 +17,15 @@ import type {
 } from '../../search/engine/result.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
 import { ownVersion } from '../outside/version.ts';
-import { resultOf, type SearchResponse } from '../processes/messages.ts';
-import { type Connection, connect } from './connection.ts';
-import { keyOfProgram, keyOfRun, MAX_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
+import { type SearchResponse, unwrapResponse } from '../processes/messages.ts';
+import { connect, type QueueConnection } from './connection.ts';
+import { commandKey, MAX_ATTEMPTS, programKey, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
 
 /** The time between renewals of the command's keys in Redis, in milliseconds. */
-const INTERVAL = 5000;
+const RENEWAL_INTERVAL = 5000;
 
 /** How often a search on disk is submitted again after `MAX_ATTEMPTS` workers have died in it. */
-const MOST_ROUNDS = 20;
+const MAX_RESUBMISSIONS = 20;
 
 /** The lifetimes of keys in Redis after the last renewal, in seconds. A command whose `run` key has expired counts as ended. */
 const EXPIRY = { run: 30, program: 3600, response: 600 };
@@ -34,42 +34,42 @@ const EXPIRY = { run: 30, program: 3600, response: 600 };
  * The maximum number of events in Redis. Each response is in one, and they never expire; a command that has missed one fetches the response
  * itself.
  */
-const EVENTS = 500;
+const MAX_EVENTS = 500;
 
 /** The numbers of submitted and finished searches, and whether a worker has started any. */
-export interface Counts {
+export interface QueueCounts {
   readonly submitted: number;
   readonly finished: number;
-  readonly isBegun: boolean;
+  readonly hasStarted: boolean;
 }
 
 /** A search that has no response yet. */
-interface Open {
+interface PendingSearch {
   readonly job: SearchJob;
-  readonly settle: (answer: SearchResponse | Stop) => void;
+  readonly settle: (response: SearchResponse | Stop) => void;
   readonly onProgress: SearchOptions['onProgress'];
 }
 
 /** The searches of one command in a queue. */
 export class Submission {
-  readonly #run: string;
+  readonly #commandId: string;
   readonly #version = ownVersion();
   readonly #script: string;
   readonly #program: string;
-  readonly #server: Connection;
+  readonly #server: QueueConnection;
   readonly #queue: Queue<SearchJob, string>;
   readonly #events: QueueEvents;
-  readonly #onChange: (counts: Counts) => void;
-  readonly #open = new Map<string, Open>();
+  readonly #onChange: (counts: QueueCounts) => void;
+  readonly #pending = new Map<string, PendingSearch>();
   readonly #closed = new AbortController();
   #submitted = 0;
   /** How often a search on disk was submitted again. */
-  #rounds = 0;
-  #isBegun = false;
+  #resubmissions = 0;
+  #hasStarted = false;
   /** The searches that workers have started and not finished. */
   readonly #running = new Set<string>();
   /** The response to all searches after the server has failed. */
-  #refusal: SearchResponse | undefined;
+  #failure: SearchResponse | undefined;
 
   /**
    * Connects to the queue on a Redis server.
@@ -78,50 +78,53 @@ export class Submission {
    * @param identity equal for a command and its repetition after a kill, which then gets the responses of the first; random by default
    * @throws UsageError in one line if there is no such queue
    */
-  static async to(
+  static async connect(
     url: string,
     script: string,
-    onChange: (counts: Counts) => void,
+    onChange: (counts: QueueCounts) => void,
     warn: (line: string) => void,
     identity?: string,
   ): Promise<Submission> {
     const submission = new Submission(await connect(url, warn), script, onChange, identity);
     await submission.#events.waitUntilReady();
     await submission.#renew();
-    void submission.#stayAlive();
+    void submission.#keepAlive();
     return submission;
   }
 
   private constructor(
-    server: Connection,
+    server: QueueConnection,
     script: string,
-    onChange: (counts: Counts) => void,
+    onChange: (counts: QueueCounts) => void,
     identity: string | undefined,
   ) {
     this.#server = server;
     this.#script = script;
     this.#program = digestOf(script);
-    this.#run = identity === undefined ? randomUUID() : digestOf(identity + script);
+    this.#commandId = identity === undefined ? randomUUID() : digestOf(identity + script);
     this.#onChange = onChange;
     const { bullmq, options } = server;
-    this.#queue = new bullmq.Queue(QUEUE, { ...options, streams: { events: { maxLen: EVENTS } } });
+    this.#queue = new bullmq.Queue(QUEUE, {
+      ...options,
+      streams: { events: { maxLen: MAX_EVENTS } },
+    });
     this.#events = new bullmq.QueueEvents(QUEUE, options);
-    // A connection that is lost for good is noticed by `#stayAlive`.
+    // A connection that is lost for good is noticed by `#keepAlive`.
     this.#queue.on('error', () => {});
     this.#events.on('error', () => {});
-    const begin = ({ jobId }: { readonly jobId: string }) => {
-      if (!this.#open.has(jobId)) return;
-      this.#isBegun = true;
+    const onStart = ({ jobId }: { readonly jobId: string }) => {
+      if (!this.#pending.has(jobId)) return;
+      this.#hasStarted = true;
       this.#running.add(jobId);
     };
-    this.#events.on('active', begin);
+    this.#events.on('active', onStart);
     // A search may have been started for an earlier command that was killed.
-    this.#events.on('progress', begin);
+    this.#events.on('progress', onStart);
     this.#events.on('completed', ({ jobId, returnvalue }) => this.#finish(jobId, returnvalue));
     this.#events.on('failed', ({ jobId }) => this.#finish(jobId, undefined));
     this.#events.on('progress', ({ jobId, data }) => {
       // Only workers of this version send it. Many searches at once would each show their own.
-      if (this.#submitted === 1) this.#open.get(jobId)?.onProgress?.(data as SearchProgress);
+      if (this.#submitted === 1) this.#pending.get(jobId)?.onProgress?.(data as SearchProgress);
     });
   }
 
@@ -130,24 +133,24 @@ export class Submission {
     const id = this.#idOf(++this.#submitted);
     const job: SearchJob = {
       version: this.#version,
-      run: this.#run,
+      run: this.#commandId,
       program: this.#program,
       question: { ...selectionOf(configuration), options },
     };
-    const answer = await new Promise<SearchResponse | Stop>((settle) => {
-      this.#open.set(id, { job, settle, onProgress });
+    const response = await new Promise<SearchResponse | Stop>((settle) => {
+      this.#pending.set(id, { job, settle, onProgress });
       // All searches of a command may have the same signal.
       if (signal) setMaxListeners(0, signal);
       // The search stays open until `close` takes it out of the queue.
       signal?.addEventListener('abort', () => settle('interrupted'));
-      // Submitting fails only if the connection is lost, which `#stayAlive` reports.
+      // Submitting fails only if the connection is lost, which `#keepAlive` reports.
       if (signal?.aborted) settle('interrupted');
-      else if (this.#refusal) settle(this.#refusal);
+      else if (this.#failure) settle(this.#failure);
       else this.#submit(id, job).catch(() => {});
     });
-    return typeof answer === 'string'
-      ? unfinished(configuration, options.strategy, answer)
-      : resultOf(answer);
+    return typeof response === 'string'
+      ? inconclusiveResult(configuration, options.strategy, response)
+      : unwrapResponse(response);
   };
 
   /** The number of searches that workers run now. */
@@ -159,8 +162,8 @@ export class Submission {
   async close(): Promise<void> {
     this.#closed.abort();
     const { redis } = this.#server;
-    if (redis.status === 'ready' && this.#refusal === undefined) {
-      await redis.del(keyOfRun(this.#run));
+    if (redis.status === 'ready' && this.#failure === undefined) {
+      await redis.del(commandKey(this.#commandId));
       const ids = Array.from({ length: this.#submitted }, (_, index) => this.#idOf(index + 1));
       // A running search cannot be removed. The worker ends it because the command's key is gone.
       await Promise.all(ids.map((id) => this.#queue.remove(id)));
@@ -171,71 +174,71 @@ export class Submission {
   }
 
   #idOf(number: number): string {
-    return `${this.#run}-${number}`;
+    return `${this.#commandId}-${number}`;
   }
 
   async #submit(id: string, job: SearchJob): Promise<void> {
-    await this.#queue.add(SEARCH, job, {
+    await this.#queue.add(SEARCH_JOB, job, {
       jobId: id,
-      attempts: MAX_WORKERS,
+      attempts: MAX_ATTEMPTS,
       removeOnComplete: { age: EXPIRY.response },
       removeOnFail: { age: EXPIRY.response },
     });
   }
 
   /** @param json the `SearchResponse`; undefined if `MAX_ATTEMPTS` workers died in the search, empty if the worker dropped it */
-  #finish(id: string, text: string | undefined): void {
-    const job = this.#open.get(id)?.job;
+  #finish(id: string, json: string | undefined): void {
+    const job = this.#pending.get(id)?.job;
     if (job === undefined) return;
     // A search on disk makes progress in spite of that: each worker continues from the last checkpoint.
-    const isGivenUp =
-      text === undefined &&
-      (job.question.options.disk === undefined || ++this.#rounds > MOST_ROUNDS);
-    if (text || isGivenUp) this.#settle(id, text ? JSON.parse(text) : 'workers ended');
+    const isAbandoned =
+      json === undefined &&
+      (job.question.options.disk === undefined || ++this.#resubmissions > MAX_RESUBMISSIONS);
+    if (json || isAbandoned) this.#settle(id, json ? JSON.parse(json) : 'workers ended');
     else
       this.#queue
         .remove(id)
         .then(() => this.#submit(id, job))
-        // Submitting fails only if the connection is lost, which `#stayAlive` reports.
+        // Submitting fails only if the connection is lost, which `#keepAlive` reports.
         .catch(() => {});
   }
 
-  #settle(id: string, answer: SearchResponse | Stop): void {
-    const one = this.#open.get(id);
-    this.#open.delete(id);
+  #settle(id: string, response: SearchResponse | Stop): void {
+    const pending = this.#pending.get(id);
+    this.#pending.delete(id);
     this.#running.delete(id);
-    this.#changed();
-    one?.settle(answer);
+    this.#notifyChange();
+    pending?.settle(response);
   }
 
-  #changed(): void {
-    const finished = this.#submitted - this.#open.size;
-    this.#onChange({ submitted: this.#submitted, finished, isBegun: this.#isBegun });
+  #notifyChange(): void {
+    const finished = this.#submitted - this.#pending.size;
+    this.#onChange({ submitted: this.#submitted, finished, hasStarted: this.#hasStarted });
   }
 
-  async #stayAlive(): Promise<void> {
+  async #keepAlive(): Promise<void> {
     const { signal } = this.#closed;
     try {
       while (!signal.aborted) {
-        await setTimeout(INTERVAL, undefined, { signal });
+        await setTimeout(RENEWAL_INTERVAL, undefined, { signal });
         await this.#renew();
-        this.#changed();
+        this.#notifyChange();
       }
     } catch (error) {
       if (signal.aborted) return;
-      this.#refusal = { failure: 'UsageError', message: this.#server.refusal(error) };
-      for (const id of this.#open.keys()) this.#settle(id, this.#refusal);
+      this.#failure = { failure: 'UsageError', message: this.#server.describeError(error) };
+      for (const id of this.#pending.keys()) this.#settle(id, this.#failure);
     }
   }
 
   /** Renews the keys of this command, and submits again the searches that a restarted server has lost. */
   async #renew(): Promise<void> {
     const { redis } = this.#server;
-    await redis.set(keyOfRun(this.#run), '', 'EX', EXPIRY.run);
-    const program = keyOfProgram(this.#program);
+    await redis.set(commandKey(this.#commandId), '', 'EX', EXPIRY.run);
+    const program = programKey(this.#program);
     if ((await redis.expire(program, EXPIRY.program)) === 0)
       await redis.set(program, this.#script, 'EX', EXPIRY.program);
-    for (const [id, { job }] of this.#open) {
+    for (const [id, { job }] of this.#pending) {
       const known = await this.#queue.getJob(id);
       if (known === undefined) await this.#submit(id, job);
       else if (known.finishedOn !== undefined) this.#finish(id, known.returnvalue ?? undefined);
@@ -243,10 +246,10 @@ export class Submission {
   }
 }
 
-const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex');
+const digestOf = (json: string): string => createHash('sha256').update(json).digest('hex');
 
 /** The result of a search that ended without a response. */
-function unfinished(
+function inconclusiveResult(
   configuration: Configuration,
   strategy: CheckResult['strategy'],
   stopped: Stop,

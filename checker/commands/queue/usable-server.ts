@@ -6,7 +6,7 @@ import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { PREFIX } from './job.ts';
 
 /** The time that a server may take to respond, in milliseconds. */
-const PATIENCE = 10_000;
+const PROBE_TIMEOUT = 10_000;
 
 /** The remedy for an error, by a pattern of its message. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
@@ -29,19 +29,19 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Whether a server that returned this error will reject the next command, too. */
-export const isRefusal = ({ message }: Error): boolean =>
+export const isPersistentError = ({ message }: Error): boolean =>
   /\b(READONLY|OOM|NOPERM|MISCONF|NOREPLICAS|MOVED|CLUSTERDOWN)\b/.test(message);
 
 /** Explains in one line why a queue cannot be used, and what to do. */
 export function failureOf(url: URL, cause: string): string {
   const remedy = REMEDIES.find(([pattern]) => pattern.test(cause))?.[1];
   const reason = cause.replace(/ (script: .*|Please report this\.)$/, '').replace(/\.?$/, '.');
-  const line = `The queue at ${placeOf(url)} cannot be used: ${reason}`;
+  const line = `The queue at ${publicAddress(url)} cannot be used: ${reason}`;
   return remedy === undefined ? line : `${line} ${remedy}`;
 }
 
 /** The URL of a server without the password. */
-export const placeOf = ({ protocol, host }: URL): string => `${protocol}//${host}`;
+export const publicAddress = ({ protocol, host }: URL): string => `${protocol}//${host}`;
 
 /**
  * Tests whether a Redis server can serve a queue. One that responds to `PING` may still reject every search.
@@ -50,24 +50,24 @@ export const placeOf = ({ protocol, host }: URL): string => `${protocol}//${host
  * @returns the URL of the server; in a cluster, of the one that has the keys of the queue
  * @throws UsageError in one line if it cannot
  */
-export async function usableServer(
+export async function findUsableServer(
   url: URL,
   client: typeof Redis,
   warn: (line: string) => void,
   isRedirected = false,
 ): Promise<URL> {
-  const { info, failure } = await answerOf(url, client);
+  const { info, failure } = await probe(url, client);
   if (failure.startsWith('LOADING')) {
     await setTimeout(1000);
-    return usableServer(url, client, warn, isRedirected);
+    return findUsableServer(url, client, warn, isRedirected);
   }
-  const moved = isRedirected ? undefined : movedFrom(url, failure);
-  if (moved !== undefined) return usableServer(moved, client, warn, true);
+  const moved = isRedirected ? undefined : redirectTarget(url, failure);
+  if (moved !== undefined) return findUsableServer(moved, client, warn, true);
   if (failure !== '') throw new UsageError(failureOf(url, failure));
   const { maxmemory, maxmemory_policy: policy } = info;
   if (maxmemory !== '0' && policy !== 'noeviction')
     warn(
-      `The queue at ${placeOf(url)} may lose searches when Redis runs out of memory. Change its maxmemory-policy from ${policy} to noeviction.`,
+      `The queue at ${publicAddress(url)} may lose searches when Redis runs out of memory. Change its maxmemory-policy from ${policy} to noeviction.`,
     );
   return url;
 }
@@ -76,7 +76,7 @@ export async function usableServer(
  * The server of a cluster that an error names, as in `MOVED 5 10.0.0.2:6379`; undefined if it names none. Without a host it is another port
  * of the same host, and an IPv6 address has no brackets.
  */
-export function movedFrom(url: URL, failure: string): URL | undefined {
+export function redirectTarget(url: URL, failure: string): URL | undefined {
   const [, host, port] = /^MOVED \d+ (.*):(\d+)/.exec(failure) ?? [];
   if (host === undefined || port === undefined) return undefined;
   const moved = new URL(url);
@@ -86,13 +86,13 @@ export function movedFrom(url: URL, failure: string): URL | undefined {
 }
 
 /** Returns the `INFO` of a server, and the error with which it rejects a read or a write, or an empty string. */
-async function answerOf(url: URL, client: typeof Redis) {
+async function probe(url: URL, client: typeof Redis) {
   const redis = new client(url.href, {
     lazyConnect: true,
     enableReadyCheck: false,
     retryStrategy: () => null,
-    connectTimeout: PATIENCE,
-    commandTimeout: PATIENCE,
+    connectTimeout: PROBE_TIMEOUT,
+    commandTimeout: PROBE_TIMEOUT,
   });
   let cause = '';
   redis.on('error', ({ message }) => {

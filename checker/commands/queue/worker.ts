@@ -11,14 +11,14 @@ import { allowedCores, allowedMegabytes } from '../outside/machine.ts';
 import { ownVersion } from '../outside/version.ts';
 import { SearchProcesses } from '../processes/search-processes.ts';
 import { connect } from './connection.ts';
-import { MAX_WORKERS, QUEUE, SEARCH, type SearchJob } from './job.ts';
-import { Searches } from './searches.ts';
+import { MAX_ATTEMPTS, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
+import { JobRunner } from './searches.ts';
 
 /** The part of the machine's memory that all searches may take together. */
 const MEMORY_SHARE = 0.75;
 
 /** The minimum memory for each search in megabytes, unless `--searches` is set. */
-const LEAST_MEMORY = 1024;
+const MIN_MEGABYTES = 1024;
 
 /** A worker that has not renewed its lock for this time counts as dead, in milliseconds. */
 const LOCK_TIME = 10_000;
@@ -35,27 +35,28 @@ Options:
   --disk <folder>  the path on this machine of the folder given to check --disk
   -h, --help       show this help`;
 
-async function work(args: readonly string[]): Promise<void> {
+async function runWorker(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
     return void process.stdout.write(`${withOwnCommands(USAGE)}\n`);
   const megabytes = MEMORY_SHARE * allowedMegabytes();
-  const { url, searches, disk } = requestOf(args);
-  const atOnce =
-    searches ?? Math.max(1, Math.min(allowedCores(), Math.floor(megabytes / LEAST_MEMORY)));
-  const { bullmq, redis, options, place, refusal } = await connect(url, say);
-  const processes = new SearchProcesses((text) => say(text.trimEnd()));
-  const running = new Searches(redis, ownVersion(), atOnce, Math.floor(megabytes), processes);
+  const { url, searches, disk } = parseArguments(args);
+  const concurrency =
+    searches ?? Math.max(1, Math.min(allowedCores(), Math.floor(megabytes / MIN_MEGABYTES)));
+  const { bullmq, redis, options, address, describeError } = await connect(url, log);
+  const processes = new SearchProcesses((text) => log(text.trimEnd()));
+  const runner = new JobRunner(redis, ownVersion(), concurrency, Math.floor(megabytes), processes);
   const worker = new bullmq.Worker<SearchJob, string>(
     QUEUE,
     async (job, token) => {
-      if (job.name !== SEARCH) throw new bullmq.UnrecoverableError(`unknown job type ${job.name}`);
+      if (job.name !== SEARCH_JOB)
+        throw new bullmq.UnrecoverableError(`unknown job type ${job.name}`);
       try {
-        return await running.answerTo(withFolder(job.data, disk), (progress) => {
+        return await runner.run(withFolder(job.data, disk), (progress) => {
           // Lost progress does no harm.
           job.updateProgress(progress).catch(() => {});
         });
       } catch (error) {
-        if (!processes.isOver) throw error;
+        if (!processes.isClosed) throw error;
         await job.moveToWait(token);
         throw new bullmq.WaitingError();
       }
@@ -63,25 +64,25 @@ async function work(args: readonly string[]): Promise<void> {
     {
       ...options,
       name: hostname(),
-      concurrency: atOnce,
+      concurrency,
       lockDuration: LOCK_TIME,
       stalledInterval: LOCK_TIME / 2,
-      maxStalledCount: MAX_WORKERS - 1,
+      maxStalledCount: MAX_ATTEMPTS - 1,
     },
   );
   // A repeated error is printed again only after a search.
-  const said = new Set<string>();
-  worker.on('active', () => said.clear());
+  const logged = new Set<string>();
+  worker.on('active', () => logged.clear());
   worker.on('error', (error) => {
-    const line = refusal(error);
-    if (!said.has(line)) say(line);
-    said.add(line);
+    const line = describeError(error);
+    if (!logged.has(line)) log(line);
+    logged.add(line);
     // Another server of the cluster has the queue now. A new worker will find it.
     if (error.message.startsWith('MOVED')) process.exit(2);
   });
-  worker.on('failed', (job, { message }) => say(`${job?.data.question.spec}: ${message}`));
+  worker.on('failed', (job, { message }) => log(`${job?.data.question.spec}: ${message}`));
   redis.on('end', () => {
-    say(`Lost the connection to ${place}.`);
+    log(`Lost the connection to ${address}.`);
     process.exit(2);
   });
   onInterrupt(async () => {
@@ -90,16 +91,16 @@ async function work(args: readonly string[]): Promise<void> {
     await worker.close();
     process.exit(INTERRUPTED);
   });
-  say(`Running searches from ${place}, up to ${atOnce} at a time. Press Ctrl-C to stop.`);
+  log(`Running searches from ${address}, up to ${concurrency} at a time. Press Ctrl-C to stop.`);
 }
 
 /** The job of a search on disk, with the path of its folder on this machine. @param folder undefined if the path is the same */
 function withFolder(job: SearchJob, folder: string | undefined): SearchJob {
-  const { question } = job;
-  const { disk } = question.options;
+  const { question: request } = job;
+  const { disk } = request.options;
   if (folder === undefined || disk === undefined) return job;
-  const options = { ...question.options, disk: { ...disk, folder: resolve(folder) } };
-  return { ...job, question: { ...question, options } };
+  const options = { ...request.options, disk: { ...disk, folder: resolve(folder) } };
+  return { ...job, question: { ...request, options } };
 }
 
 /** Calls `stop` at the first Ctrl-C or SIGTERM. The supervisor (`loading/supervisor.mjs`) ends the program at the second. */
@@ -110,7 +111,7 @@ function onInterrupt(stop: () => void): void {
 }
 
 /** Parses the arguments. @throws UsageError with the correct usage */
-function requestOf(args: readonly string[]) {
+function parseArguments(args: readonly string[]) {
   try {
     const { values } = parseArgs({
       args: [...args],
@@ -135,9 +136,9 @@ const withOwnCommands = (text: string): string =>
     ? withPackageCommands(text, managerOf(process.env['npm_config_user_agent']).run)
     : text;
 
-const say = (text: string): void => void process.stderr.write(`${text}\n`);
+const log = (text: string): void => void process.stderr.write(`${text}\n`);
 
-work(process.argv.slice(2)).catch((error: unknown) => {
-  say(error instanceof UsageError ? error.message : String(error));
+runWorker(process.argv.slice(2)).catch((error: unknown) => {
+  log(error instanceof UsageError ? error.message : String(error));
   process.exit(error instanceof UsageError ? 2 : 70);
 });

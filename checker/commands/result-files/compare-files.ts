@@ -19,21 +19,23 @@ import { firstLineOf, type TextFile } from './counterexample-files.ts';
  * Whether a committed file is equivalent to the new one, although its text differs. `partly` means that only the verdicts and visible steps
  * of async code could be compared.
  */
-export type HasMeaning = (path: string, text: string) => boolean | 'partly';
+export type IsEquivalent = (path: string, text: string) => boolean | 'partly';
 
 /** Compares files with those on disk, and writes those that differ if they are to be updated. */
-export async function compared(
+export async function compareFiles(
   all: readonly TextFile[],
   update: boolean,
   files: Files,
-  hasMeaning: HasMeaning,
+  isEquivalent: IsEquivalent,
 ): Promise<readonly ComparedFile[]> {
   const results: ComparedFile[] = [];
   for (const { path, text } of all) {
     try {
-      const made = await text();
+      const generated = await text();
       // A trace is replayed, which may run async code.
-      const state = await runInMacrotask(() => stateAfter(path, made, update, files, hasMeaning));
+      const state = await runInMacrotask(() =>
+        compareFile(path, generated, update, files, isEquivalent),
+      );
       results.push({ path, ...state });
     } catch (error) {
       results.push({ path, state: 'failed', failure: firstLineOf(error) });
@@ -42,12 +44,12 @@ export async function compared(
   return results;
 }
 
-function stateAfter(
+function compareFile(
   path: string,
   text: string,
   update: boolean,
   files: Files,
-  hasMeaning: HasMeaning,
+  isEquivalent: IsEquivalent,
 ): Omit<ComparedFile, 'path'> {
   const committed = files.read(path);
   if (committed === text) return { state: 'identical' };
@@ -56,7 +58,7 @@ function stateAfter(
     files.write(path, text);
     return { state: 'written' };
   }
-  const isSame = hasMeaning(path, committed ?? '');
+  const isSame = isEquivalent(path, committed ?? '');
   if (isSame === 'partly') return { state: 'equivalent', isPartial: true };
   return { state: isSame ? 'equivalent' : 'different' };
 }
@@ -65,34 +67,34 @@ function stateAfter(
  * The files of a counterexample are equivalent if the committed trace has the same property and settings, and the model confirms it.
  * Diagrams are compared only through their trace.
  */
-export function meaningOfTrace(trace: Trace, spec: Spec, files: Files): HasMeaning {
-  let isConfirmed: ReturnType<HasMeaning> | undefined;
+export function traceEquivalence(trace: Trace, spec: Spec, files: Files): IsEquivalent {
+  let isConfirmed: ReturnType<IsEquivalent> | undefined;
   return (path, text) => {
-    if (!path.endsWith('.json') && !PICTURE.test(text)) return false;
-    isConfirmed ??= isConfirmedTrace(jsonBeside(path, files), trace, spec);
+    if (!path.endsWith('.json') && !DIAGRAM.test(text)) return false;
+    isConfirmed ??= isConfirmedTrace(readSiblingJson(path, files), trace, spec);
     return isConfirmed;
   };
 }
 
 /** A whole file in DOT or SVG. */
-const PICTURE = /^(?:digraph .*\}|<.*<\/svg>)\s*$/s;
+const DIAGRAM = /^(?:digraph .*\}|<.*<\/svg>)\s*$/s;
 
-const jsonBeside = (path: string, files: Files): string =>
+const readSiblingJson = (path: string, files: Files): string =>
   files.read(path.replace(/\.\w+$/, '.json')) ?? '';
 
 function isConfirmedTrace(text: string, trace: Trace, spec: Spec) {
   const { variant, property, parameters, schedule } = trace;
   try {
-    const written = traceFromJson(text);
+    const saved = traceFromJson(text);
     const isSame =
-      written.spec === spec.name &&
-      written.variant === variant &&
-      written.property.name === property.name &&
-      Object.entries(written.parameters).every(([name, value]) => parameters[name] === value);
+      saved.spec === spec.name &&
+      saved.variant === variant &&
+      saved.property.name === property.name &&
+      Object.entries(saved.parameters).every(([name, value]) => parameters[name] === value);
     // The search has just confirmed this schedule. Values such as timestamps may differ.
-    if (schedule !== undefined) return isSame && isSameSchedule(written.schedule, schedule);
+    if (schedule !== undefined) return isSame && isSameSchedule(saved.schedule, schedule);
     const configuration = configure(spec, { variant: variant ?? undefined, set: parameters });
-    const replayed = isSame ? replayTrace(written, configuration) : undefined;
+    const replayed = isSame ? replayTrace(saved, configuration) : undefined;
     return replayed?.verdict === 'confirmed' && (replayed.isPartial ? 'partly' : true);
   } catch (error) {
     if (error instanceof UsageError) return false;

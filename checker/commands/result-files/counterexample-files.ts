@@ -21,9 +21,9 @@ export const COUNTEREXAMPLES = 'counterexamples';
  * The files of a counterexample: JSON to replay, and a diagram as DOT and SVG. They are named after the variant, or else
  * after the property. Equal traces give identical files.
  */
-export function filesOf(trace: Trace, path: string = ownPath(trace)): readonly TextFile[] {
+export function traceFiles(trace: Trace, path: string = defaultPath(trace)): readonly TextFile[] {
   // Loaded only when needed, because the renderer delays the start of every command.
-  const picture = async () =>
+  const diagram = async () =>
     (await import('../../output/render/trace-diagram.ts')).traceToDiagram(trace);
   const all = [
     {
@@ -33,12 +33,12 @@ export function filesOf(trace: Trace, path: string = ownPath(trace)): readonly T
     {
       path: `${path}.dot`,
       text: async () =>
-        (await import('../../output/render/diagram-dot.ts')).diagramToDot(await picture()),
+        (await import('../../output/render/diagram-dot.ts')).diagramToDot(await diagram()),
     },
     {
       path: `${path}.svg`,
       text: async () =>
-        (await import('../../output/render/diagram-svg.ts')).diagramToSvg(await picture()),
+        (await import('../../output/render/diagram-svg.ts')).diagramToSvg(await diagram()),
     },
   ];
   return trace.steps.length > MAX_DRAWN_STEPS ? all.slice(0, 1) : all;
@@ -47,45 +47,45 @@ export function filesOf(trace: Trace, path: string = ownPath(trace)): readonly T
 /** A longer trace gets no diagram. Nobody could read it, and it would take longer to draw than the search took. */
 const MAX_DRAWN_STEPS = 5000;
 
-const ownPath = ({ spec, variant, property }: Trace): string =>
+const defaultPath = ({ spec, variant, property }: Trace): string =>
   pathOf(spec, variant ?? property.name);
 
 /**
  * The path for the files of a trace, without the extension. A spec outside the folder specs/ may have the name of another one, whose files
  * must not be overwritten: then the path also has the name of its file.
  */
-export function freePath(trace: Trace, files: Files): string {
-  const path = ownPath(trace);
-  const there = trace.module === undefined ? undefined : files.read(`${path}.json`);
-  return there === undefined || there.includes(`"module": ${JSON.stringify(trace.module)}`)
+export function primaryPath(trace: Trace, files: Files): string {
+  const path = defaultPath(trace);
+  const existing = trace.module === undefined ? undefined : files.read(`${path}.json`);
+  return existing === undefined || existing.includes(`"module": ${JSON.stringify(trace.module)}`)
     ? path
     : path.replace(COUNTEREXAMPLES, `${COUNTEREXAMPLES}/${fileNameOf(trace.module ?? '')}`);
 }
 
 /** The path for the files of a second counterexample of a check: that of a variant is named after its property, too. */
-export const pathBeside = ({ spec, variant, property }: Trace): string =>
+export const secondaryPath = ({ spec, variant, property }: Trace): string =>
   pathOf(spec, `${variant ?? ''} ${property.name}`);
 
 /** The same path in a subfolder, where its files cannot replace those of a check with the declared settings. */
-export const within = (folder: string, path: string): string =>
+export const inSubfolder = (folder: string, path: string): string =>
   path.replace(/[^/]*$/, `${folder}/$&`);
 
 /** The path of the files of a counterexample, without the extension. @param name that of a variant, or else of a property */
 const pathOf = (spec: string, name: string): string =>
-  `${folderOf(spec)}/${alike.has(`${spec}/${name}`) ? withDigest(name) : fileNameOf(name)}`;
+  `${folderOf(spec)}/${collidingNames.has(`${spec}/${name}`) ? withDigest(name) : fileNameOf(name)}`;
 
 /** The names of specs, and of their variants and properties, that would share the files of another one. */
-const alike = new Set<string>();
+const collidingNames = new Set<string>();
 
 /**
  * Records the names that differ only in case or punctuation, so that they get distinct files. The first one keeps the shorter file name.
  */
-export function distinguish(specs: readonly Spec[]): void {
+export function recordNameCollisions(specs: readonly Spec[]): void {
   const add = (names: readonly string[], prefix = '') => {
     const all = [...new Set(names)];
     const files = all.map(fileNameOf);
     for (const [at, name] of all.entries())
-      if (files.indexOf(files[at]!) < at) alike.add(prefix + name);
+      if (files.indexOf(files[at]!) < at) collidingNames.add(prefix + name);
   };
   add(specs.map(({ name }) => name));
   for (const { name, variants, properties } of specs)
@@ -93,7 +93,7 @@ export function distinguish(specs: readonly Spec[]): void {
 }
 
 /** The committed counterexample of a variant; undefined if the file is missing or is not a trace. */
-export async function committedTrace(spec: string, variant: string, files: Files) {
+export async function readCommittedTrace(spec: string, variant: string, files: Files) {
   const { traceFromJson } = await import('../../output/render/trace-json.ts');
   try {
     return traceFromJson(files.read(`${pathOf(spec, variant)}.json`) ?? '');
@@ -109,7 +109,7 @@ export async function committedTrace(spec: string, variant: string, files: Files
  * @param knows `all`: whether there are no other specs, so that the files of unknown specs are returned, too; `holding`: the names of the
  * specs that hold. The others need the diagrams of their violated properties
  */
-export async function obsoleteFiles(
+export async function findObsoleteFiles(
   specs: readonly Spec[],
   knows: { readonly all: boolean; readonly holding: readonly string[] },
   files: Files,
@@ -120,7 +120,7 @@ export async function obsoleteFiles(
       return [normalRun, Object.keys(variants), violated].flat().map((one) => pathOf(name, one));
     }),
   );
-  const all = filesOnDisk(files);
+  const all = listSavedFiles(files);
   const others = all.filter((path) => path.endsWith('.json') && !wanted.has(path.slice(0, -5)));
   if (others.length === 0) return [];
   const { traceFromJson } = await import('../../output/render/trace-json.ts');
@@ -128,9 +128,9 @@ export async function obsoleteFiles(
     try {
       const { spec, variant, property } = traceFromJson(files.read(path) ?? '');
       const own = pathOf(spec, variant ?? property.name);
-      const isMeant = knows.all || specs.some(({ name }) => name === spec);
-      return isMeant && path === `${own}.json`
-        ? ENDINGS.map((ending) => `${own}.${ending}`).filter((one) => all.includes(one))
+      const isSelected = knows.all || specs.some(({ name }) => name === spec);
+      return isSelected && path === `${own}.json`
+        ? EXTENSIONS.map((extension) => `${own}.${extension}`).filter((one) => all.includes(one))
         : [];
     } catch (error) {
       // Not a trace, so not written by Holds.
@@ -140,10 +140,13 @@ export async function obsoleteFiles(
   });
 }
 
-const ENDINGS = ['json', 'dot', 'svg'];
+const EXTENSIONS = ['json', 'dot', 'svg'];
 
 /** Writes files. If one fails, its `failure` is set and the others are still written. */
-export async function save(all: readonly TextFile[], files: Files): Promise<readonly SavedFile[]> {
+export async function saveFiles(
+  all: readonly TextFile[],
+  files: Files,
+): Promise<readonly SavedFile[]> {
   const saved: SavedFile[] = [];
   for (const { path, text } of all) {
     setActivity(`writing ${path}`);
@@ -165,22 +168,22 @@ export const firstLineOf = (error: unknown): string => thrownMessage(error).spli
 export const folderOf = (spec: string): string =>
   [
     COUNTEREXAMPLES,
-    ...(alike.has(spec) ? [withDigest(spec)] : spec.split('/').map(fileNameOf)),
+    ...(collidingNames.has(spec) ? [withDigest(spec)] : spec.split('/').map(fileNameOf)),
   ].join('/');
 
 /** The paths of all files of counterexamples. */
-export const filesOnDisk = (files: Files, folder = COUNTEREXAMPLES): readonly string[] =>
+export const listSavedFiles = (files: Files, folder = COUNTEREXAMPLES): readonly string[] =>
   files.list(folder).flatMap((name) => {
     const path = `${folder}/${name}`;
-    const inside = filesOnDisk(files, path);
+    const inside = listSavedFiles(files, path);
     return inside.length === 0 ? [path] : inside;
   });
 
 /** The maximum size of a name in a path, so that an extension of five characters fits into the 255 bytes that file systems allow. */
-const MOST_BYTES = 250;
+const MAX_NAME_BYTES = 250;
 
 /** The number of characters to which a longer name is truncated. */
-const REMAINING = 40;
+const TRUNCATED_LENGTH = 40;
 
 /** The names of devices, which Windows reserves even with an extension. */
 const DEVICE = /^(con|prn|aux|nul|(com|lpt)\d)$/;
@@ -190,16 +193,16 @@ const DEVICE = /^(con|prn|aux|nul|(com|lpt)\d)$/;
  * it is truncated and gets a digest.
  */
 export function fileNameOf(name: string): string {
-  const words = name
+  const slug = name
     .toLowerCase()
     .replaceAll(/[^\p{Letter}\p{Number}]+/gu, '-')
     .replaceAll(/^-|-$/g, '');
-  return words !== '' && !DEVICE.test(words) && Buffer.byteLength(words) <= MOST_BYTES
-    ? words
-    : withDigest(name, words);
+  return slug !== '' && !DEVICE.test(slug) && Buffer.byteLength(slug) <= MAX_NAME_BYTES
+    ? slug
+    : withDigest(name, slug);
 }
 
-function withDigest(name: string, words = fileNameOf(name)): string {
+function withDigest(name: string, slug = fileNameOf(name)): string {
   const digest = createHash('sha256').update(name).digest('hex').slice(0, 8);
-  return `${[...words].slice(0, REMAINING).join('')}-${digest}`.replace(/^-/, '');
+  return `${[...slug].slice(0, TRUNCATED_LENGTH).join('')}-${digest}`.replace(/^-/, '');
 }

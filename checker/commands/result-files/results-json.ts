@@ -11,8 +11,13 @@ import type { SpecResults } from '../../output/report/spec-results.ts';
 import { savedUnitOf } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../outside/files.ts';
-import type { HasMeaning } from './compare-files.ts';
-import { COUNTEREXAMPLES, filesOnDisk, folderOf, type TextFile } from './counterexample-files.ts';
+import type { IsEquivalent } from './compare-files.ts';
+import {
+  COUNTEREXAMPLES,
+  folderOf,
+  listSavedFiles,
+  type TextFile,
+} from './counterexample-files.ts';
 
 const RESULTS = `${COUNTEREXAMPLES}/results.json`;
 const TABLE = 'docs/specs.md';
@@ -28,12 +33,12 @@ export function resultsFiles(
   knowsAll: boolean,
   fresh: readonly SpecResults[],
   files: Files,
-): { readonly files: readonly TextFile[]; readonly hasMeaning: HasMeaning } {
-  if (fresh.length === 0) return { files: [], hasMeaning: () => false };
-  const before = resultsOnFile(files) ?? [];
-  const known = [...fresh, ...before];
-  const kept = knowsAll ? [] : before.map(({ spec }) => spec);
-  const results = [...new Set([...kept, ...names])].flatMap(
+): { readonly files: readonly TextFile[]; readonly isEquivalent: IsEquivalent } {
+  if (fresh.length === 0) return { files: [], isEquivalent: () => false };
+  const committed = readResults(files) ?? [];
+  const known = [...fresh, ...committed];
+  const retained = knowsAll ? [] : committed.map(({ spec }) => spec);
+  const results = [...new Set([...retained, ...names])].flatMap(
     (name) => known.find(({ spec }) => spec === name) ?? [],
   );
   const table = withSpecTable(files.read(TABLE) ?? '', results, folderOf);
@@ -42,12 +47,12 @@ export function resultsFiles(
       { path: RESULTS, text: () => formatJsonFile(results) },
       ...(table === undefined ? [] : [{ path: TABLE, text: () => table }]),
     ],
-    hasMeaning: (path, text) => {
-      const comparable = results.map((one) => withEarlierCounts(one, before));
+    isEquivalent: (path, text) => {
+      const comparable = results.map((one) => withEarlierCounts(one, committed));
       const isSame =
         path === TABLE
           ? listsSpecs(text, comparable)
-          : isSameResults(resultsOnFile(files, withRightFigures), comparable);
+          : isSameResults(readResults(files, withoutWrongStatistics), comparable);
       return isSame && (comparable.some((one, at) => one !== results[at]) ? 'partly' : true);
     },
   };
@@ -78,27 +83,30 @@ function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]):
 
 /** Whether two lists have the same results, in any order. */
 const isSameResults = (
-  written: readonly SpecResults[] = [],
+  saved: readonly SpecResults[] = [],
   results: readonly SpecResults[],
 ): boolean =>
-  written.length === results.length &&
+  saved.length === results.length &&
   results.every((one) => {
-    const other = written.find(({ spec }) => spec === one.spec);
-    return other !== undefined && agree(jsonOf(one), jsonOf(other));
+    const other = saved.find(({ spec }) => spec === one.spec);
+    return other !== undefined && haveSameSharedFields(jsonOf(one), jsonOf(other));
   });
 
 // Results are JSON by their types. Only optional members keep TypeScript from accepting that.
 const jsonOf = (results: SpecResults): Json => results as unknown as Json;
 
 /** Whether two values are equal but for fields that only one of them has: another version of Holds may have written these. */
-function agree(one: Json, other: Json): boolean {
+function haveSameSharedFields(one: Json, other: Json): boolean {
   if (isObject(one) && isObject(other))
     return Object.entries(one).every(([name, value]) => {
       const others = other[name];
-      return value === undefined || others === undefined || agree(value, others);
+      return value === undefined || others === undefined || haveSameSharedFields(value, others);
     });
   if (isList(one) && isList(other))
-    return one.length === other.length && one.every((item, at) => agree(item, other[at] ?? null));
+    return (
+      one.length === other.length &&
+      one.every((item, at) => haveSameSharedFields(item, other[at] ?? null))
+    );
   return one === other;
 }
 
@@ -106,10 +114,10 @@ function agree(one: Json, other: Json): boolean {
  * Rejects an update of one spec that would lose the results of the others.
  * @throws UsageError if `results.json` is damaged, or missing although other specs have committed counterexamples
  */
-export function refuseToLoseResults(spec: string, files: Files): void {
+export function assertNoResultsLost(spec: string, files: Files): void {
   const isMissing = files.read(RESULTS) === undefined;
-  const others = filesOnDisk(files).filter((path) => !path.startsWith(`${folderOf(spec)}/`));
-  if (isMissing ? others.length === 0 : resultsOnFile(files) !== undefined) return;
+  const others = listSavedFiles(files).filter((path) => !path.startsWith(`${folderOf(spec)}/`));
+  if (isMissing ? others.length === 0 : readResults(files) !== undefined) return;
   throw new UsageError(
     `${RESULTS} is ${isMissing ? 'missing' : 'damaged'}, so updating one spec would lose the results of the others. Restore the file, or regenerate it with npm run check -- --all --update`,
   );
@@ -119,13 +127,13 @@ export function refuseToLoseResults(spec: string, files: Files): void {
  * The results in `results.json`; undefined if the file is missing or damaged.
  * @param migrate converts a result of an earlier version to the current format
  */
-export function resultsOnFile(
+export function readResults(
   files: Pick<Files, 'read'>,
-  form = withScopes,
+  migrate = withScopes,
 ): readonly SpecResults[] | undefined {
   try {
-    const written: Json = JSON.parse(files.read(RESULTS) ?? '');
-    const results = isList(written) ? written.map(form) : written;
+    const saved: Json = JSON.parse(files.read(RESULTS) ?? '');
+    const results = isList(saved) ? saved.map(migrate) : saved;
     if (!isList(results) || !results.every(isResult)) return undefined;
     // `isResult` has checked the fields that the table of specs reads.
     return results as unknown as readonly SpecResults[];
@@ -134,17 +142,17 @@ export function resultsOnFile(
   }
 }
 
-const FIGURES = ['parameters', 'states', 'transitions', 'depth'];
+const STATISTICS = ['parameters', 'states', 'transitions', 'depth'];
 
 /**
  * Converts a result to the current format. The first release had no scopes, and wrote the statistics of its search beside the properties.
  */
-function withScopes(written: Json): Json {
-  if (!isObject(written) || written['scopes'] !== undefined) return written;
-  const members = Object.entries(written);
-  const figures = members.filter(([name]) => FIGURES.includes(name));
-  const others = members.filter(([name]) => !FIGURES.includes(name));
-  const scope = { name: null, ...Object.fromEntries(figures) };
+function withScopes(saved: Json): Json {
+  if (!isObject(saved) || saved['scopes'] !== undefined) return saved;
+  const members = Object.entries(saved);
+  const statistics = members.filter(([name]) => STATISTICS.includes(name));
+  const others = members.filter(([name]) => !STATISTICS.includes(name));
+  const scope = { name: null, ...Object.fromEntries(statistics) };
   return { ...Object.fromEntries(others), picture: null, scopes: [scope] };
 }
 
@@ -152,9 +160,9 @@ function withScopes(written: Json): Json {
  * Like `withScopes`, but drops the statistics that are known to be wrong. In the first release the depth was one too high in some searches,
  * and synchronous networks had too many states.
  */
-function withRightFigures(written: Json): Json {
-  if (!isObject(written) || written['scopes'] !== undefined) return withScopes(written);
-  const { depth: _, states = 0, transitions = 0, ...others } = written;
+function withoutWrongStatistics(saved: Json): Json {
+  if (!isObject(saved) || saved['scopes'] !== undefined) return withScopes(saved);
+  const { depth: _, states = 0, transitions = 0, ...others } = saved;
   const { parameters = {} } = others;
   const isSynchronous = isObject(parameters) && parameters['synchronous'] === true;
   return withScopes(isSynchronous ? others : { ...others, states, transitions });

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { linesOf } from '../../../checker/commands/outside/lines.ts';
+import { readLines } from '../../../checker/commands/outside/lines.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'holds-lines-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -10,7 +10,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function linesIn(text: string): readonly string[] {
   const path = join(folder, 'a.log');
   writeFileSync(path, text);
-  return [...linesOf(path)];
+  return [...readLines(path)];
 }
 
 test.each(['\n', '\r\n', '\r'])('lines may end with %j', (end) => {

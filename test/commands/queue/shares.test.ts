@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { Shares } from '../../../checker/commands/queue/shares.ts';
+import { Semaphore } from '../../../checker/commands/queue/shares.ts';
 
 test('a request for all shares waits for earlier ones, and later requests wait for it', async () => {
-  const shares = new Shares(2);
+  const shares = new Semaphore(2);
   const events: string[] = [];
   const run = (name: string, wanted: number) =>
-    shares.during(wanted, async () => {
+    shares.withPermits(wanted, async () => {
       events.push(`${name} begins`);
       await new Promise((resolve) => setImmediate(resolve));
       events.push(`${name} ends`);

@@ -3,8 +3,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { connect } from '../../../checker/commands/queue/connection.ts';
-import { QUEUE, SEARCH } from '../../../checker/commands/queue/job.ts';
-import { movedFrom } from '../../../checker/commands/queue/usable-server.ts';
+import { QUEUE, SEARCH_JOB } from '../../../checker/commands/queue/job.ts';
+import { redirectTarget } from '../../../checker/commands/queue/usable-server.ts';
 import { atEnd, inEveryOrder, spec } from '../../../checker/index.ts';
 import { endServers, missingRedis, type RedisServer, redisServer } from '../../servers.ts';
 import { run } from '../cli/fake-io.ts';
@@ -39,7 +39,7 @@ test.each([
   [':6380', 'redis://me:pw@one:6380'],
   ['2001:db8::1:6380', 'redis://me:pw@[2001:db8::1]:6380'],
 ])('a cluster names another server: %s', (owner, url) => {
-  expect(movedFrom(new URL('redis://me:pw@one:6379'), `MOVED 5 ${owner}`)?.href).toBe(url);
+  expect(redirectTarget(new URL('redis://me:pw@one:6379'), `MOVED 5 ${owner}`)?.href).toBe(url);
 });
 
 test.skipIf(missingRedis)('--queue is rejected for a spec that is re-executed', async () => {
@@ -105,7 +105,7 @@ describe.skipIf(missingRedis)('a server that answers PING', { timeout: 120_000 }
   test('may refuse later: workers wait between their attempts', async () => {
     const { bullmq, redis: connection, options } = await connect(redis.url, () => {});
     const queue = new bullmq.Queue(QUEUE, options);
-    await queue.add(SEARCH, {});
+    await queue.add(SEARCH_JOB, {});
     redis.command('CONFIG', 'SET', 'maxmemory', '1');
     const one = new bullmq.Worker(QUEUE, async () => {}, options);
     let errors = 0;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
-  distinguish,
   fileNameOf,
   folderOf,
+  recordNameCollisions,
 } from '../../../checker/commands/result-files/counterexample-files.ts';
 import { behaviour, spec, system } from '../../../checker/index.ts';
 
@@ -21,7 +21,7 @@ test.each([
 test('specs whose names differ only in case or punctuation have folders of their own', () => {
   const model = system({ name: 'door', define: () => behaviour({ isOpen: false }, {}) });
   const named = (name: string) => spec(model, { name, about: '', properties: [] });
-  distinguish(['side door', 'Side-Door', 'window'].map(named));
+  recordNameCollisions(['side door', 'Side-Door', 'window'].map(named));
   expect(['side door', 'Side-Door', 'window'].map(folderOf)).toEqual([
     'counterexamples/side-door',
     'counterexamples/side-door-ac0dc19b',
