@@ -25,7 +25,7 @@ import { withEarlyStop } from '../../search/widening/early-stop.ts';
 import { nextSeed } from '../../search/widening/guided-plan.ts';
 import { readSavedSearches, SavedSearches } from '../../search/widening/saved-searches.ts';
 import { type ScopeProgress, widen } from '../../search/widening/widen.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import {
   type FinishedCheck,

@@ -15,7 +15,7 @@ import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import { type ExitCode, toCheckError } from './exit-code.ts';
 import { type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
 import { readTrace } from './replay-command.ts';

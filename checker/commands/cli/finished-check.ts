@@ -34,7 +34,7 @@ import { findPrunedExecution, type Pruned } from '../../search/liveness/pruned-e
 import type { Trace } from '../../search/trace/trace.ts';
 import { largerSettingsOption } from '../../search/widening/raisable.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import {
   inSubfolder,
   primaryPath,

@@ -10,7 +10,7 @@ import {
   exportedIsolationLevel,
   readTransactions,
 } from '../../systems/transactions/read-transactions.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import { folderOf, saveFiles } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { isFile, type LoadedSpecs } from './load-specs.ts';

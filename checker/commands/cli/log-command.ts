@@ -10,7 +10,7 @@ import { logResultToJson } from '../../systems/log/report/json.ts';
 import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/report/report.ts';
 import { validateLog } from '../../systems/log/validate-log.ts';
 import { writeLog } from '../../systems/log/write.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import {
   folderOf,
   saveFiles,

@@ -10,7 +10,7 @@ import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import { SearchPool } from '../processes/search-pool.ts';
 import { type QueueCounts, Submission } from '../queue/submit.ts';
 import { recordNameCollisions } from '../result-files/counterexample-files.ts';

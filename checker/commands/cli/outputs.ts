@@ -18,8 +18,8 @@ import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { buildStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { Files } from '../outside/files.ts';
-import type { Io } from '../outside/io.ts';
+import type { Files } from '../io/files.ts';
+import type { Io } from '../io/io.ts';
 import { saveFiles } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
 

@@ -4,7 +4,7 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
 import { count, counted, duration, perSecond } from '../../output/report/numbers.ts';
 import type { DiskProgress, SearchProgress } from '../../search/engine/result.ts';
-import type { Output } from '../outside/io.ts';
+import type { Output } from '../io/io.ts';
 import type { QueueCounts } from '../queue/submit.ts';
 
 /** The time between two lines if the output is no terminal, in seconds. */

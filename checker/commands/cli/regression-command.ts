@@ -40,7 +40,7 @@ import {
 import { collectSpecResults, type SpecResults } from '../../output/report/spec-results.ts';
 import { violates } from '../../search/engine/combined-result.ts';
 import { runBatch } from '../batch.ts';
-import type { Files } from '../outside/files.ts';
+import type { Files } from '../io/files.ts';
 import { compareFiles, traceEquivalence } from '../result-files/compare-files.ts';
 import {
   findObsoleteFiles,

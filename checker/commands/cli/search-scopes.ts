@@ -15,7 +15,7 @@ import type { SearchRunner } from '../../search/search-runner.ts';
 import type { SearchPath } from '../../search/trace/trace.ts';
 import type { Concurrency } from '../../search/widening/scheduler.ts';
 import { checkSpec } from '../check-spec.ts';
-import type { Io } from '../outside/io.ts';
+import type { Io } from '../io/io.ts';
 import { MEMORY_SHARE } from './options.ts';
 import { ProgressDisplay } from './progress.ts';
 import type { SearchFlags } from './request.ts';

@@ -50,7 +50,7 @@ import { STRATEGIES, type StrategyName } from '../../search/engine/strategies.ts
 import { rejectOptionsForAnyNetwork } from '../../search/scope-results.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { checkSpec } from '../check-spec.ts';
-import { files } from '../outside/files.ts';
+import { files } from '../io/files.ts';
 
 export {
   type CheckedHistory,

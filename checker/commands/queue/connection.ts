@@ -6,7 +6,7 @@ import type { Redis } from 'ioredis';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { PREFIX } from './job.ts';
-import { findUsableServer, isPersistentError, publicAddress, refusalOf } from './usable-server.ts';
+import { findUsableServer, isPersistentError, publicAddress, refusalOf } from './probe-server.ts';
 
 /** A connection to a Redis server, and the packages of the queue, which are loaded only when a queue is used. */
 export interface QueueConnection {

@@ -16,7 +16,7 @@ import type {
   Stop,
 } from '../../search/engine/result.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
-import { ownVersion } from '../outside/version.ts';
+import { ownVersion } from '../io/version.ts';
 import { type SearchResponse, unwrapResponse } from '../processes/messages.ts';
 import { connect, type QueueConnection } from './connection.ts';
 import { commandKey, MAX_ATTEMPTS, programKey, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';

@@ -7,12 +7,12 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
 import { managerOf, withPackageCommands } from '../../loading/package-commands.mjs';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-status.mjs';
-import { allowedCores, allowedMegabytes } from '../outside/machine.ts';
-import { ownVersion } from '../outside/version.ts';
+import { allowedCores, allowedMegabytes } from '../io/machine.ts';
+import { ownVersion } from '../io/version.ts';
 import { SearchProcesses } from '../processes/search-processes.ts';
 import { connect } from './connection.ts';
 import { MAX_ATTEMPTS, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
-import { JobRunner } from './searches.ts';
+import { JobRunner } from './job-runner.ts';
 
 /** The part of the machine's memory that all searches may take together. */
 const MEMORY_SHARE = 0.75;

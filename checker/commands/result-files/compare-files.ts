@@ -12,7 +12,7 @@ import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { isSameSchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { Files } from '../outside/files.ts';
+import type { Files } from '../io/files.ts';
 import { firstLineOf, type TextFile } from './counterexample-files.ts';
 
 /**

@@ -6,7 +6,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { Files } from '../outside/files.ts';
+import type { Files } from '../io/files.ts';
 
 /** A file to be written or compared. `text` may throw, for instance if a diagram is too large. */
 export interface TextFile {

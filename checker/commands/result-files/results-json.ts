@@ -10,7 +10,7 @@ import { isList, isObject } from '../../language/values/shape.ts';
 import type { SpecResults } from '../../output/report/spec-results.ts';
 import { savedUnitOf } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
-import type { Files } from '../outside/files.ts';
+import type { Files } from '../io/files.ts';
 import type { IsEquivalent } from './compare-files.ts';
 import {
   COUNTEREXAMPLES,

@@ -1,6 +1,6 @@
 import type { SpecSource } from '../../../checker/commands/cli/load-specs.ts';
 import { main } from '../../../checker/commands/cli/main.ts';
-import type { Io } from '../../../checker/commands/outside/io.ts';
+import type { Io } from '../../../checker/commands/io/io.ts';
 import type { Respond } from '../../../checker/output/explorer/server.ts';
 import type { checkConfiguration } from '../../../checker/search/check.ts';
 import { graphviz } from '../../output/render/graphviz.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readLines } from '../../../checker/commands/outside/lines.ts';
+import { readLines } from '../../../checker/commands/io/lines.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'holds-lines-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { allowedCores } from '../../../checker/commands/outside/machine.ts';
+import { allowedCores } from '../../../checker/commands/io/machine.ts';
 
 const ONE_FILE = '/sys/fs/cgroup/cpu.max';
 const [QUOTA, PERIOD] = ['cpu.cfs_quota_us', 'cpu.cfs_period_us'].map(

@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { connect } from '../../../checker/commands/queue/connection.ts';
 import { QUEUE, SEARCH_JOB } from '../../../checker/commands/queue/job.ts';
-import { redirectTarget } from '../../../checker/commands/queue/usable-server.ts';
+import { redirectTarget } from '../../../checker/commands/queue/probe-server.ts';
 import { atEnd, inEveryOrder, spec } from '../../../checker/index.ts';
 import { endServers, missingRedis, type RedisServer, redisServer } from '../../servers.ts';
 import { run } from '../cli/fake-io.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Semaphore } from '../../../checker/commands/queue/shares.ts';
+import { Semaphore } from '../../../checker/commands/queue/semaphore.ts';
 
 test('a request for all shares waits for earlier ones, and later requests wait for it', async () => {
   const shares = new Semaphore(2);

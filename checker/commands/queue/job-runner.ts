@@ -8,7 +8,7 @@ import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/resu
 import type { SearchRequest, SearchResponse } from '../processes/messages.ts';
 import { ranOutOfMemory, type SearchProcesses } from '../processes/search-processes.ts';
 import { commandKey, programKey, type SearchJob } from './job.ts';
-import { Semaphore } from './shares.ts';
+import { Semaphore } from './semaphore.ts';
 
 /** The time between checks whether a command still waits, in milliseconds. */
 const POLL_INTERVAL = 2000;
