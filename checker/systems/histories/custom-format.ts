@@ -1,7 +1,7 @@
 /** Reads a history in a system's own log format, through the `line` function that the user's module exports for `holds history`. */
 
+import { parseJsonLine } from '../../language/exact-json.ts';
 import { splitEntries } from '../log/entries.ts';
-import { parseJsonLine } from '../log/exact-json.ts';
 import {
   createLineGuard,
   type HistoryEntry,

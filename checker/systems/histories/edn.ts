@@ -2,7 +2,7 @@
 
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@nextjournal/lezer-clojure';
-import { parseExactNumber } from '../log/exact-json.ts';
+import { parseExactNumber } from '../../language/exact-json.ts';
 
 /** The syntax node of an EDN value. `type.isError` is set where the source is not valid EDN. */
 export type Form = SyntaxNode;

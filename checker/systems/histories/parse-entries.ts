@@ -1,9 +1,9 @@
 /** Parses a Jepsen-style history file, in EDN, JSON or Jepsen's log format, into invocation and completion entries for `holds history`. */
 
 import { thrownMessage, UsageError } from '../../language/errors.ts';
+import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
-import { parseExactJson, parseExactNumber, parseJsonLine } from '../log/exact-json.ts';
 import { childForms, type Form, formToValue, isUnclosed, mapEntries, parseForms } from './edn.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;

@@ -1,6 +1,6 @@
 import { ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
+import { parseJsonLine } from '../../language/exact-json.ts';
 import { type RawEntry, splitEntries } from './entries.ts';
-import { parseJsonLine } from './exact-json.ts';
 import type { LogMapping } from './mapping.ts';
 
 /**

@@ -3,6 +3,7 @@
  */
 
 import { ModelError } from '../../language/errors.ts';
+import { parseJsonLine } from '../../language/exact-json.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { aModel } from '../../language/model/model.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
@@ -24,7 +25,6 @@ import {
   validateArguments,
 } from '../../language/validators.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { parseJsonLine } from './exact-json.ts';
 
 /**
  * The information in one log line about one process, in the order of these fields. Logs are rarely complete, so every field except the

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseExactJson } from '../../../checker/systems/log/exact-json.ts';
+import { parseExactJson } from '../../../checker/language/exact-json.ts';
 
 test('whole numbers that JavaScript would round become texts', () => {
   expect(

@@ -1,5 +1,5 @@
 import { ModelError } from '../../../language/errors.ts';
-import { parseExactJson } from '../../../systems/log/exact-json.ts';
+import { parseExactJson } from '../../../language/exact-json.ts';
 import { withDetails } from '../views.ts';
 import { nameOf, type Table, visibleTablesOf } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
