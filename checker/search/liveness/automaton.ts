@@ -30,8 +30,8 @@ interface AwaitedEventuality<Name> extends Recurrence {
 }
 
 /**
- * A generalised Büchi automaton: it accepts a run if, for each eventuality, it makes infinitely many moves that do not postpone it. Its
- * first state is initial.
+ * A generalised Büchi automaton: it accepts an execution if, for each eventuality, it makes infinitely many moves that do not postpone it.
+ * Its first state is initial.
  */
 export interface Automaton {
   /** The moves from each state. */

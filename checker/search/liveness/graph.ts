@@ -25,8 +25,8 @@ export interface Graph {
 }
 
 /**
- * Fairness assumptions about classes of transitions. Weakly fair: a class that stays enabled for ever is taken infinitely
- * often. Strongly fair: a class that is enabled infinitely often is taken infinitely often.
+ * Fairness assumptions about classes of transitions. Weakly fair: a class that stays enabled forever is taken infinitely often. Strongly
+ * fair: a class that is enabled infinitely often is taken infinitely often.
  */
 export interface FairnessConstraints {
   /** For each label the classes of its transitions. */
@@ -34,8 +34,8 @@ export interface FairnessConstraints {
   /** For each class whether it is strongly fair. */
   readonly strong: readonly boolean[];
   /**
-   * For each class of transitions with a certain message, the families of rising numbers in that message, as bits. If
-   * their minimum rises for ever, it passes the message's numbers, so the message is not in flight for ever.
+   * For each class of transitions with a certain message, the families of rising numbers in that message, as bits. If their minimum rises
+   * forever, it passes the message's numbers, so the message is not in flight forever.
    */
   readonly families?: readonly number[];
 }
@@ -72,7 +72,7 @@ export function enables(
 export const canStop = (graph: Graph, fairness: FairnessConstraints, state: number): boolean =>
   !hasPrunedTransition(graph, state) && !enables(graph, fairness, state, () => true);
 
-/** Whether a class is fair wherever the minima of these families rise for ever. */
+/** Whether a class is fair wherever the minima of these families rise forever. */
 export const isTriviallyFair = (
   { families }: FairnessConstraints,
   fairClass: number,

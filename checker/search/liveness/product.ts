@@ -38,7 +38,7 @@ export const STUTTER = -1;
 /** States expanded between two checks of the clock. */
 const STATES_PER_YIELD = 2048;
 
-/** Builds the reachable part of a product, nearest states first. Yields now and then. */
+/** Builds the reachable part of a product, nearest states first. Yields periodically. */
 export function* buildProduct(
   graph: Graph,
   fairness: FairnessConstraints,

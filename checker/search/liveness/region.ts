@@ -4,11 +4,11 @@ import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
 /** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */
 export interface Region {
-  /** The states in which a violating run may stay for ever, nearest first. */
+  /** The states in which a violating execution may stay forever, nearest first. */
   readonly states: Int32Array;
   /** The states in which the obligation may be pending: triggered and not yet met. */
   readonly pending: Int32Array;
-  /** The path of a violating run to one of `states`, from a reachable state. */
+  /** The path of a violating execution to one of `states`, from a reachable state. */
   pathTo(state: number): GraphPath;
 }
 

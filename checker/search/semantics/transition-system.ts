@@ -34,7 +34,7 @@ export interface Successor<State = ModelState> {
   readonly sent?: readonly Envelope[];
   /** The message that was received, lost or duplicated. */
   readonly taken?: Envelope;
-  /** The fields that an action of a plain system returned, with their values. */
+  /** The fields that an action of a state-machine model returned, with their values. */
   readonly written?: object;
   /** As in `Choice`. */
   readonly reads?: string;
@@ -44,7 +44,7 @@ export interface Successor<State = ModelState> {
   readonly overruled?: readonly OverriddenCall[];
 }
 
-/** The state of a plain system: its fields. */
+/** The state of a state-machine model: its fields. */
 export type SystemState = Readonly<Record<string, unknown>>;
 
 /** A state of a model. Only the transition system that it comes from can read it. */

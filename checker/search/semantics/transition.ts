@@ -28,7 +28,7 @@ export type Transition =
     }
   | ({ readonly kind: 'partition' } & Cut)
   | { readonly kind: 'heal' | 'tick' | 'late' }
-  /** An action of a plain system. */
+  /** An action of a state-machine model. */
   | {
       readonly kind: 'action';
       readonly action: string;

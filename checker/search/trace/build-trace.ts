@@ -58,7 +58,7 @@ export interface TraceConclusion {
 export const NO_PROPERTY: TraceConclusion = { name: '', kind: 'invariant', reason: '' };
 
 /**
- * The trace of a path that an engine found, by replaying it with the plain semantics. Its steps come in the order that reads best.
+ * The trace of a path that an engine found, by replaying it with the reference semantics. Its steps come in the order that reads best.
  * @throws ModelError with the step that the model cannot take
  */
 export function traceOf(
@@ -139,7 +139,7 @@ export function replayPath(
 const isSameForm = (a: StateForm, b: StateForm | undefined): boolean =>
   b !== undefined && areEqualForms(a, b);
 
-/** The trace of a run. */
+/** The trace of an execution. */
 export function traceOfExecution(
   configuration: Configuration,
   execution: ModelExecution,
@@ -206,7 +206,7 @@ export function headingOf(
 const predicateOf = ({ properties }: Configuration, name: string): Predicate | undefined =>
   properties.find((property) => property.name === name)?.predicate;
 
-/** The calls in a run; undefined if the property is not about the calls of a shared object. */
+/** The calls in an execution; undefined if the property is not about the calls of a shared object. */
 function callsOf(
   configuration: Configuration,
   name: string,
@@ -226,7 +226,7 @@ export function refinementOf(configuration: Configuration, name: string): Refine
       : undefined;
 }
 
-/** The step of a trace for the step of a run with that index, from 0. */
+/** The step of a trace for the step of an execution with that index, from 0. */
 export function traceStep(
   execution: ModelExecution,
   index: number,

@@ -14,14 +14,14 @@ import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
 
-/** Whether an infinite run satisfies one term of a fairness assumption. */
+/** Whether an infinite execution satisfies one term of a fairness assumption. */
 interface FairnessCheck {
   /** Describes the term's transitions that are taken infinitely often, if any. If the term is unsatisfied, describes those never taken. */
   readonly text: string;
   readonly isSatisfied: boolean;
 }
 
-/** One fairness class in the repeated states of a run. */
+/** One fairness class in the repeated states of an execution. */
 interface ClassInCycle {
   readonly label: string;
   readonly isTaken: boolean;
@@ -32,12 +32,12 @@ interface ClassInCycle {
 }
 
 /**
- * Checks each fairness assumption in the states that an infinite run repeats. It uses the plain semantics and shares
- * no code with the liveness search.
+ * Checks each fairness assumption in the states that an infinite execution repeats. It uses the reference semantics and shares no code with
+ * the liveness search.
  *
- * @param loop the number of steps before the repeated part; all steps, if the run stops at its end
- * @param risingFamilies the families of rising numbers that are all higher after each cycle. A message with such a number
- * differs in each cycle, so it is in flight only for a limited time, and its delivery is not enabled for ever.
+ * @param loop the number of steps before the repeated part; all steps, if the execution stops at its end
+ * @param risingFamilies the families of rising numbers that are all higher after each cycle. A message with such a number differs in each
+ * cycle, so it is in flight only for a limited time, and its delivery is not enabled forever.
  */
 export function checkFairness(
   configuration: Configuration,

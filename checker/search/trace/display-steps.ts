@@ -27,7 +27,7 @@ export interface DisplayStep {
   readonly lane: string | undefined;
   /** Whether the process of the transition was Byzantine before. */
   readonly isByzantine: boolean;
-  /** The changes of local states, or of the fields of a plain system, one line each. */
+  /** The changes of local states, or of the fields of a state-machine model, one line each. */
   readonly changes: readonly string[];
   /** The changes that a member of a state-machine model makes to shared fields. */
   readonly shared: readonly string[];
@@ -63,7 +63,7 @@ export const effectsOf = ({
   overruled,
 }: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...overruled];
 
-/** The lanes of a trace: its processes, or the members of a plain system that act. */
+/** The lanes of a trace: its processes, or the members of a state-machine model that act. */
 export const lanesOf = (trace: Trace): readonly string[] =>
   trace.processes.length > 0 ? trace.processes : membersOf(trace).names;
 
@@ -156,7 +156,7 @@ function idleSteps(
   return idle;
 }
 
-/** Whether a step receives a message without any effect. This may explain an infinite run. */
+/** Whether a step receives a message without any effect. This may explain an infinite execution. */
 export const isIgnored = ({
   transition,
   changes,

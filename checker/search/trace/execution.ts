@@ -11,20 +11,20 @@ import type { ModelState, Successor, TransitionSystem } from '../semantics/trans
 import { descriptionOf, transitionKey } from '../semantics/transition-text.ts';
 import type { SearchPath } from './trace.ts';
 
-/** A run of a model: an initial state, and the successor taken at each step. */
+/** An execution of a model: an initial state, and the successor taken at each step. */
 export interface ModelExecution {
   readonly system: TransitionSystem;
   readonly start: ModelState;
   readonly steps: readonly Successor[];
 }
 
-/** The step at which no run can follow a list of transitions. */
+/** The step at which no execution can follow a list of transitions. */
 export interface DeadEnd {
   /** The number of the step, from 1. */
   readonly number: number;
   /** The executions that end with the expected transition, but in an unexpected state. */
   readonly choices: readonly ModelExecution[];
-  /** If there are no such runs: why the transition is not possible. */
+  /** If there are no such executions: why the transition is not possible. */
   readonly obstacle: string;
 }
 
@@ -35,7 +35,7 @@ export interface ReachedState {
   readonly incoming?: { readonly from: ReachedState; readonly successor: Successor };
 }
 
-/** The run by which a search reached a state. */
+/** The execution by which a search reached a state. */
 export function executionTo(system: TransitionSystem, end: ReachedState): ModelExecution {
   const steps: Successor[] = [];
   let from = end;
@@ -44,17 +44,17 @@ export function executionTo(system: TransitionSystem, end: ReachedState): ModelE
   return { system, start: from.state, steps: steps.reverse() };
 }
 
-/** The states of a run, the initial one first. */
+/** The states of an execution, the initial one first. */
 export const statesOf = ({ start, steps }: ModelExecution): readonly ModelState[] => [
   start,
   ...steps.map(({ target }) => target),
 ];
 
-/** The last state of a run. */
+/** The last state of an execution. */
 export const lastStateOf = ({ start, steps }: ModelExecution): ModelState =>
   steps.at(-1)?.target ?? start;
 
-/** A run as predicates with a history see it: the initial local states, and the steps of processes. */
+/** An execution as predicates with a history see it: the initial local states, and the steps of processes. */
 export const pastOf = ({ system, start, steps }: ModelExecution): ProcessTrace => ({
   start: system.view(start).locals,
   steps: steps.flatMap(({ step }, index) =>
@@ -62,24 +62,24 @@ export const pastOf = ({ system, start, steps }: ModelExecution): ProcessTrace =
   ),
 });
 
-/** A run in the form in which engines return it. */
+/** An execution in the form in which engines return it. */
 export const pathOf = ({ system, start, steps }: ModelExecution): SearchPath => ({
   initial: system.form(start),
   steps: steps.map(({ transition, target }) => ({ transition, state: system.form(target) })),
 });
 
-/** The runs without steps, one for each initial state. */
+/** The executions without steps, one for each initial state. */
 export function initialExecutions(configuration: Configuration): readonly ModelExecution[] {
   const system = transitionSystemOf(configuration);
   return system.initial.map((start) => ({ system, start, steps: [] }));
 }
 
-/** A run that `followTransitions` extends in place, because copying its steps each time would take quadratic time. */
+/** An execution that `followTransitions` extends in place, because copying its steps each time would take quadratic time. */
 interface MutableExecution extends ModelExecution {
   readonly steps: Successor[];
 }
 
-/** A possible next step of a run. */
+/** A possible next step of an execution. */
 interface Extension {
   readonly execution: MutableExecution;
   readonly step: Successor;
@@ -141,7 +141,7 @@ const applyExtensions = (extensions: readonly Extension[]): readonly MutableExec
     return extended;
   });
 
-/** A copy of a run with one more step. */
+/** A copy of an execution with one more step. */
 export const withStep = (execution: ModelExecution, successor: Successor): ModelExecution => ({
   ...execution,
   steps: [...execution.steps, successor],
@@ -163,7 +163,7 @@ const boundAfter = (configuration: Configuration, { execution, step: { target } 
     : exceededBound(configuration, target, execution.system.view(target));
 
 /**
- * Why a transition cannot be taken at the end of a run: a bound, or the transitions that are possible instead.
+ * Why a transition cannot be taken at the end of an execution: a bound, or the transitions that are possible instead.
  * @param pruned an extension by the transition, if there is one that exceeds a bound
  */
 function explainObstacle(

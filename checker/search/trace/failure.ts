@@ -22,7 +22,7 @@ export interface Exception {
   readonly stack: readonly StackFrame[];
 }
 
-/** The exception that the model or a property throws in the last state of a run or in a transition from it, if there is one. */
+/** The exception that the model or a property throws in the last state of an execution or in a transition from it, if there is one. */
 export function exceptionAt(
   configuration: Configuration,
   execution: ModelExecution,

@@ -117,7 +117,9 @@ class FormulaEvaluator {
     return ` (${describePosition(position)}: ${reason})`;
   }
 
-  /** The first state that the run visits from `at` on and that decides a temporal operator: a counterexample for `always`, and so on. */
+  /**
+   * The first state that the execution visits from `at` on and that decides a temporal operator: a counterexample for `always`, and so on.
+   */
   #firstDecisive(subformula: Temporal, position: number): number | undefined {
     const { states, loop } = this.#lasso;
     const from = Math.min(position, loop);

@@ -16,21 +16,21 @@ import { explainStalledTime } from './stalled-time.ts';
 interface ConfirmedLasso {
   /** Why the property is violated. */
   readonly reason: string;
-  /** Why the run is fair: for each assumption the transitions that happen again and again. */
+  /** Why the execution is fair: for each assumption the transitions that happen infinitely often. */
   readonly fairness: readonly string[];
   /** The families whose rising numbers are all higher after each cycle, and by how much. */
   readonly rises?: Readonly<Record<string, number>>;
-  /** Set if the run stops in a state that no step other than a fault can change, so that no fairness assumption would help. */
+  /** Set if the execution stops in a state that no step other than a fault can change, so that no fairness assumption would help. */
   readonly isStuck?: true;
 }
 
 /**
- * Checks with the plain semantics that a lasso is a fair run that violates a liveness property.
+ * Checks with the reference semantics that a lasso is a fair execution that violates a liveness property.
  *
- * The run's last state must equal that after `loop` steps, so that the steps between can repeat for ever. With
- * rising numbers it may differ by a shift of all numbers of a family: the same steps are possible again.
+ * The execution's last state must equal that after `loop` steps, so that the steps between can repeat forever. With rising numbers it may
+ * differ by a shift of all numbers of a family: the same steps are possible again.
  *
- * @param loop the number of steps before the cycle; all steps, if the run stops at its end for ever
+ * @param loop the number of steps before the cycle; all steps, if the execution stops at its end forever
  * @returns the confirmed counterexample, or a sentence that says why it is none
  */
 export function confirmLasso(

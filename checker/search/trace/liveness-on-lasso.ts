@@ -7,10 +7,10 @@ import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts'
 import type { StateView } from '../semantics/state-view.ts';
 
 /**
- * Why a run that goes on for ever violates a liveness property, naming the process; undefined if it does not.
+ * Why an execution that goes on forever violates a liveness property, naming the process; undefined if it does not.
  *
- * @param states the states of the run, in order
- * @param loop the index at which the infinite cycle begins; if it is the last, the run stops there
+ * @param states the states of the execution, in order
+ * @param loop the index at which the infinite cycle begins; if it is the last, the execution stops there
  */
 export function explainLivenessViolation(
   property: Property<Subject>,
@@ -42,7 +42,7 @@ const casesIn = (predicate: Predicate, state: StateView): readonly PredicateCase
 ];
 
 /**
- * How a run violates a property; undefined if it does not.
+ * How an execution violates a property; undefined if it does not.
  * @param satisfied whether the predicate is true, state by state
  * @param triggered whether the trigger is true, state by state
  */

@@ -20,7 +20,7 @@ export interface ActingMembers {
   readonly fields: ReadonlySet<string>;
 }
 
-/** The members of a plain system that act; none of a protocol. */
+/** The members of a state-machine model that act; none of a protocol. */
 export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
   if (processes.length > 0) return { names: [], fields: new Set() };
   const keys = Object.keys(initial).map((field) => {

@@ -126,7 +126,7 @@ const createLifetime = (
 
 /** The lifetimes of the messages that are in flight initially. */
 const initialLifetimes = ({ initial, processes }: Trace): readonly MutableLifetime[] =>
-  // A plain system has no network, but its state may have a field of that name.
+  // A state-machine model has no network, but its state may have a field of that name.
   (processes.length === 0 ? [] : messagesIn(initial['network'])).map(({ from, to, message }) =>
     createLifetime(from, to, message, 0, false),
   );

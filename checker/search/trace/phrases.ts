@@ -15,7 +15,7 @@ export const reasonSummary = (reason: string): string => reason.split('\n\n', 1)
 export const reasonTokens = ({ property }: Trace): ReadonlySet<string> =>
   new Set(reasonSummary(property.reason).split(/[^\w-]+/));
 
-/** The length of a run: `5 steps`; of an infinite run `5 steps, then 4 steps forever` or `5 steps, then stops`. */
+/** The length of an execution: `5 steps`; of an infinite execution `5 steps, then 4 steps forever` or `5 steps, then stops`. */
 export function describeLength(steps: number, loop: number | undefined): string {
   if (loop === undefined) return formatStepCount(steps);
   return loop === steps
@@ -25,7 +25,7 @@ export function describeLength(steps: number, loop: number | undefined): string 
 
 const formatStepCount = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 
-/** How an infinite run continues after its last step; undefined for a finite run. */
+/** How an infinite execution continues after its last step; undefined for a finite run. */
 export function describeEnding({
   steps: { length },
   loop,
@@ -43,7 +43,7 @@ const describeRises = (rises: Trace['rises'] = {}): string =>
     .map(([family, by], index) => `${index === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
     .join('');
 
-/** Why an infinite run is fair, in a sentence; undefined for other traces. */
+/** Why an infinite execution is fair, in a sentence; undefined for other traces. */
 export function describeFairness(trace: Trace): string | undefined {
   const { fairness, initial, steps, processes } = trace;
   if (fairness === undefined) return undefined;

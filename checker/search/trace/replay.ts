@@ -149,7 +149,7 @@ function differsInStep(
   return differenceFrom(number, fewestMismatches(all), `${text}: `);
 }
 
-/** Evaluates the property at the end of the run, and compares the rest of the trace. */
+/** Evaluates the property at the end of the execution, and compares the rest of the trace. */
 function replayProperty(
   trace: Trace,
   configuration: Configuration,
@@ -214,7 +214,7 @@ function replayPruned(
   return differenceAt('property', 'no bound prunes a step from the last state');
 }
 
-/** Checks that the infinite run is possible, is fair and violates the property, and compares the rest of the trace. */
+/** Checks that the infinite execution is possible, is fair and violates the property, and compares the rest of the trace. */
 function replayLiveness(
   trace: Trace,
   configuration: Configuration,
@@ -258,7 +258,7 @@ function withoutDescription(transition: Transition): Transition {
 const verdictOf = ({ property, processes, abstract, rises }: Trace): Json =>
   jsonOf({ property: { kind: property.kind, shows: property.shows }, processes, abstract, rises });
 
-/** The last state and step of a run, for the evaluation of a property. */
+/** The last state and step of an execution, for the evaluation of a property. */
 export function finalInput(execution: ModelExecution): PredicateInput {
   const { system, steps } = execution;
   const last = steps.at(-1);

@@ -21,7 +21,7 @@ export interface StateGraph {
 const MAX_STATES = 200;
 
 /**
- * The state graph of a configuration, by the plain semantics.
+ * The state graph of a configuration, by the reference semantics.
  * @throws UsageError if it has more than 200 states
  */
 export function buildStateGraph(configuration: Configuration): StateGraph {

@@ -14,7 +14,7 @@ import { type ModelExecution, statesOf } from './execution.ts';
 import { isLong, selectKeySteps } from './key-steps.ts';
 import type { StoryboardFrame } from './trace.ts';
 
-/** The storyboard of a run; empty if it is short, and undefined if its spec has none. */
+/** The storyboard of an execution; empty if it is short, and undefined if its spec has none. */
 export function framesOf(
   { storyboard, model }: Configuration,
   execution: ModelExecution,

@@ -5,7 +5,7 @@ import { localChanges } from './local-changes.ts';
 import { type ActingMembers, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
-/** A step of a plain system, prepared for display. */
+/** A step of a state-machine model, prepared for display. */
 interface SystemStep {
   readonly lane: string | undefined;
   /** Without the member that the lane names. */

@@ -43,7 +43,7 @@ export interface TraceStep {
   readonly meanwhile?: StateForm;
   /** The scalar fields of a state-machine model that the action overwrites with the same value, such as a counter in a lost update. */
   readonly rewritten?: readonly string[];
-  /** The field of a plain system that the action reads without changing it, if it says so: the fake that async code queries. */
+  /** The field of a state-machine model that the action reads without changing it, if it says so: the fake that async code queries. */
   readonly reads?: string;
   readonly sent: readonly SentMessage[];
   /** If the step takes a message from the network, the number of the step that sent it; 0 if it was in flight initially. */
@@ -69,7 +69,7 @@ export interface StoryboardFrame {
   readonly shows: Readonly<Record<string, readonly StoryboardPart[]>>;
 }
 
-/** A run that violates a property or is a witness of one, with all that is needed to replay it. */
+/** An execution that violates a property or is a witness of one, with all that is needed to replay it. */
 export interface Trace {
   /** Traces of async code have format 2, which has the same members but other hidden state. */
   readonly format: 'holds-trace/1' | 'holds-trace/2';
@@ -99,7 +99,7 @@ export interface Trace {
   readonly outline?: true;
   /** The calls, if the property is about the calls of a shared object. */
   readonly calls?: CallsForm;
-  /** The processes, in the order in which they are drawn; empty for a plain system. */
+  /** The processes, in the order in which they are drawn; empty for a state-machine model. */
   readonly processes: readonly string[];
   readonly initial: StateForm;
   /** If there are several initial states: the slots in which they differ. */
