@@ -19,7 +19,7 @@ export function randomTransactions(
   seed: number,
 ): () => readonly Operation[] {
   const randomBelow = randomNumbers(seed);
-  const lists = Array.from({ length: listCount }, ({ at, appends: 0 }) => (_, id) => ({ id, appends: 0 }) => ({ at, appends: 0 }));
+  const lists = Array.from({ length: listCount }, (_, id) => ({ id, appends: 0 }));
   const operation = (): Operation => {
     const slot = randomBelow(listCount);
     const list = lists[slot]!;
