@@ -1,3 +1,5 @@
+/** Keeps `AsyncLocalStorage` working, and fast, in user code whose callbacks Holds schedules itself. */
+
 import { wrapMethod } from './patch.ts';
 import { builtIn } from './shared.ts';
 

@@ -1,12 +1,12 @@
 import { watchOperation } from './real-operations.ts';
 import { builtIn, shared } from './shared.ts';
 
-// Node.js announces every promise and every real operation as an async resource, with an increasing id. This module watches the resources
-// that running code creates.
+// Detects real I/O in replayed code, which Holds could not schedule. Node.js announces every promise and every real operation as an async
+// resource with an increasing id, and this module watches the resources that the running code creates.
 
 const hooks = builtIn?.('node:async_hooks');
 
-/** One synchronous stretch of code, and the ids of the resources that it created. */
+/** One synchronous segment of user code, and the ids of the resources that it created. */
 interface Stretch {
   readonly runtime: unknown;
   readonly report: (message: () => string) => void;
@@ -16,7 +16,7 @@ interface Stretch {
   exempt?: Set<number>;
 }
 
-/** Enough stretches to cover all replays of the event log that is being examined. */
+/** Enough segments to cover all replays of the event log that is being examined. */
 const RECENT = 64;
 
 let running: Stretch | undefined;
@@ -115,6 +115,6 @@ export function abandonedRuntime<Runtime>(): Runtime | undefined {
   for (const stretch of abandoned.stretches)
     if (stretch.first <= id && id <= stretch.last && !stretch.exempt?.has(id))
       runtime = stretch.runtime;
-  // This module only stores the runtimes that it was given.
+  // This module only stores the runtimes that its callers pass.
   return runtime as Runtime | undefined;
 }

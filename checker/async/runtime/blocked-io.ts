@@ -1,9 +1,14 @@
+/**
+ * Sandboxes the async code under test: real I/O would not be repeatable, so it is rejected with an explanation, and the code's output is
+ * hidden.
+ */
+
 import { type Replacement, type Replacements, replaceIn, wrapMethod } from './patch.ts';
 import { refusalOf } from './real-operations.ts';
 import { noteRealOperation, outsideOfCode, refuse } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
-/** Rejects files, the network and other processes before the running code reaches them, and hides its output. */
+/** Replaces the functions that reach files, the network, other processes and the console. */
 export function blockIo(): void {
   replaceFetch();
   if (builtIn === undefined) return;

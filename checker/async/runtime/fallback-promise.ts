@@ -1,3 +1,5 @@
+/** A `Promise` implementation for running async code under Holds in a browser, where native microtasks cannot be drained synchronously. */
+
 import { fallbackResponse } from './fallback-response.ts';
 
 type Job = () => void;
@@ -9,8 +11,8 @@ const jobs: Job[] = [];
 const unhandled = new Map<FallbackPromise, unknown>();
 
 /**
- * A promise whose jobs Holds runs itself, because a browser cannot run microtasks synchronously. For a browser, `async` functions are
- * compiled to use the global `Promise`, which this class replaces while code runs.
+ * A promise whose jobs Holds runs itself. For a browser, `async` functions are compiled to use the global `Promise`, which this class
+ * replaces while code runs.
  */
 class FallbackPromise {
   #state: 'pending' | 'fulfilled' | 'rejected' = 'pending';
@@ -31,7 +33,7 @@ class FallbackPromise {
     return new FallbackPromise((_, reject) => reject(reason));
   }
 
-  /** Lets a function settle this promise. Only its first call of either function counts. */
+  /** Lets an executor settle this promise. Only its first call of `resolve` or `reject` counts. */
   #follow(executor: (resolve: Settle, reject: Settle) => void): void {
     let isCalled = false;
     const once = (settle: Settle) => (value: unknown) => {

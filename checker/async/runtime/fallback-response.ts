@@ -1,11 +1,16 @@
-/** The bodies that were given as strings. */
+/**
+ * A `Response` for running async code under Holds in a browser. The native one reads its body in a later task, so a replay would never
+ * receive it.
+ */
+
+/** The bodies that were passed as strings. */
 const bodies = new WeakMap<object, string>();
 
 let subclass: typeof Response | undefined;
 
 /**
- * A browser reads the body of a `Response` in a later task, so a replay would never receive it. This subclass returns a string body with the
- * global `Promise`, as Node.js in effect does. It is created on demand, because Node.js loads `Response` lazily.
+ * The subclass returns a string body through the global `Promise`, as Node.js in effect does. It is created on demand, because Node.js
+ * loads `Response` lazily.
  */
 export function fallbackResponse(): typeof Response {
   subclass ??= subclassOf(Response);

@@ -13,7 +13,8 @@ import { builtIn, shared } from './shared.ts';
 import { replaceTimers } from './timer-functions.ts';
 import { replaceWebCrypto } from './web-crypto.ts';
 
-// A replaced global behaves as before unless Holds is running code, so none is ever restored.
+// Installs the replacements for timers, the clock, random numbers, I/O and process events, through which Holds controls async code. A
+// replaced global behaves as before unless Holds is running code, so none is ever restored.
 
 /** Vitest, Jest and Sinon mark their fake timers in this way. They would undo a replacement when they are uninstalled. */
 const hasFakeTimers = (): boolean => 'clock' in setTimeout;
@@ -46,7 +47,7 @@ function compileAtOnce(): void {
   });
 }
 
-// Mutable roles replace `Date`, too, but nothing of the process.
+// Mutable roles also replace `Date`, but none of the other globals, so `Date` alone proves nothing.
 const installed = shared('holds.globals', () => ({ isComplete: false }));
 
 const areReplaced = (): boolean =>

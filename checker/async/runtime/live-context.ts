@@ -1,7 +1,8 @@
 import type { AsyncLocalStorage } from 'node:async_hooks';
 import { builtIn, shared } from './shared.ts';
 
-// Re-executed code runs on the real event loop, so only its async context can tell whose code it is.
+// Tracks who owns the running code: a task, or Holds itself. Re-executed code runs on the real event loop, so only its async context can
+// identify the owner, and with it the runtime whose timers and clock apply.
 
 const live = shared('holds.live', () => ({
   storage: undefined as AsyncLocalStorage<unknown> | undefined,

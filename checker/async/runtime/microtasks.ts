@@ -1,3 +1,5 @@
+/** Drains the microtask queue synchronously, so that Holds can run async code up to its next wait within a single step. */
+
 import { runJobs, withFallbackPromises } from './fallback-promise.ts';
 
 /** Runs the tick queue and the microtasks, as Node.js does between two callbacks. No public function can run them synchronously. */
@@ -28,6 +30,6 @@ export function settle(onError: (error: unknown) => void): void {
     throw new Error('Async code must be run from a macrotask, not from a promise callback.');
 }
 
-/** Runs a function whose promises `settle` can settle. */
+/** Runs a function so that `drainMicrotasks` can settle its promises. */
 export const settling: <Result>(run: () => Result) => Result =
   tick === undefined ? withFallbackPromises : (run) => run();

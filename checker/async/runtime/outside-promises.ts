@@ -1,3 +1,5 @@
+/** Diagnoses a task that is stuck on a promise that Holds does not control, and finds the source line at which it waits. */
+
 import { ModelError } from '../../language/errors.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { abandonRecentCode } from './async-resources.ts';
@@ -47,7 +49,7 @@ export function refuseOutsidePromises(task: string, replay: () => unknown): void
   );
 }
 
-/** Adds the place at which the task waits to an error whose stack had none of the user's code. */
+/** Adds the location at which the task waits to an error whose stack had none of the user's code. */
 export function withPlaceOfWait(error: ModelError, replay: () => unknown): ModelError {
   const location = waitsAfter(replay)
     .findLast(({ locate }) => locate() !== undefined)

@@ -1,3 +1,8 @@
+/**
+ * Helpers that replace a global function or property, so that it uses the current `Runtime` while Holds runs async code, and behaves as
+ * before otherwise.
+ */
+
 import {
   patcherFor,
   type GlobalReplacement as ReplacementIn,

@@ -1,3 +1,8 @@
+/**
+ * Virtualizes the events of `process`, such as `uncaughtException` and `unhandledRejection`, so that an unhandled error ends only the
+ * simulated process in which it occurs.
+ */
+
 import type { EventEmitter } from 'node:events';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { replaceIn, wrapMethod } from './patch.ts';
@@ -6,7 +11,7 @@ import { outsideOfCode, type Runtime, refuse } from './runtime.ts';
 import { builtIn, shared } from './shared.ts';
 
 const events = shared('holds.processEvents', () => ({
-  /** Where each listener of the real process was added; that of the user's listeners is known. It is resolved only when needed. */
+  /** The location in the user's code at which each listener of the real process was added, if any. It is resolved only when needed. */
   origins: new WeakMap<object, ReturnType<typeof callerLocation>>(),
   isWatching: false,
   /** Each virtual process has its own listeners. */

@@ -1,14 +1,19 @@
+/**
+ * Classifies the real operations that code under test may start, such as file, network or thread-pool work, and builds the errors that tell
+ * the user what to fake.
+ */
+
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 
 const USE_A_FAKE =
   'Pass the code a fake instead, or substitute one for the imported object with replaces: { … }.';
 
-/** ` at src/booking.ts:12`, or nothing if the place is unknown. */
+/** ` at src/booking.ts:12`, or an empty string if the location is unknown. */
 export const atText = (location: SourceLocation | undefined): string =>
   location === undefined ? '' : ` at ${formatLocation(location)}`;
 
-/** The message for something that the running code may not use, with the place of the call. */
+/** The error message for something that the running code may not use, with the location of the call. */
 export const refusalOf = (what: string, remedy = USE_A_FAKE): string =>
   `the code uses ${what}${atText(callerLocation()())}, which Holds cannot control. ${remedy}`;
 
@@ -22,7 +27,7 @@ const THREAD_POOL = 'a function that runs in another thread';
 const USE_SYNC =
   'Use its synchronous form, such as scryptSync, createHash or gzipSync, or pass the code a fake instead.';
 
-/** Types of async resources, with what the user knows them as and the remedy. */
+/** Types of async resources, with their descriptions for the user and the remedy. */
 const OPERATIONS: readonly (readonly [types: RegExp, what: string, remedy?: string])[] = [
   [/^(Timeout|Immediate)$/, 'a real Node.js timer', SAVED],
   [/^RANDOM(BYTES|PRIME)REQUEST$/, 'real random numbers', SAVED],

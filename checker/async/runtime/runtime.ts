@@ -1,3 +1,8 @@
+/**
+ * The runtime of the async code under test. Replaced globals, such as `setTimeout` and `Date`, look up the current runtime here and
+ * delegate to it.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { providers } from '../../language/sources/sources.ts';
@@ -16,12 +21,12 @@ import type { VirtualHost } from './virtual-host.ts';
 
 export { shared };
 
-/** What code can reach without being given it: timers, the clock, random numbers, and the imported objects that fakes replace. */
+/** The ambient environment of user code: timers, the clock, random numbers, and the imported objects that fakes replace. */
 export interface Runtime {
   /** The timers, the clock and the random numbers. */
   readonly host: VirtualHost;
   /** Calls a method of a fake. */
-  ask(of: string, method: string, given: readonly unknown[]): unknown;
+  ask(fake: string, method: string, args: readonly unknown[]): unknown;
   /** The client of the fake that replaces an imported object, if there is one. */
   instead(object: object): object | undefined;
   /** The task that is running, or that has called the fake that is running. */
@@ -32,7 +37,7 @@ export interface Runtime {
   readonly live?: LiveHooks;
 }
 
-/** What the runtime tells the executor of code that runs on the real event loop. */
+/** The callbacks through which the runtime notifies the executor of code that runs on the real event loop. */
 export interface LiveHooks {
   /** Whether the code's output is hidden. */
   readonly isSilent: boolean;
@@ -44,7 +49,7 @@ export interface LiveHooks {
   noteMessage(): void;
 }
 
-/** The runtime of the running code, and the first reason for which that code was rejected. */
+/** The runtime of the running code, and the first error that must end the search. */
 const present: { runtime?: Runtime | undefined; refused?: ModelError | undefined } = shared(
   'holds.runtime',
   () => ({}),
@@ -77,7 +82,7 @@ export function within<Result>(runtime: Runtime, run: () => Result): Result {
   }
 }
 
-/** Lets the checker use the real world while code is running. */
+/** Runs a part of the checker with the real timers and I/O, while user code is running. */
 export function outsideOfCode<Result>(run: () => Result): Result {
   const { runtime } = present;
   present.runtime = undefined;

@@ -1,10 +1,15 @@
+/**
+ * Replacements for `setTimeout`, `setInterval`, `setImmediate` and their promise forms. They register virtual timers, so that the search
+ * decides when each fires.
+ */
+
 import { inCurrentContext } from './async-context.ts';
 import { type Replacement, type Replacements, replaceIn, wrapMethod } from './patch.ts';
 import type { Runtime } from './runtime.ts';
 import { builtIn } from './shared.ts';
 import type { TimerKind, VirtualTimers } from './virtual-timers.ts';
 
-/** What `setImmediate` returns. */
+/** The object that `setImmediate` returns. */
 class Handle {
   readonly #timers: VirtualTimers;
   readonly #id: number;
@@ -56,7 +61,7 @@ class Handle {
   }
 }
 
-/** What `setTimeout` and `setInterval` return. */
+/** The object that `setTimeout` and `setInterval` return. */
 class Timeout extends Handle {
   refresh(): this {
     this.restart();

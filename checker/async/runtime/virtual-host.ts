@@ -8,7 +8,10 @@ export interface HostOptions extends SourceOptions {
   readonly identify?: TimerOwner['identify'];
 }
 
-/** The timers, the clock and the random numbers of one virtual process. It knows nothing of the executor that drives it. */
+/**
+ * The timers, clock and random numbers of one simulated process, which make async code deterministic. It is independent of the executor
+ * that drives it.
+ */
 export class VirtualHost extends VirtualSources {
   readonly timers: VirtualTimers;
   readonly #cleanups: (() => void)[] = [];
@@ -33,7 +36,7 @@ export class VirtualHost extends VirtualSources {
     this.#cleanups.push(cleanup);
   }
 
-  /** Releases what the process holds in the real one. */
+  /** Releases the resources that the simulated process holds in the real one. */
   discard(): void {
     for (const cleanup of this.#cleanups.splice(0)) cleanup();
   }

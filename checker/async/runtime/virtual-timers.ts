@@ -1,3 +1,8 @@
+/**
+ * A model of the timer phases of Node.js's event loop. It tells the search which timers could fire next, so that exactly the possible
+ * orders are explored.
+ */
+
 /** `transaction` is the timeout of a transaction of `fakePrisma`. */
 export type TimerKind = 'timeout' | 'interval' | 'immediate' | 'transaction';
 
@@ -28,7 +33,7 @@ interface Entry {
   turn: number;
 }
 
-/** What the timers need from their process. */
+/** The clock and the timer ids that a process provides to its timers. */
 export interface TimerOwner {
   /** Reads the virtual clock. */
   elapsed(): number;
@@ -44,8 +49,7 @@ const LONGEST_WAIT = 2 ** 31 - 1;
 const delayOf = (wait: number): number => Math.max(1, Math.trunc(wait));
 
 /**
- * The timers and immediates of one virtual process. Nothing fires by itself: the executor asks which timers Node.js could fire next, and
- * chooses one.
+ * The timers and immediates of one simulated process. Nothing fires by itself: the executor chooses among the timers that could fire next.
  */
 export class VirtualTimers {
   readonly #owner: TimerOwner;

@@ -4,8 +4,8 @@ import { refusalOf } from './real-operations.ts';
 import { outsideOfCode, refuse } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
-// Web Crypto works in the thread pool, for which a replay cannot wait. Its results depend only on its arguments, so another thread computes
-// them while this one blocks.
+// Makes `crypto.subtle` usable in the code under test. Web Crypto works in the thread pool, for which a replay cannot wait. Its results
+// depend only on its arguments, so another thread computes them while this one blocks.
 
 /** The methods that use the thread pool, with the index of the argument that names the algorithm. */
 const METHODS = {

@@ -1,3 +1,8 @@
+/**
+ * The client side of `fakePrisma`, which runs inside a task: it turns Prisma calls and interactive transactions into requests to the fake
+ * database.
+ */
+
 import { isObject } from '../../../../language/validators.ts';
 import { currentRuntime, refuse } from '../../../runtime/runtime.ts';
 import { type Driver, EXECUTE, type Link, type Send } from '../../../tasks/driver.ts';
@@ -84,7 +89,7 @@ class Connection {
   readonly #isolation: Isolation;
   #status: 'open' | 'committed' | 'rolled back' | 'expired' = 'open';
   #queue: Promise<unknown> = Promise.resolve();
-  /** Whether the database has to learn of the end. Reads at read committed leave nothing behind. */
+  /** Whether the database must be notified when the transaction ends. Reads at read committed leave nothing behind. */
   #hasState = false;
   /** The error with which the connection has failed. */
   #loss: unknown;

@@ -1,3 +1,5 @@
+/** Compiles the `data` and `select` arguments of Prisma statements to functions on rows, for `FakeTable`. */
+
 import { invalid, unsupported } from './errors.ts';
 import { rejectMarker } from './filter.ts';
 import {
@@ -32,7 +34,7 @@ const OPERATIONS = [
 
 /**
  * Compiles the `data` of a statement to a function that returns a changed copy of a row.
- * @param rows show the types of the columns
+ * @param rows existing rows, from which the types of the columns are inferred
  * @throws ModelError if the data has an operation that is not supported
  */
 export function changeOf(

@@ -1,3 +1,7 @@
+/**
+ * The server side of `fakePrisma`: executes statements in transactions, with the row locks, deadlocks and isolation levels of PostgreSQL.
+ */
+
 import { isDatabaseError, transactionAborted, writeConflict } from './errors.ts';
 import type { Heap } from './heap.ts';
 import { footprintOf, mayFail, mustFail } from './serializable.ts';
@@ -23,7 +27,7 @@ const OPEN = '$open';
 
 const blocked = () => new Promise<never>(() => {});
 
-/** The row locks and isolation levels of PostgreSQL. It keeps all its data in the fake. */
+/** A stateless view of a fake. All data stays in the fake itself, so that it is part of each snapshot. */
 export class Database {
   readonly #fake: object;
   readonly #tables: Readonly<Record<string, Heap>>;
@@ -102,7 +106,7 @@ export class Database {
     this.#end(this.#transactionOf(session));
   }
 
-  /** Rolls back a transaction whose connection has failed. It stays aborted, so that a statement that is still on its way has no effect. */
+  /** Rolls back a transaction whose connection has failed. It stays aborted, so that a statement that is still in flight has no effect. */
   abandon(session: Session): void {
     this.#abort(this.#transactionOf(session));
   }
@@ -211,7 +215,7 @@ export class Database {
   }
 }
 
-/** Until it takes a lock, a read committed transaction needs no place in the state. */
+/** Until it takes a lock, a read committed transaction need not be stored in the state. */
 const holdsNothing = ({ isolation, isAborted, waitsFor, tables }: Transaction): boolean =>
   isolation === 'ReadCommitted' &&
   !isAborted &&

@@ -1,3 +1,8 @@
+/**
+ * The errors that `fakePrisma` and `FakeTable` throw. They have Prisma's codes and pass `instanceof` for its classes, so that the user's
+ * error handling runs unchanged.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import { isObject } from '../../../../language/validators.ts';
 import { shared } from '../../../runtime/shared.ts';

@@ -1,3 +1,5 @@
+/** Evaluates the `where` argument of Prisma statements for `FakeTable`, with SQL's three-valued logic. */
+
 import { invalid, unsupported } from './errors.ts';
 import { coerced, columnOf, comparable, definedEntries, isLiteral } from './values.ts';
 
@@ -97,7 +99,10 @@ function comparison(column: string, operand: unknown, compare: Comparison): Test
   };
 }
 
-/** Detects mistakes such as '1' for 1. Other strings may share a column with numbers, because a table numbers its rows even if the schema has string ids. */
+/**
+ * Detects type errors such as '1' for 1. Other strings may share a column with numbers, because a table numbers its rows even if the schema
+ * has string ids.
+ */
 const isMistyped = (value: unknown, operand: unknown): boolean =>
   typeof value !== typeof operand &&
   [value, operand].every(

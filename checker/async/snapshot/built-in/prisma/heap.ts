@@ -1,3 +1,5 @@
+/** The row storage of a `FakeTable`, which imitates a PostgreSQL heap: its scan order, and its checks of unique constraints. */
+
 import { uniqueViolation } from './errors.ts';
 import type { UniqueKeys } from './filter.ts';
 import { columnOf, comparable, setHidden } from './values.ts';
@@ -11,7 +13,7 @@ export interface Heap<Row extends object = object> {
 /** The hidden field with the indices of the rows in the order of a scan. It is missing if that is the order of `rows`. */
 const SCAN_ORDER = '$scanOrder';
 
-/** The rows as PostgreSQL scans them: an updated row moves to the end. In `rows` it keeps its place, on which properties rely. */
+/** The rows as PostgreSQL scans them: an updated row moves to the end. In `rows` it keeps its position, on which properties rely. */
 export function scan<Row extends object>(heap: Heap<Row>): readonly Row[] {
   const order: readonly number[] | undefined = Reflect.get(heap, SCAN_ORDER);
   if (order === undefined) return heap.rows;
@@ -43,13 +45,13 @@ export const collide = (key: readonly string[], one: object, other: object): boo
     return value !== null && value === comparable(columnOf(other, column));
   });
 
-/** Follows a statement while transactions are open, when a table holds only the rows that this statement may see. */
+/** Observes a statement while transactions are open, when a table holds only the rows that this statement may see. */
 export interface Observer {
   /** Locks the rows that the statement has found, and returns those that it may write. */
   lock<Row extends object>(found: readonly Row[]): readonly Row[];
   /** Learns that a row replaces another, or is new. */
   replace(before: object | undefined, after: object): void;
-  /** Checks a unique constraint for a new row, against the given rows of the table and those that the statement cannot see. */
+  /** Checks a unique constraint for a new row, against `others` and the rows that the statement cannot see. */
   checkUnique(key: readonly string[], row: object, others: Iterable<object>): void;
 }
 

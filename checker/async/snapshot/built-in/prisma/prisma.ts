@@ -1,3 +1,7 @@
+/**
+ * `fakePrisma`: an in-memory Prisma client with PostgreSQL's transaction semantics, so that async code can be checked without a database.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import { a, recordOf, validateArguments } from '../../../../language/validators.ts';
 import { caller, onCrash } from '../../../caller.ts';

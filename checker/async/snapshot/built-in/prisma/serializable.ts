@@ -1,3 +1,4 @@
+// Decides when a serializable transaction of `fakePrisma` must or may fail.
 // PostgreSQL's serializable snapshot isolation looks for two consecutive read-write conflicts between overlapping transactions. It tracks
 // reads by row, page or table, depending on the query plan. So a transaction must fail if the conflicts are real, and may fail if they
 // exist between whole tables.

@@ -1,3 +1,8 @@
+/**
+ * Runs one statement of `fakePrisma` inside a transaction: decides which row versions it sees, takes its row locks, and collects its
+ * writes.
+ */
+
 import { uniqueViolation, writeConflict } from './errors.ts';
 import { collide, type Heap, type Observer, observers, scan } from './heap.ts';
 import { FakeTable } from './table.ts';
@@ -48,7 +53,7 @@ export class Statement implements Observer {
   #keepsCandidates = false;
   #wait: LockWait | undefined;
 
-  /** @param others the other open transactions, with what they have done to this table */
+  /** @param others the other open transactions, with their accesses to this table */
   constructor(
     table: Heap,
     access: TableAccess,

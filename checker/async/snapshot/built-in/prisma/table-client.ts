@@ -1,3 +1,8 @@
+/**
+ * The client side of a `FakeTable`, which runs inside a task and imitates Prisma's client: lazy queries, NULL for unset columns, and
+ * upserts that are not atomic.
+ */
+
 import type { Driver, Send } from '../../../tasks/driver.ts';
 import { uniqueKeyIn } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
@@ -14,7 +19,6 @@ const MODEL_METHODS = [
   ...['count', 'aggregate', 'groupBy', 'createMany', 'updateMany', 'deleteMany'],
 ];
 
-/** Imitates what Prisma's client does before it sends a statement, and after it receives the result. */
 export const TABLE_DRIVER: Driver = {
   connect:
     ({ fake, send }) =>

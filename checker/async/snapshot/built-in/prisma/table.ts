@@ -1,3 +1,5 @@
+/** `FakeTable`: an in-memory table with the API of a Prisma model, so that async code can be checked without a database. */
+
 import { ModelError } from '../../../../language/errors.ts';
 import {
   fields,
@@ -161,7 +163,7 @@ async function findOne<Row extends object>(
   return row === null ? [] : [row];
 }
 
-/** The found rows that a statement writes. */
+/** Locks the rows that a statement has found, and returns those that it may write. */
 function locked<Row extends object>(table: FakeTable<Row>, found: readonly Row[]): readonly Row[] {
   const stored = new Set(table.rows);
   if (!found.every((row) => stored.has(row)))

@@ -1,3 +1,8 @@
+/**
+ * The state of an open transaction in `fakePrisma`, and the multi-version operations on it: snapshots, uncommitted writes, and their
+ * publication at commit.
+ */
+
 import { type Heap, scan, store } from './heap.ts';
 
 export type Isolation = 'ReadCommitted' | 'RepeatableRead' | 'Serializable';
@@ -20,7 +25,7 @@ export interface Write {
   readonly row: object | null;
 }
 
-/** What a transaction has done to one table. */
+/** A transaction's locks, reads and writes in one table. */
 export interface TableAccess {
   locks: Slot[];
   writes: readonly Write[];
@@ -32,7 +37,7 @@ export interface TableAccess {
   candidates: readonly Slot[] | null;
 }
 
-/** What a committed serializable transaction has read and written, by table. */
+/** The read and write sets of a committed serializable transaction, by table. */
 export interface Footprint {
   readonly reads: Readonly<Record<string, readonly object[]>>;
   /** The changed rows, both before and after. */

@@ -1,3 +1,8 @@
+/**
+ * How `FakeTable` compares, converts and copies column values, so that NULL, Date, BigInt, Decimal and Json behave as they do with Prisma
+ * on PostgreSQL.
+ */
+
 import { isObject } from '../../../../language/validators.ts';
 
 export type Columns = Readonly<Record<string, unknown>>;

@@ -1,3 +1,5 @@
+/** Parses and validates the arguments of `FakeRedis` commands, with the errors that a real server returns. */
+
 import { ModelError } from '../../../../language/errors.ts';
 import { isObject } from '../../../../language/validators.ts';
 
@@ -11,8 +13,8 @@ export class ReplyError extends Error {
   }
 }
 
-/** The least and the greatest number of arguments of each command. */
-const ARITIES: Readonly<Record<string, readonly [least: number, most: number]>> = {
+/** The minimum and maximum number of arguments of each command. */
+const ARITIES: Readonly<Record<string, readonly [min: number, max: number]>> = {
   get: [1, 1],
   mget: [1, Infinity],
   set: [2, Infinity],
@@ -68,7 +70,7 @@ export function parseLifetime(command: string, text: string, unit: 'EX' | 'PX'):
   throw new ReplyError(`ERR invalid expire time in '${command}' command`);
 }
 
-/** Spells out options in the style of node-redis: `{ PX: 1000, NX: true }` is `'PX', 1000, 'NX'`. */
+/** Expands options in the style of node-redis: `{ PX: 1000, NX: true }` becomes `'PX', 1000, 'NX'`. */
 export const spelledOut = (option: unknown): readonly unknown[] =>
   !isObject(option) || Array.isArray(option) || option instanceof Uint8Array
     ? [option]

@@ -1,3 +1,5 @@
+/** The client side of `FakeRedis`, which runs inside a task and imitates ioredis: ordered commands, callbacks, and `multi` queues. */
+
 import { refuse } from '../../../runtime/runtime.ts';
 import type { Driver, Send } from '../../../tasks/driver.ts';
 import { isCommand } from './arguments.ts';

@@ -1,3 +1,5 @@
+/** `FakeRedis`: an in-memory Redis, so that async code that uses locks, counters or caches can be checked without a server. */
+
 import { ModelError } from '../../../../language/errors.ts';
 import { setDriver } from '../../../tasks/driver.ts';
 import {
@@ -135,7 +137,7 @@ export class FakeRedis {
     return expiry === Infinity ? -1 : expiry - Date.now();
   }
 
-  /** Runs the script that deletes a key if it has the given value. */
+  /** Runs the script that deletes a key if it has the expected value. */
   async eval(
     ...args: [script: string, keyCount: number | string, key: string, value: Argument]
   ): Promise<unknown> {
@@ -174,7 +176,7 @@ export class FakeRedis {
 
 setDriver(FakeRedis, REDIS_DRIVER);
 
-/** Whether an error shows a mistake in the fake or its use, which must not pass for a reply. */
+/** Whether an error indicates a bug in the fake or its use, which must not be mistaken for a reply. */
 const isMistake = (error: Error): boolean =>
   [ModelError, TypeError, ReferenceError].some((kind) => error instanceof kind);
 
