@@ -1,6 +1,6 @@
 import { userFrames } from '../../language/findings/stack.ts';
-import { refusalOf } from '../runtime/real-operations.ts';
-import { currentRuntime, outsideOfCode, refuse } from '../runtime/runtime.ts';
+import { uncontrolledUseMessage } from '../runtime/real-operations.ts';
+import { abortSearch, currentRuntime, runOutsideRuntime } from '../runtime/runtime.ts';
 import { shared } from '../runtime/shared.ts';
 
 // `freshModules` makes a new copy of each class in every replay, while a fake holds instances of the spec's copy or of an earlier one. In the
@@ -51,12 +51,12 @@ export class FreshClasses {
     if (other?.bundle === this) return other === declaration;
     const { name } = declaration;
     if (type.name !== name || Reflect.get(globalThis, name) === type) return false;
-    const file = other === undefined ? outsideOfCode(() => fileOf(type)) : undefined;
+    const file = other === undefined ? runOutsideRuntime(() => fileOf(type)) : undefined;
     if (file !== undefined && !this.#hasFile(file)) return false;
     if (file !== undefined && this.#byName.get(name)?.length === 1) return true;
-    return refuse(
-      outsideOfCode(() =>
-        refusalOf(
+    return abortSearch(
+      runOutsideRuntime(() =>
+        uncontrolledUseMessage(
           `instanceof ${name} on an instance of a class of the same name from outside freshModules`,
           "Share one copy of the class by passing its module to freshModules, as in { './errors.ts': errors }.",
         ),

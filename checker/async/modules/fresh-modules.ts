@@ -3,7 +3,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { useSourceMapOf } from '../../language/findings/stack.ts';
 import { a, isObject, recordOf, validateArguments } from '../../language/validators.ts';
-import { outsideOfCode, refusing } from '../runtime/runtime.ts';
+import { abortOnModelError, runOutsideRuntime } from '../runtime/runtime.ts';
 import { builtIn, shared } from '../runtime/shared.ts';
 import { FreshClasses } from './fresh-classes.ts';
 import { processGlobals } from './process-globals.ts';
@@ -36,7 +36,7 @@ export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports 
     starts.get(key) ??
     starts.keep(
       key,
-      refusing(() => outsideOfCode(() => bundled(url, names))),
+      abortOnModelError(() => runOutsideRuntime(() => bundled(url, names))),
     );
   // The caller gives the type of the module.
   return start(instead) as Exports;

@@ -51,7 +51,7 @@ function membersOf(
 }
 
 /** The client of the fake that replaces an object in the running code, if there is one. */
-const insteadOf = (object: object): object | undefined => currentRuntime()?.instead(object);
+const insteadOf = (object: object): object | undefined => currentRuntime()?.replacementFor(object);
 
 function methodFor(object: object, name: string, own: unknown): PropertyDescriptor {
   const real = typeof own === 'function' ? own : () => undefined;

@@ -2,7 +2,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { onCrash } from '../caller.ts';
 import { runAs } from '../runtime/live-context.ts';
-import { refuse } from '../runtime/runtime.ts';
+import { abortSearch } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { missingMember, synchronousMethod } from '../tasks/client-findings.ts';
 import { ConnectionReset, endingOf, failureOf, violationText } from '../tasks/endings.ts';
@@ -152,7 +152,7 @@ export class LiveFakes {
     const { origin, pathname } = new URL(request.url);
     const [target, fake] =
       responderTo(request.url, this.byName) ??
-      refuse(
+      abortSearch(
         `${task.name} requests ${origin}${pathname}, but no fake answers it. Add one with a method fetch(request) to the world, and give it the field origin: '${origin}' if there are several. If a server of this process should answer, do not unref() it before the check.`,
       );
     signal.throwIfAborted();
@@ -166,18 +166,19 @@ export class LiveFakes {
       new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
     ]);
     if (response instanceof Response) return response;
-    return refuse(`${target}.fetch returned ${valueText(response)}. Return a Response.`);
+    return abortSearch(`${target}.fetch returned ${valueText(response)}. Return a Response.`);
   }
 
   /** The runtime of a fake's code. It calls other fakes directly. */
   #ownerFor(task: Task | undefined): Owner {
-    const fetch = () => refuse('a fake calls fetch. Let it compute its response itself.');
+    const fetch = () => abortSearch('a fake calls fetch. Let it compute its response itself.');
     return {
       stage: this.#stage,
       host: this.host,
       live: this.#stage.hooks(fetch),
-      ask: (of) => refuse(`a fake calls ${of} through a replaced module. Call that fake directly.`),
-      instead: (object) =>
+      callFake: (of) =>
+        abortSearch(`a fake calls ${of} through a replaced module. Call that fake directly.`),
+      replacementFor: (object) =>
         this.#replaced
           .get(object)
           ?.reduce((outer: object, name): object => Reflect.get(outer, name), this.byName),

@@ -108,7 +108,12 @@ export class Stage {
   /** The hooks of the runtime, for an owner that answers `fetch` in its own way. */
   hooks(fetch: (request: Request) => Promise<Response>): NonNullable<Runtime['live']> {
     const { refuse, mode, quiescence } = this;
-    return { fetch, refuse, isSilent: mode.isSilent, noteMessage: quiescence.noteUnseenWork };
+    return {
+      fetch,
+      abortSearch: refuse,
+      isSilent: mode.isSilent,
+      noteMessage: quiescence.noteUnseenWork,
+    };
   }
 
   discard(): void {

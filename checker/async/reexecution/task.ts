@@ -193,9 +193,9 @@ export class Task implements Owner {
     this.stage.log.append(this.name, () => (call === this.call ? text() : `${call} ${text()}`));
   }
 
-  instead = (object: object): object | undefined => this.#clients.instead(object);
+  replacementFor = (object: object): object | undefined => this.#clients.instead(object);
 
-  ask(of: string, method: string, args: readonly unknown[]): unknown {
+  callFake(of: string, method: string, args: readonly unknown[]): unknown {
     const client = Reflect.get(this.#clients.byName, of);
     return Reflect.apply(Reflect.get(client, method), client, args);
   }

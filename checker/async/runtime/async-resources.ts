@@ -7,20 +7,20 @@ import { builtIn, shared } from './shared.ts';
 const hooks = builtIn?.('node:async_hooks');
 
 /** One synchronous segment of user code, and the ids of the resources that it created. */
-interface Stretch {
+interface Segment {
   readonly runtime: unknown;
   readonly report: (message: () => string) => void;
   first: number;
   last: number;
-  /** The resources that belong to the checker, because they descend from a call of `unwatched`. */
+  /** The resources that belong to the checker, because they descend from a call of `runUnwatched`. */
   exempt?: Set<number>;
 }
 
 /** Enough segments to cover all replays of the event log that is being examined. */
-const RECENT = 64;
+const RECENT_SEGMENTS = 64;
 
-let running: Stretch | undefined;
-const recent: Stretch[] = [];
+let running: Segment | undefined;
+const recent: Segment[] = [];
 let count = 0;
 let isPaused = false;
 
@@ -53,14 +53,14 @@ function catchInTick(tick: object): void {
  * Runs code, and reports each real operation that it starts. Such an operation would never finish during a replay, so the code would seem to
  * wait forever.
  */
-export function watchingResources<Result>(
+export function runWatchingResources<Result>(
   runtime: unknown,
   run: () => Result,
-  report: Stretch['report'],
+  report: Segment['report'],
 ): Result {
   const outer = running;
   running = { runtime, report, first: Infinity, last: 0 };
-  recent[count++ % RECENT] = running;
+  recent[count++ % RECENT_SEGMENTS] = running;
   watcher?.enable();
   try {
     return run();
@@ -71,7 +71,7 @@ export function watchingResources<Result>(
 }
 
 /** Runs a part of the checker that may start real operations, also in the ticks and microtasks that it queues. */
-export function unwatched<Result>(run: () => Result): Result {
+export function runUnwatched<Result>(run: () => Result): Result {
   const wasPaused = isPaused;
   isPaused = true;
   try {
@@ -85,7 +85,7 @@ export const isUnwatched = (): boolean =>
   isPaused || running?.exempt?.has(hooks?.executionAsyncId() ?? 0) === true;
 
 const abandoned = shared('holds.abandoned', () => ({
-  stretches: new Set<Stretch>(),
+  segments: new Set<Segment>(),
   /** The runtimes of the resources that abandoned code has created since. */
   descendants: new Map<number, unknown>(),
 }));
@@ -95,7 +95,7 @@ const abandoned = shared('holds.abandoned', () => ({
  * it can reach neither the network nor the real objects that fakes replace.
  */
 export function abandonRecentCode(): void {
-  if (abandoned.stretches.size === 0)
+  if (abandoned.segments.size === 0)
     hooks
       ?.createHook({
         init(id) {
@@ -104,17 +104,17 @@ export function abandonRecentCode(): void {
         },
       })
       .enable();
-  for (const stretch of recent) abandoned.stretches.add(stretch);
+  for (const segment of recent) abandoned.segments.add(segment);
 }
 
 /** The runtime of the abandoned code that is running now, if any. */
 export function abandonedRuntime<Runtime>(): Runtime | undefined {
-  if (abandoned.stretches.size === 0 || isPaused || hooks === undefined) return undefined;
+  if (abandoned.segments.size === 0 || isPaused || hooks === undefined) return undefined;
   const id = hooks.executionAsyncId();
   let runtime = abandoned.descendants.get(id);
-  for (const stretch of abandoned.stretches)
-    if (stretch.first <= id && id <= stretch.last && !stretch.exempt?.has(id))
-      runtime = stretch.runtime;
+  for (const segment of abandoned.segments)
+    if (segment.first <= id && id <= segment.last && !segment.exempt?.has(id))
+      runtime = segment.runtime;
   // This module only stores the runtimes that its callers pass.
   return runtime as Runtime | undefined;
 }

@@ -3,9 +3,14 @@
  * hidden.
  */
 
-import { type Replacement, type Replacements, replaceIn, wrapMethod } from './patch.ts';
-import { refusalOf } from './real-operations.ts';
-import { noteRealOperation, outsideOfCode, refuse } from './runtime.ts';
+import {
+  type RuntimeReplacement,
+  type RuntimeReplacements,
+  replaceIn,
+  wrapMethod,
+} from './patch.ts';
+import { uncontrolledUseMessage } from './real-operations.ts';
+import { abortSearch, noteRealOperation, runOutsideRuntime } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
 /** Replaces the functions that reach files, the network, other processes and the console. */
@@ -13,20 +18,20 @@ export function blockIo(): void {
   replaceFetch();
   if (builtIn === undefined) return;
   const files = builtIn('node:fs');
-  replaceUnlessLive(files, { ...allBlocked(files, 'fs'), writeSync });
-  replaceUnlessLive(files.promises, allBlocked(files.promises, 'fs.promises'));
+  replaceUnlessLive(files, { ...blockModule(files, 'fs'), writeSync });
+  replaceUnlessLive(files.promises, blockModule(files.promises, 'fs.promises'));
   // A client may have connected before the search.
-  const network = blocked('the network');
+  const network = blockedFunction('the network');
   replaceUnlessLive(builtIn('node:net').Socket.prototype, {
     connect: network,
     write: network,
     end: network,
   });
   const processes = builtIn('node:child_process');
-  replaceIn(processes, allBlocked(processes, 'child_process'));
+  replaceIn(processes, blockModule(processes, 'child_process'));
   watchOtherThreads();
   // The code runs thousands of times, and would print the same each time.
-  for (const name of PRINTING) silence(console, name, () => undefined);
+  for (const name of CONSOLE_METHODS) silence(console, name, () => undefined);
   for (const stream of [process.stdout, process.stderr]) silence(stream, 'write', writeNothing);
 }
 
@@ -34,17 +39,17 @@ const REPLACE_FETCH =
   'Add a fake with a method fetch to the world, as in world: { net }, and write replaces: { net: globalThis }.';
 
 /** Re-executed code keeps the original functions. Its sockets are tapped, and its file operations are awaited. */
-function replaceUnlessLive(object: object, replacements: Replacements): void {
+function replaceUnlessLive(object: object, replacements: RuntimeReplacements): void {
   for (const [name, replacement] of Object.entries(replacements))
     wrapMethod(object, name, (runtime, { args, original }) =>
       runtime.live ? original(...args) : replacement(runtime, ...args),
     );
 }
 
-function silence(object: object, name: string, silent: Replacement): void {
+function silence(object: object, name: string, silent: RuntimeReplacement): void {
   wrapMethod(object, name, (runtime, { args, original }) =>
     runtime.live?.isSilent === false
-      ? outsideOfCode(() => original(...args))
+      ? runOutsideRuntime(() => original(...args))
       : silent(runtime, ...args),
   );
 }
@@ -53,43 +58,43 @@ function silence(object: object, name: string, silent: Replacement): void {
 export function replaceFetch(): void {
   wrapMethod(globalThis, 'fetch', (runtime, { args, original }) => {
     const { live } = runtime;
-    if (live === undefined) return blocked('fetch', REPLACE_FETCH)(runtime);
+    if (live === undefined) return blockedFunction('fetch', REPLACE_FETCH)(runtime);
     return (async () => live.fetch(Reflect.construct(Request, args), original))();
   });
 }
 
 /** Replaces a function that the code may not use. */
-const blocked =
-  (what: string, remedy?: string): Replacement =>
+const blockedFunction =
+  (description: string, remedy?: string): RuntimeReplacement =>
   () =>
-    refuse(outsideOfCode(() => refusalOf(what, remedy)));
+    abortSearch(runOutsideRuntime(() => uncontrolledUseMessage(description, remedy)));
 
 /** Synchronous reads give the same result each time, and Node.js loads modules with them. */
 const READS = /^(read|l?stat|fstat|exists|access|realpath|open|close)\w*Sync$/;
 
 /** Blocks the functions of a module, but not its classes. */
-const allBlocked = (module: object, place: string): Replacements =>
+const blockModule = (module: object, moduleName: string): RuntimeReplacements =>
   Object.fromEntries(
     Object.entries(module).flatMap(([name, member]) =>
       typeof member === 'function' && /^[a-z]/.test(name) && !READS.test(name)
-        ? [[name, blocked(`${place}.${name}`)]]
+        ? [[name, blockedFunction(`${moduleName}.${name}`)]]
         : [],
     ),
   );
 
 /** Loggers write to the descriptors 1 and 2. */
-const writeSync: Replacement = (runtime, descriptor, data) =>
+const writeSync: RuntimeReplacement = (runtime, descriptor, data) =>
   descriptor === 1 || descriptor === 2
     ? Buffer.byteLength(String(data))
-    : blocked('fs.writeSync')(runtime);
+    : blockedFunction('fs.writeSync')(runtime);
 
-const writeNothing: Replacement = (_, ...args) => {
+const writeNothing: RuntimeReplacement = (_, ...args) => {
   const callback = args.at(-1);
   if (typeof callback === 'function') process.nextTick(callback);
   return true;
 };
 
-const PRINTING = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'table', 'dir'];
+const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'table', 'dir'];
 
 const IMPORT_FIRST =
   'If this is an import(), import the module at the top of the spec as well, so that it is already loaded. Otherwise pass the code a fake instead.';
@@ -104,12 +109,14 @@ function watchOtherThreads(): void {
   for (const [owner, name] of channels.filter(([owner, name]) => name in owner))
     wrapMethod(owner, name, ({ live }, { args, original }) => {
       live?.noteMessage();
-      noteRealOperation(() => refusalOf('import() or a message to another thread', IMPORT_FIRST));
-      return outsideOfCode(() => original(...args));
+      noteRealOperation(() =>
+        uncontrolledUseMessage('import() or a message to another thread', IMPORT_FIRST),
+      );
+      return runOutsideRuntime(() => original(...args));
     });
   // Some versions of Node.js clone through a MessageChannel.
   wrapMethod(globalThis, 'structuredClone', (_, { args: [value, ...options], original }) =>
-    outsideOfCode(() => {
+    runOutsideRuntime(() => {
       try {
         return original(value, ...options);
       } catch {
@@ -117,7 +124,7 @@ function watchOtherThreads(): void {
       }
     }),
   );
-  replaceUnlessLive(Atomics, { waitAsync: blocked('Atomics.waitAsync') });
+  replaceUnlessLive(Atomics, { waitAsync: blockedFunction('Atomics.waitAsync') });
 }
 
 /** Copies arrays and plain objects. The rows of a `FakeTable` are proxies, which `structuredClone` rejects. */

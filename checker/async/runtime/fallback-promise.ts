@@ -20,7 +20,7 @@ class FallbackPromise {
   #reactions: Job[] = [];
 
   constructor(executor: (resolve: Settle, reject: Settle) => void) {
-    this.#follow(executor);
+    this.#runExecutor(executor);
   }
 
   static resolve(value?: unknown): FallbackPromise {
@@ -34,7 +34,7 @@ class FallbackPromise {
   }
 
   /** Lets an executor settle this promise. Only its first call of `resolve` or `reject` counts. */
-  #follow(executor: (resolve: Settle, reject: Settle) => void): void {
+  #runExecutor(executor: (resolve: Settle, reject: Settle) => void): void {
     let isCalled = false;
     const once = (settle: Settle) => (value: unknown) => {
       if (isCalled) return;
@@ -55,7 +55,8 @@ class FallbackPromise {
   #resolve(value: unknown): void {
     const then: unknown = typeof value === 'object' && value !== null && Reflect.get(value, 'then');
     if (typeof then !== 'function') this.#settle('fulfilled', value);
-    else jobs.push(() => this.#follow((...functions) => Reflect.apply(then, value, functions)));
+    else
+      jobs.push(() => this.#runExecutor((...functions) => Reflect.apply(then, value, functions)));
   }
 
   #settle(state: 'fulfilled' | 'rejected', value: unknown): void {
@@ -87,11 +88,11 @@ class FallbackPromise {
     return this.then(undefined, rejected);
   }
 
-  finally(last: () => unknown): FallbackPromise {
+  finally(onFinally: () => unknown): FallbackPromise {
     return this.then(
-      (value: unknown) => FallbackPromise.resolve(last()).then(() => value),
+      (value: unknown) => FallbackPromise.resolve(onFinally()).then(() => value),
       (reason: unknown) =>
-        FallbackPromise.resolve(last()).then(() => FallbackPromise.reject(reason)),
+        FallbackPromise.resolve(onFinally()).then(() => FallbackPromise.reject(reason)),
     );
   }
 }

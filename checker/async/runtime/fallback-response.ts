@@ -13,11 +13,11 @@ let subclass: typeof Response | undefined;
  * loads `Response` lazily.
  */
 export function fallbackResponse(): typeof Response {
-  subclass ??= subclassOf(Response);
+  subclass ??= createSubclass(Response);
   return subclass;
 }
 
-function subclassOf(Native: typeof Response): typeof Response {
+function createSubclass(Native: typeof Response): typeof Response {
   class Fallback extends Native {
     constructor(...[body, init]: ConstructorParameters<typeof Native>) {
       super(body, init);
@@ -29,15 +29,15 @@ function subclassOf(Native: typeof Response): typeof Response {
       return new Fallback(JSON.stringify(data), { ...init, headers });
     }
   }
-  const reading = (name: 'text' | 'json', parse: (body: string) => unknown) =>
+  const bodyReader = (name: 'text' | 'json', parse: (body: string) => unknown) =>
     function (this: Response) {
       const body = bodies.get(this);
       if (body === undefined) return Native.prototype[name].call(this);
       return Promise.resolve(body).then(parse);
     };
   Object.assign(Fallback.prototype, {
-    text: reading('text', String),
-    json: reading('json', JSON.parse),
+    text: bodyReader('text', String),
+    json: bodyReader('json', JSON.parse),
   });
   return Object.defineProperty(Fallback, 'name', { value: Native.name });
 }

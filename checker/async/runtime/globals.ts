@@ -31,7 +31,7 @@ export function replaceSavedFunctions(): void {
 }
 
 /** V8 would compile in the background, without an async resource. Node.js does so itself when code first uses `Response`. */
-function compileAtOnce(): void {
+function compileWasmSynchronously(): void {
   const wasm = Reflect.get(globalThis, 'WebAssembly');
   if (wasm === undefined) return;
   const make = (type: string, ...args: readonly unknown[]): unknown =>
@@ -60,7 +60,7 @@ export function replaceGlobals(): void {
   replaceClockObjects();
   replaceProcessEvents();
   releaseStorages();
-  compileAtOnce();
+  compileWasmSynchronously();
   replaceWebCrypto();
   if (builtIn !== undefined) replaceProperty(process, 'pid', ({ host }) => host.pid);
   replaceSavedFunctions();

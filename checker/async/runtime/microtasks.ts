@@ -9,27 +9,27 @@ const tick: (() => void) | undefined = Reflect.get(globalThis.process ?? {}, '_t
  * Runs ticks and microtasks until none is left.
  * @param onError gets each exception that escapes from one of them
  */
-export function settle(onError: (error: unknown) => void): void {
+export function drainMicrotasks(onError: (error: unknown) => void): void {
   if (tick === undefined) {
     runJobs(onError);
     return;
   }
-  let isSettled = false;
+  let hasRunMicrotask = false;
   Promise.resolve().then(() => {
-    isSettled = true;
+    hasRunMicrotask = true;
   });
-  for (let isOver = false; !isOver; ) {
+  for (let isDrained = false; !isDrained; ) {
     try {
       tick();
-      isOver = true;
+      isDrained = true;
     } catch (error) {
       onError(error);
     }
   }
-  if (!isSettled)
+  if (!hasRunMicrotask)
     throw new Error('Async code must be run from a macrotask, not from a promise callback.');
 }
 
 /** Runs a function so that `drainMicrotasks` can settle its promises. */
-export const settling: <Result>(run: () => Result) => Result =
+export const withDrainablePromises: <Result>(run: () => Result) => Result =
   tick === undefined ? withFallbackPromises : (run) => run();

@@ -3,7 +3,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { abandonRecentCode } from './async-resources.ts';
-import { atText } from './real-operations.ts';
+import { locationSuffix } from './real-operations.ts';
 import { builtIn } from './shared.ts';
 
 /** An `await` or a `then` whose promise has not settled. */
@@ -40,22 +40,22 @@ function waitsAfter(replay: () => unknown): readonly Wait[] {
  * Replays a task that can make no more progress, to find out whether it is deadlocked or waits for something outside of the search.
  * @throws ModelError if it waits for a promise that it did not create
  */
-export function refuseOutsidePromises(task: string, replay: () => unknown): void {
+export function rejectOutsidePromises(task: string, replay: () => unknown): void {
   const wait = waitsAfter(replay).find(({ isOutside }) => isOutside);
   if (wait === undefined) return;
   abandonRecentCode();
   throw new ModelError(
-    `${task} waits${atText(wait.locate())} for a promise that was created outside the task, which Holds cannot control. Await that promise before the check, create it inside the task, or load its module with freshModules.`,
+    `${task} waits${locationSuffix(wait.locate())} for a promise that was created outside the task, which Holds cannot control. Await that promise before the check, create it inside the task, or load its module with freshModules.`,
   );
 }
 
 /** Adds the location at which the task waits to an error whose stack had none of the user's code. */
-export function withPlaceOfWait(error: ModelError, replay: () => unknown): ModelError {
+export function withWaitLocation(error: ModelError, replay: () => unknown): ModelError {
   const location = waitsAfter(replay)
     .findLast(({ locate }) => locate() !== undefined)
     ?.locate();
   abandonRecentCode();
   return location === undefined
     ? error
-    : new ModelError(`${error.message} The task waits${atText(location)}.`);
+    : new ModelError(`${error.message} The task waits${locationSuffix(location)}.`);
 }

@@ -11,7 +11,7 @@ import { currentRuntime, type Runtime } from './runtime.ts';
 
 export { isReplaced, REPLACED } from '../../language/sources/patch.ts';
 
-export type Replacement = ReplacementIn<Runtime>;
-export type Replacements = Readonly<Record<string, Replacement>>;
+export type RuntimeReplacement = ReplacementIn<Runtime>;
+export type RuntimeReplacements = Readonly<Record<string, RuntimeReplacement>>;
 
 export const { replaceIn, wrapMethod, replaceProperty } = patcherFor(currentRuntime);

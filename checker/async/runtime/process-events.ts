@@ -6,8 +6,8 @@
 import type { EventEmitter } from 'node:events';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { replaceIn, wrapMethod } from './patch.ts';
-import { refusalOf } from './real-operations.ts';
-import { outsideOfCode, type Runtime, refuse } from './runtime.ts';
+import { uncontrolledUseMessage } from './real-operations.ts';
+import { abortSearch, type Runtime, runOutsideRuntime } from './runtime.ts';
 import { builtIn, shared } from './shared.ts';
 
 const events = shared('holds.processEvents', () => ({
@@ -87,7 +87,11 @@ function emit(runtime: Runtime, event: unknown, ...args: readonly unknown[]): bo
 function exit(runtime: Runtime): never {
   const handled = events.handling.get(runtime);
   if (handled === undefined)
-    refuse(outsideOfCode(() => refusalOf('process.exit', 'Return or throw an error instead.')));
+    abortSearch(
+      runOutsideRuntime(() =>
+        uncontrolledUseMessage('process.exit', 'Return or throw an error instead.'),
+      ),
+    );
   runtime.uncaught(handled.error);
   throw handled.error;
 }

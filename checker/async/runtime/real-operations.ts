@@ -10,14 +10,14 @@ const USE_A_FAKE =
   'Pass the code a fake instead, or substitute one for the imported object with replaces: { … }.';
 
 /** ` at src/booking.ts:12`, or an empty string if the location is unknown. */
-export const atText = (location: SourceLocation | undefined): string =>
+export const locationSuffix = (location: SourceLocation | undefined): string =>
   location === undefined ? '' : ` at ${formatLocation(location)}`;
 
 /** The error message for something that the running code may not use, with the location of the call. */
-export const refusalOf = (what: string, remedy = USE_A_FAKE): string =>
-  `the code uses ${what}${atText(callerLocation()())}, which Holds cannot control. ${remedy}`;
+export const uncontrolledUseMessage = (description: string, remedy = USE_A_FAKE): string =>
+  `the code uses ${description}${locationSuffix(callerLocation()())}, which Holds cannot control. ${remedy}`;
 
-const SAVED =
+const IMPORT_HOLDS_FIRST =
   'A module saved the original function before Holds was loaded, as in const sleep = promisify(setTimeout). Import Holds first, or load that module with freshModules.';
 
 const INSTEAD_OF_CHANNEL =
@@ -29,8 +29,8 @@ const USE_SYNC =
 
 /** Types of async resources, with their descriptions for the user and the remedy. */
 const OPERATIONS: readonly (readonly [types: RegExp, what: string, remedy?: string])[] = [
-  [/^(Timeout|Immediate)$/, 'a real Node.js timer', SAVED],
-  [/^RANDOM(BYTES|PRIME)REQUEST$/, 'real random numbers', SAVED],
+  [/^(Timeout|Immediate)$/, 'a real Node.js timer', IMPORT_HOLDS_FIRST],
+  [/^RANDOM(BYTES|PRIME)REQUEST$/, 'real random numbers', IMPORT_HOLDS_FIRST],
   // A module loader such as tsx runs in another thread.
   [/^MESSAGEPORT$/, 'a MessageChannel or import()', INSTEAD_OF_CHANNEL],
   [/^(FS|FILE|DIRHANDLE|STATWATCHER)/, 'the file system'],
@@ -48,15 +48,16 @@ export function watchOperation(
   report: (message: () => string) => void,
 ): void {
   if (type === 'Timeout' && isHousekeeping(resource)) return;
-  const [, what, remedy] = OPERATIONS.find(([types]) => types.test(type)) ?? [];
-  const inThreadPool = () => report(() => refusalOf(THREAD_POOL, USE_SYNC));
-  if (what !== undefined) report(() => refusalOf(what, remedy));
+  const [, description, remedy] = OPERATIONS.find(([types]) => types.test(type)) ?? [];
+  const inThreadPool = () => report(() => uncontrolledUseMessage(THREAD_POOL, USE_SYNC));
+  if (description !== undefined) report(() => uncontrolledUseMessage(description, remedy));
   // Synchronous compression calls `writeSync` instead.
   else if (type === 'ZLIB') afterCall(resource, 'write', inThreadPool);
   // A job of `node:crypto` returns its error and its result if it is synchronous.
   else if (type.endsWith('REQUEST') && 'run' in resource)
     afterCall(resource, 'run', (result) => Array.isArray(result) || inThreadPool());
-  else if (!PASSIVE.includes(type)) report(() => refusalOf(`a native operation (${type})`));
+  else if (!PASSIVE.includes(type))
+    report(() => uncontrolledUseMessage(`a native operation (${type})`));
 }
 
 /** Only the timers of Node.js itself start unreferenced and without arguments, such as the one that expires the cached `Date` header. */

@@ -11,11 +11,11 @@ import {
   abandonedRuntime,
   abandonRecentCode,
   isUnwatched,
-  unwatched,
-  watchingResources,
+  runUnwatched,
+  runWatchingResources,
 } from './async-resources.ts';
 import { HOLDS, liveRuntime, runAs } from './live-context.ts';
-import { settling } from './microtasks.ts';
+import { withDrainablePromises } from './microtasks.ts';
 import { shared } from './shared.ts';
 import type { VirtualHost } from './virtual-host.ts';
 
@@ -26,9 +26,9 @@ export interface Runtime {
   /** The timers, the clock and the random numbers. */
   readonly host: VirtualHost;
   /** Calls a method of a fake. */
-  ask(fake: string, method: string, args: readonly unknown[]): unknown;
+  callFake(fake: string, method: string, args: readonly unknown[]): unknown;
   /** The client of the fake that replaces an imported object, if there is one. */
-  instead(object: object): object | undefined;
+  replacementFor(object: object): object | undefined;
   /** The task that is running, or that has called the fake that is running. */
   caller(): string;
   /** Reports an error that nothing in the code has handled. */
@@ -44,20 +44,20 @@ export interface LiveHooks {
   /** @param send the real `fetch`, if the code has called that function */
   fetch(request: Request, send?: (request: Request) => unknown): Promise<Response>;
   /** Ends the search with this error, even if the code catches it. */
-  refuse(error: ModelError): void;
+  abortSearch(error: ModelError): void;
   /** The code has sent a message to another thread or process, as `import()` does, and may wait for the reply. */
   noteMessage(): void;
 }
 
 /** The runtime of the running code, and the first error that must end the search. */
-const present: { runtime?: Runtime | undefined; refused?: ModelError | undefined } = shared(
+const current: { runtime?: Runtime | undefined; fatalError?: ModelError | undefined } = shared(
   'holds.runtime',
   () => ({}),
 );
 
 /** The runtime of the code that is running, or undefined if Holds is not running any. Every replaced function decides by this alone. */
 export const currentRuntime = (): Runtime | undefined =>
-  present.runtime ?? liveRuntime<Runtime>() ?? abandonedRuntime();
+  current.runtime ?? liveRuntime<Runtime>() ?? abandonedRuntime();
 
 providers.ofAsyncCode ??= () => currentRuntime()?.host;
 
@@ -65,31 +65,31 @@ providers.ofAsyncCode ??= () => currentRuntime()?.host;
  * Runs code synchronously in a runtime.
  * @throws ModelError if the code used something that Holds rejects, even if it caught that error
  */
-export function within<Result>(runtime: Runtime, run: () => Result): Result {
-  const { runtime: outer, refused } = present;
-  present.runtime = runtime;
+export function runInRuntime<Result>(runtime: Runtime, run: () => Result): Result {
+  const { runtime: outer, fatalError } = current;
+  current.runtime = runtime;
   try {
     const result = withCallsAllowed(() =>
-      watchingResources(runtime, () => settling(run), noteRealOperation),
+      runWatchingResources(runtime, () => withDrainablePromises(run), noteRealOperation),
     );
-    if (present.refused !== undefined) throw present.refused;
+    if (current.fatalError !== undefined) throw current.fatalError;
     return result;
   } catch (error) {
-    throw present.refused ?? error;
+    throw current.fatalError ?? error;
   } finally {
-    present.runtime = outer;
-    present.refused = refused;
+    current.runtime = outer;
+    current.fatalError = fatalError;
   }
 }
 
 /** Runs a part of the checker with the real timers and I/O, while user code is running. */
-export function outsideOfCode<Result>(run: () => Result): Result {
-  const { runtime } = present;
-  present.runtime = undefined;
+export function runOutsideRuntime<Result>(run: () => Result): Result {
+  const { runtime } = current;
+  current.runtime = undefined;
   try {
-    return unwatched(liveRuntime() === undefined ? run : () => runAs(HOLDS, run));
+    return runUnwatched(liveRuntime() === undefined ? run : () => runAs(HOLDS, run));
   } finally {
-    present.runtime = runtime;
+    current.runtime = runtime;
   }
 }
 
@@ -101,8 +101,8 @@ export class UnlocatedOperation extends ModelError {}
  * @param message is called only for the first such operation
  */
 export function noteRealOperation(message: () => string): void {
-  if (present.runtime === undefined || isUnwatched()) return;
-  present.refused ??= outsideOfCode(() =>
+  if (current.runtime === undefined || isUnwatched()) return;
+  current.fatalError ??= runOutsideRuntime(() =>
     callerLocation()() === undefined
       ? new UnlocatedOperation(message())
       : new ModelError(message()),
@@ -111,19 +111,19 @@ export function noteRealOperation(message: () => string): void {
 }
 
 /** Ends the search with an error, even if the code catches it. */
-export function refuse(message: string): never {
-  const error = present.refused ?? new ModelError(message);
-  if (present.runtime) present.refused = error;
-  else liveRuntime<Runtime>()?.live?.refuse(error);
+export function abortSearch(message: string): never {
+  const error = current.fatalError ?? new ModelError(message);
+  if (current.runtime) current.fatalError = error;
+  else liveRuntime<Runtime>()?.live?.abortSearch(error);
   throw error;
 }
 
 /** Runs a part of the checker that the code has called. A ModelError there ends the search. */
-export function refusing<Result>(run: () => Result): Result {
+export function abortOnModelError<Result>(run: () => Result): Result {
   try {
     return run();
   } catch (error) {
-    if (error instanceof ModelError) refuse(error.message);
+    if (error instanceof ModelError) abortSearch(error.message);
     throw error;
   }
 }

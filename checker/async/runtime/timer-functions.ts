@@ -4,7 +4,12 @@
  */
 
 import { inCurrentContext } from './async-context.ts';
-import { type Replacement, type Replacements, replaceIn, wrapMethod } from './patch.ts';
+import {
+  type RuntimeReplacement,
+  type RuntimeReplacements,
+  replaceIn,
+  wrapMethod,
+} from './patch.ts';
 import type { Runtime } from './runtime.ts';
 import { builtIn } from './shared.ts';
 import type { TimerKind, VirtualTimers } from './virtual-timers.ts';
@@ -77,7 +82,7 @@ class Timeout extends Handle {
   }
 }
 
-const CALLBACK_TIMERS: Replacements = {
+const CALLBACK_TIMERS: RuntimeReplacements = {
   setTimeout: (runtime, callback, wait, ...args) =>
     new Timeout(runtime, 'timeout', callback, wait, args),
   setInterval: (runtime, callback, wait, ...args) =>
@@ -85,21 +90,21 @@ const CALLBACK_TIMERS: Replacements = {
   setImmediate: (runtime, callback, ...args) => new Handle(runtime, 'immediate', callback, 0, args),
 };
 
-const clearTimer: Replacement = ({ host }, timer) => {
+const clearTimer: RuntimeReplacement = ({ host }, timer) => {
   if (timer instanceof Timeout) timer.close();
   else if (typeof timer === 'number' || typeof timer === 'string')
     host.timers.stop(Number(timer) - 1);
 };
 
-const CLEARING: Replacements = {
+const CLEAR_FUNCTIONS: RuntimeReplacements = {
   clearTimeout: clearTimer,
   clearInterval: clearTimer,
   clearImmediate: (_, immediate) => void (immediate instanceof Handle && immediate.clear()),
 };
 
 /** A client that outlives an execution, such as a pool, also clears timers that it started outside one. */
-function replaceClearing(object: object): void {
-  for (const [name, clear] of Object.entries(CLEARING))
+function replaceClearFunctions(object: object): void {
+  for (const [name, clear] of Object.entries(CLEAR_FUNCTIONS))
     wrapMethod(object, name, (runtime, { args: [timer], original }) => {
       const isReal = typeof timer === 'object' && !(timer instanceof Handle);
       return isReal && runtime.live ? original(timer) : clear(runtime, timer);
@@ -160,7 +165,7 @@ async function* ticks(runtime: Runtime, wait: unknown, value: unknown, options: 
 }
 
 /** `AbortSignal.timeout`, which keeps no process alive. */
-const abortAfter: Replacement = (runtime, wait) => {
+const abortAfter: RuntimeReplacement = (runtime, wait) => {
   const controller = new AbortController();
   const abort = () =>
     controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
@@ -171,11 +176,11 @@ const abortAfter: Replacement = (runtime, wait) => {
 /** Makes every function that starts or clears a timer use the virtual timers of the running code. */
 export function replaceTimers(): void {
   replaceIn(globalThis, CALLBACK_TIMERS);
-  replaceClearing(globalThis);
+  replaceClearFunctions(globalThis);
   replaceIn(AbortSignal, { timeout: abortAfter });
   if (builtIn === undefined) return;
   replaceIn(builtIn('node:timers'), CALLBACK_TIMERS);
-  replaceClearing(builtIn('node:timers'));
+  replaceClearFunctions(builtIn('node:timers'));
   // `promisify(setTimeout)` returns the function of this module, too.
   const promises = builtIn('node:timers/promises');
   replaceIn(promises, {

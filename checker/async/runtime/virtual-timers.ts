@@ -43,7 +43,7 @@ export interface TimerOwner {
   identify(kind: TimerKind): readonly [id: number, call: string];
 }
 
-const LONGEST_WAIT = 2 ** 31 - 1;
+const MAX_DELAY = 2 ** 31 - 1;
 
 /** The milliseconds that Node.js really waits. */
 const delayOf = (wait: number): number => Math.max(1, Math.trunc(wait));
@@ -69,7 +69,7 @@ export class VirtualTimers {
   /** Starts a timer and returns its id. */
   start(kind: TimerKind, callback: () => void, milliseconds = 0): number {
     const [id, call] = this.#owner.identify(kind);
-    const wait = milliseconds > LONGEST_WAIT ? 1 : Math.max(0, milliseconds || 0);
+    const wait = milliseconds > MAX_DELAY ? 1 : Math.max(0, milliseconds || 0);
     this.#entries.set(id, { kind, wait, call, callback, due: 0, hasRef: true, turn: 0 });
     this.refresh(id);
     return id;

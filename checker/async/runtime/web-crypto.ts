@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import { wrapMethod } from './patch.ts';
-import { refusalOf } from './real-operations.ts';
-import { outsideOfCode, refuse } from './runtime.ts';
+import { uncontrolledUseMessage } from './real-operations.ts';
+import { abortSearch, runOutsideRuntime } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
 // Makes `crypto.subtle` usable in the code under test. Web Crypto works in the thread pool, for which a replay cannot wait. Its results
@@ -25,7 +25,7 @@ const METHODS = {
 /** These operations draw random numbers inside OpenSSL, so each replay would get another result. */
 const RANDOMISED = /^(generateKey |sign (ECDSA|RSA-PSS|ML-DSA)|(encrypt|wrapKey) RSA-OAEP)/i;
 
-const THREAD = `
+const WORKER_SOURCE = `
 const { port, done } = require('node:worker_threads').workerData;
 port.on('message', async ({ method, args }) => {
   try {
@@ -38,7 +38,7 @@ port.on('message', async ({ method, args }) => {
 });`;
 
 /** The time after which the other thread is taken to have failed, in milliseconds. */
-const PATIENCE = 60_000;
+const THREAD_TIMEOUT = 60_000;
 
 interface Reply {
   readonly value?: unknown;
@@ -50,11 +50,15 @@ interface Reply {
 /** Makes the methods of `crypto.subtle` finish at once while Holds runs code. */
 export function replaceWebCrypto(): void {
   if (builtIn === undefined) return;
-  for (const [method, at] of Object.entries(METHODS))
+  for (const [method, algorithmIndex] of Object.entries(METHODS))
     wrapMethod(crypto.subtle, method, (_, { args }) => {
-      const operation = `${method} ${Object(args[at]).name ?? args[at]}`;
+      const operation = `${method} ${Object(args[algorithmIndex]).name ?? args[algorithmIndex]}`;
       if (RANDOMISED.test(operation))
-        refuse(outsideOfCode(() => refusalOf(`crypto.subtle with ${operation}`, IS_RANDOM)));
+        abortSearch(
+          runOutsideRuntime(() =>
+            uncontrolledUseMessage(`crypto.subtle with ${operation}`, IS_RANDOM),
+          ),
+        );
       return resultOf(method, args);
     });
 }
@@ -64,8 +68,8 @@ const IS_RANDOM =
 
 async function resultOf(method: string, args: readonly unknown[]): Promise<unknown> {
   const { value, error, failure } =
-    outsideOfCode(() => callInThread(method, args)) ??
-    refuse(`crypto.subtle.${method} did not finish within a minute.`);
+    runOutsideRuntime(() => callInThread(method, args)) ??
+    abortSearch(`crypto.subtle.${method} did not finish within a minute.`);
   if (failure !== undefined) throw new DOMException(...failure);
   if (error !== undefined) throw error;
   return value;
@@ -80,10 +84,15 @@ function callInThread(method: string, args: readonly unknown[]): Reply | undefin
     const { port1, port2 } = new MessageChannel();
     thread = { port: port1, done: new Int32Array(new SharedArrayBuffer(4)) };
     const workerData = { port: port2, done: thread.done };
-    new Worker(THREAD, { eval: true, execArgv: [], workerData, transferList: [port2] }).unref();
+    new Worker(WORKER_SOURCE, {
+      eval: true,
+      execArgv: [],
+      workerData,
+      transferList: [port2],
+    }).unref();
   }
   Atomics.store(thread.done, 0, 0);
   thread.port.postMessage({ method, args });
-  Atomics.wait(thread.done, 0, 0, PATIENCE);
+  Atomics.wait(thread.done, 0, 0, THREAD_TIMEOUT);
   return receiveMessageOnPort(thread.port)?.message;
 }

@@ -1,4 +1,4 @@
-import { refuse } from '../runtime/runtime.ts';
+import { abortSearch } from '../runtime/runtime.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { driverOf, type Send } from '../tasks/driver.ts';
 import type { Fake } from './fakes/fake.ts';
@@ -44,7 +44,7 @@ function connectedClient(fake: Fake, ask: Ask, isReplacing: boolean): object {
     place,
     onMissing: (member) =>
       isReplacing || driverOf(own) || driverOf(part)
-        ? refuse(
+        ? abortSearch(
             `${place}.${member} is not implemented by the fake. Add a method ${member} to its class, or to a subclass. If the code only reads it, add a getter: get ${member}() { return undefined; }`,
           )
         : void missingMembers.add(`${place}.${member}`),
@@ -87,7 +87,7 @@ function clientOf(
 /** Adds the fake's getters to the members, and keeps tasks from its fields. */
 function guarded(fake: object, { place, onMissing }: Site, members: object): object {
   const rejectField = (name: string | symbol): never =>
-    refuse(
+    abortSearch(
       `${place}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead. If the field is a constant, make it a getter. A fake cannot store a listener, so for a subscription let the task loop over a blocking method.`,
     );
   return new Proxy(members, {

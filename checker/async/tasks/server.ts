@@ -1,4 +1,4 @@
-import { refuse } from '../runtime/runtime.ts';
+import { abortSearch } from '../runtime/runtime.ts';
 
 /** What a task returns to become a server: its functions are the requests, and its other fields are shown to properties. */
 export type Server = Readonly<Record<string, unknown>>;
@@ -23,7 +23,7 @@ export function refuseServerInstance(task: string, value: unknown, hasWorked: bo
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === null || prototype === Object.prototype || !hasFunctions(prototype)) return;
   if (hasWorked && Object.keys(Object(value)).length > 0) return;
-  refuse(
+  abortSearch(
     `${task} returns an instance of ${prototype.constructor.name || 'a class'}, whose methods Holds would never call. To make the task a server, return a plain object with a function for each request, as in { ann: () => server.book('ann') }. Otherwise return plain data.`,
   );
 }

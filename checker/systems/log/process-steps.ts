@@ -33,7 +33,7 @@ export interface LocalStep {
   /** The number of the log line that contains it. */
   readonly line: number;
   /** A logical time, greater than that of all steps on which it depends. */
-  readonly turn: number;
+  readonly logicalTime: number;
   /** Its number among the steps of the process, from 1. */
   readonly number: number;
   /** An action or a timer. */
@@ -228,7 +228,7 @@ export class ProcessSteps {
           kind,
           processIndex,
           line,
-          turn: logicalTime,
+          logicalTime,
           number,
           action,
           received,

@@ -188,8 +188,8 @@ export class ProcessTracker {
     return {
       enabledActions: this.#matcher.enabledActions(this.#candidates[0]!),
       recentSteps: [
-        ...new Map([...causes, ...recentSteps].map((step) => [step.turn, step])).values(),
-      ].sort((step, b) => step.turn - b.turn),
+        ...new Map([...causes, ...recentSteps].map((step) => [step.logicalTime, step])).values(),
+      ].sort((step, b) => step.logicalTime - b.logicalTime),
     };
   }
 }

@@ -78,7 +78,7 @@ export class MatchStatistics<Example> {
   }
 
   /** The most frequent first. */
-  get findings(): readonly DifferenceGroup<Example>[] {
+  get differenceGroups(): readonly DifferenceGroup<Example>[] {
     return [...this.#groups.values()].sort((a, b) => b.count - a.count);
   }
 }

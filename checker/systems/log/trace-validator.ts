@@ -37,11 +37,11 @@ export interface ValidationResult {
   /** How often each kind of step matches. */
   readonly tallies: readonly StepTally[];
   /** All differences, including later ones, grouped by what differs. */
-  readonly findings: readonly DifferenceGroup<LogDifference>[];
+  readonly differenceGroups: readonly DifferenceGroup<LogDifference>[];
   /** How many messages were sent and never received. */
   readonly neverReceived: number;
   /** Whether several states of a process match the same lines. */
-  readonly isUnclear: boolean;
+  readonly isAmbiguous: boolean;
   /** The names in the log of the processes that have no line. */
   readonly silentProcesses: readonly string[];
   /** The state fields that no line logs, such as `field term of server`. */
@@ -51,7 +51,7 @@ export interface ValidationResult {
 interface Line {
   readonly number: number;
   readonly text: unknown;
-  readonly readings: readonly LogEvent[];
+  readonly events: readonly LogEvent[];
   next: Line | undefined;
   /** Whether it was compared again after a difference. */
   isRetry: boolean;
@@ -61,7 +61,7 @@ interface Line {
 interface ProcessLog {
   readonly processIndex: number;
   readonly id: ProcessId;
-  readonly follower: ProcessTracker;
+  readonly tracker: ProcessTracker;
   hasLines: boolean;
   first: Line | undefined;
   last: Line | undefined;
@@ -174,10 +174,8 @@ export class TraceValidator {
       differences,
       isUnclear: this.#isAmbiguous,
       silent: [...this.#byName].flatMap(([name, { hasLines }]) => (hasLines ? [] : [name])),
-      neverShown: [
-        ...new Set(this.#logs.flatMap(({ follower: tracker }) => tracker.unloggedFields)),
-      ],
-      lost: this.#logs.reduce((sum, { follower: tracker }) => sum + tracker.arriving.count, 0),
+      neverShown: [...new Set(this.#logs.flatMap(({ tracker }) => tracker.unloggedFields))],
+      lost: this.#logs.reduce((sum, { tracker }) => sum + tracker.arriving.count, 0),
     };
     this.#continuePastDifferences();
     return {
@@ -185,7 +183,7 @@ export class TraceValidator {
       matched: this.#matched,
       notCompared: this.#lines - this.#skipped - this.#matched - this.#differing,
       tallies: this.#statistics.tallies,
-      findings: this.#statistics.findings,
+      differenceGroups: this.#statistics.differenceGroups,
     };
   }
 
@@ -216,7 +214,7 @@ export class TraceValidator {
     for (; log.first !== undefined; log.first = log.first.next) {
       log.mismatches = [];
       const mismatches = this.#matchLine(log, log.first);
-      if (mismatches.length === log.first.readings.length) {
+      if (mismatches.length === log.first.events.length) {
         log.mismatches = mismatches;
         return;
       }
@@ -227,8 +225,8 @@ export class TraceValidator {
 
   /** Accepts the first interpretation of a line that matches. Returns why the earlier ones do not. */
   #matchLine(
-    { processIndex, follower: tracker }: ProcessLog,
-    { number, readings: events }: Line,
+    { processIndex, tracker }: ProcessLog,
+    { number, events }: Line,
   ): readonly LineMismatch[] {
     const mismatches: LineMismatch[] = [];
     for (const event of events) {
@@ -261,7 +259,7 @@ export class TraceValidator {
   #send(sent: SentMessage, key?: string): void {
     const receiver = this.#byId.get(sent.message.to);
     if (receiver === undefined) return;
-    receiver.follower.arriving.add(sent, key);
+    receiver.tracker.arriving.add(sent, key);
     if (isWaiting(receiver)) this.#woken.push(receiver);
   }
 
@@ -276,7 +274,7 @@ export class TraceValidator {
 
   /** Records the difference of a process and recovers its state, so that the same line or the next can be compared. */
   #recover(log: ProcessLog): void {
-    const { processIndex, follower: tracker, mismatches } = log;
+    const { processIndex, tracker, mismatches } = log;
     const line = log.first!;
     const [event, mismatch] = furthestMatch(line, mismatches);
     const { part } = mismatch;
@@ -338,7 +336,7 @@ export class TraceValidator {
   }
 
   /** The difference of a process, for the interpretation that matches furthest. */
-  #differenceOf({ processIndex, follower: tracker, first, mismatches }: ProcessLog): LogDifference {
+  #differenceOf({ processIndex, tracker, first, mismatches }: ProcessLog): LogDifference {
     const { number: line, text } = first!;
     const [, furthest] = furthestMatch(first!, mismatches);
     const details = { ...tracker.discrepancy(furthest), ...tracker.differenceContext(furthest) };
@@ -346,7 +344,7 @@ export class TraceValidator {
   }
 }
 
-const furthestMatch = ({ readings: events }: Line, mismatches: readonly LineMismatch[]) =>
+const furthestMatch = ({ events }: Line, mismatches: readonly LineMismatch[]) =>
   mismatches
     .map((one, index) => [events[index]!, one] as const)
     .reduce((one, other) => (other[1].matchedParts > one[1].matchedParts ? other : one));

@@ -62,7 +62,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
           return message;
       }
     });
-    const { findings } = validateLog(wrong, linesOf('etcd-raft.ndjson')).result;
+    const { differenceGroups: findings } = validateLog(wrong, linesOf('etcd-raft.ndjson')).result;
     expect(findings.map(({ name, count }) => [name, count])).toMatchInlineSnapshot(`
       [
         [

@@ -1,7 +1,7 @@
 import { ModelError, thrownMessage } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { onCrash } from '../../caller.ts';
-import { refuse, within } from '../../runtime/runtime.ts';
+import { abortSearch, runInRuntime } from '../../runtime/runtime.ts';
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import type { Captured } from '../../tasks/values/capture.ts';
 import type { FakeData } from '../../tasks/values/fake-data.ts';
@@ -34,7 +34,7 @@ export function execute(
   return data.withRestored(state.snapshot, (fake) => {
     const run = new FakeExecution(name, data, fake);
     try {
-      return within(run.runtime, () => run.after(state, event, circumstances));
+      return runInRuntime(run.runtime, () => run.after(state, event, circumstances));
     } finally {
       run.runtime.host.discard();
     }
@@ -148,7 +148,7 @@ class FakeExecution {
     const items: unknown[] = [];
     for await (const item of generator) if (items.push(item) > MAX_ITEMS) break;
     if (items.length > MAX_ITEMS || this.#observe().text !== before)
-      refuse(
+      abortSearch(
         `${this.#name}.${method} is a generator that changes the fake or does not end, but Holds reads all its items in one step. Return the generator function from a getter, and let it call another method for each item.`,
       );
     return items;
@@ -156,9 +156,9 @@ class FakeExecution {
 
   #rejectFailures(place: string, ending: Ending | undefined): void {
     const { uncaughtErrors } = this.runtime;
-    if (ending?.isError && ending.value instanceof ModelError) refuse(ending.value.message);
+    if (ending?.isError && ending.value instanceof ModelError) abortSearch(ending.value.message);
     if (uncaughtErrors.length > 0)
-      refuse(`${place}: the error "${thrownMessage(uncaughtErrors[0])}" was not caught.`);
+      abortSearch(`${place}: the error "${thrownMessage(uncaughtErrors[0])}" was not caught.`);
     this.#data.rejectSharedChanges(place);
   }
 
@@ -173,7 +173,7 @@ class FakeExecution {
       this.#data.snapshotOfResult(value, what, place, this.#fake, objects);
     if (isError) return { threw: snapshot('the error thrown by') };
     if (isObject(value) && hasMethodFields(value))
-      refuse(
+      abortSearch(
         `the result of ${place} contains functions, which cannot be stored in a state. Use a getter, which runs as part of the calling task: get ${place.split('.').at(-1)}() { return () => … }.`,
       );
     return { returned: snapshot('the result of') };

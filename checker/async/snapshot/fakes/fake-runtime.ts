@@ -1,6 +1,6 @@
 import { randomNumbers } from '../../../language/values/random-numbers.ts';
-import { settle } from '../../runtime/microtasks.ts';
-import { type Runtime, refuse } from '../../runtime/runtime.ts';
+import { drainMicrotasks } from '../../runtime/microtasks.ts';
+import { abortSearch, type Runtime } from '../../runtime/runtime.ts';
 import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { type PendingTimer, VirtualTimers } from '../../runtime/virtual-timers.ts';
 import { hashOf } from '../../tasks/values/snapshot.ts';
@@ -102,15 +102,15 @@ export class FakeRuntime implements Runtime {
   }
 
   settle(): void {
-    settle((error) => this.uncaught(error));
+    drainMicrotasks((error) => this.uncaught(error));
   }
 
-  ask(of: string): never {
-    return refuse(`a fake calls ${of}, but only the code under test may do that.`);
+  callFake(of: string): never {
+    return abortSearch(`a fake calls ${of}, but only the code under test may do that.`);
   }
 
-  instead(): never {
-    return refuse(
+  replacementFor(): never {
+    return abortSearch(
       'a fake uses an object listed in replaces, but only the code under test may do that.',
     );
   }

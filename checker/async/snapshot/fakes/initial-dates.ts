@@ -1,4 +1,4 @@
-import { within } from '../../runtime/runtime.ts';
+import { runInRuntime } from '../../runtime/runtime.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { capture } from '../../tasks/values/capture.ts';
 import { nameOf } from '../../tasks/values/class-table.ts';
@@ -76,7 +76,7 @@ export function atVirtualTime(fake: object, tree: Tree): Tree {
 function constructedAgain({ constructor }: object): unknown {
   if (typeof constructor !== 'function' || constructor.length > 0) return undefined;
   try {
-    return within(new FakeRuntime(), () => Reflect.construct(constructor, []));
+    return runInRuntime(new FakeRuntime(), () => Reflect.construct(constructor, []));
   } catch {
     return undefined;
   }

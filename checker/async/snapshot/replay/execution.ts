@@ -1,9 +1,14 @@
 import { ModelError } from '../../../language/errors.ts';
 import { inCurrentContext } from '../../runtime/async-context.ts';
 import { requireGlobals } from '../../runtime/globals.ts';
-import { settle } from '../../runtime/microtasks.ts';
+import { drainMicrotasks } from '../../runtime/microtasks.ts';
 import { raise } from '../../runtime/process-events.ts';
-import { type Runtime, refuse, refusing, within } from '../../runtime/runtime.ts';
+import {
+  abortOnModelError,
+  abortSearch,
+  type Runtime,
+  runInRuntime,
+} from '../../runtime/runtime.ts';
 import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { asWritten } from '../../tasks/driver.ts';
 import { type ErrorSource, type Failure, failureOf } from '../../tasks/endings.ts';
@@ -51,17 +56,17 @@ export function replayProcess(
   const execution = new Execution(program, log);
   try {
     if (beforeEvent === undefined)
-      return within(execution, () => {
+      return runInRuntime(execution, () => {
         execution.start(program);
         for (const event of log.events) execution.deliver(event);
         return execution.snapshot();
       });
-    within(execution, () => execution.start(program));
+    runInRuntime(execution, () => execution.start(program));
     for (const [index, event] of log.events.entries()) {
       beforeEvent(index);
-      within(execution, () => execution.deliver(event));
+      runInRuntime(execution, () => execution.deliver(event));
     }
-    return within(execution, () => execution.snapshot());
+    return runInRuntime(execution, () => execution.snapshot());
   } finally {
     execution.host.discard();
   }
@@ -101,7 +106,7 @@ class Execution implements Runtime {
   }
 
   start({ code, connect }: Program): void {
-    this.#connection = connect((of, method, given) => this.ask(of, method, given));
+    this.#connection = connect((of, method, given) => this.callFake(of, method, given));
     const { clients } = this.#connection;
     // The types of the definition say which clients the code gets.
     this.#begin('', () => code(clients as never));
@@ -190,7 +195,7 @@ class Execution implements Runtime {
     try {
       return dataOf(value, `the result of ${call || this.#name}`, true);
     } catch (error) {
-      return refuse(
+      return abortSearch(
         `${error instanceof Error ? error.message : error} Return plain data, or nothing.`,
       );
     }
@@ -203,13 +208,13 @@ class Execution implements Runtime {
     } catch (error) {
       raise(this, error);
     }
-    settle((error) => raise(this, error));
+    drainMicrotasks((error) => raise(this, error));
   }
 
-  ask(of: string, method: string, given: readonly unknown[]): Promise<unknown> {
+  callFake(of: string, method: string, given: readonly unknown[]): Promise<unknown> {
     const place = `an argument of ${asWritten(of, method, given).name}`;
     const classes = this.#connection?.classesOf(of);
-    const data = refusing(() => given.map((one) => snapshotOf(one, place, classes)));
+    const data = abortOnModelError(() => given.map((one) => snapshotOf(one, place, classes)));
     const number = this.#count++;
     const isIgnored = isPlainMethod(this.#connection?.fakeOf(of), method);
     const request = { of, method, given: data, call: this.#current, isIgnored };
@@ -234,7 +239,7 @@ class Execution implements Runtime {
     return response;
   }
 
-  instead(object: object): object | undefined {
+  replacementFor(object: object): object | undefined {
     return this.#connection?.instead.get(object);
   }
 

@@ -3,7 +3,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { RecentCache } from '../../modules/recent-cache.ts';
-import { refuseOutsidePromises, withPlaceOfWait } from '../../runtime/outside-promises.ts';
+import { rejectOutsidePromises, withWaitLocation } from '../../runtime/outside-promises.ts';
 import { UnlocatedOperation } from '../../runtime/runtime.ts';
 import { formatExactly } from '../../tasks/values/format-value.ts';
 import { ChangedResults } from './changed-results.ts';
@@ -57,10 +57,10 @@ export class Replayer {
     try {
       snapshot = replay();
     } catch (error) {
-      throw error instanceof UnlocatedOperation ? withPlaceOfWait(error, replay) : error;
+      throw error instanceof UnlocatedOperation ? withWaitLocation(error, replay) : error;
     }
     if (this.#count++ < VERIFIED || this.#count % SAMPLED === 0) this.#verify(log, snapshot);
-    if (isStuck(snapshot)) refuseOutsidePromises(this.#program.name, replay);
+    if (isStuck(snapshot)) rejectOutsidePromises(this.#program.name, replay);
     this.#refuseMixedResults(snapshot);
     this.#group.changedResults.examine(this.#program, log, snapshot);
     const { length } = log.events;

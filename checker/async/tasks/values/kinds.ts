@@ -1,4 +1,4 @@
-import { refuse } from '../../runtime/runtime.ts';
+import { abortSearch } from '../../runtime/runtime.ts';
 import { abortSignal } from './signals.ts';
 
 /** A kind of built-in object, whose contents are not in its properties. */
@@ -165,7 +165,7 @@ const SPENT_TIMER = {
   close: self,
   hasRef: () => false,
   refresh: () =>
-    refuse(
+    abortSearch(
       'a fake calls refresh() on a timer that is over, which Holds cannot restore. Call setTimeout again instead.',
     ),
 };

@@ -1,4 +1,4 @@
-import { refuse } from '../../runtime/runtime.ts';
+import { abortSearch } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { clearProperties, KINDS, type Kind } from './kinds.ts';
 import { flaws, isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
@@ -57,7 +57,7 @@ export function rebuild(
 }
 
 function rejecting(flaw: string): readonly unknown[] {
-  const reject = () => refuse(flaw);
+  const reject = () => abortSearch(flaw);
   flaws.set(reject, flaw);
   return [reject, reject];
 }

@@ -1,5 +1,5 @@
 import { currentInspector } from '../../../language/inspector.ts';
-import { outsideOfCode } from '../../runtime/runtime.ts';
+import { runOutsideRuntime } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { KINDS, type KindName, keysOf } from './kinds.ts';
 
@@ -15,7 +15,7 @@ export function lossInCopy(
 ): string | undefined {
   const prototype: object = Object.getPrototypeOf(original);
   if (classes.verified.has(prototype)) return undefined;
-  const loss = outsideOfCode(() => lossBetween(original, shallowCopy(original, kind)));
+  const loss = runOutsideRuntime(() => lossBetween(original, shallowCopy(original, kind)));
   if (loss === undefined) classes.verified.add(prototype);
   return loss;
 }

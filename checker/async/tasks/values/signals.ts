@@ -1,10 +1,10 @@
-import { currentRuntime, refuse } from '../../runtime/runtime.ts';
+import { abortSearch, currentRuntime } from '../../runtime/runtime.ts';
 import { LATENCY } from '../time.ts';
 
 const controllers = new WeakMap<AbortSignal, AbortController>();
 
 const rejectWatching = (): never =>
-  refuse(
+  abortSearch(
     'a fake waits for an AbortSignal, or tests it after time has passed, but its copy shows only whether the signal was aborted before the call. Write world: () => ({ … }), which creates live fakes that receive the signal itself.',
   );
 

@@ -15,9 +15,9 @@ export function logResultToJson(validated: ValidatedLog): object {
     skipped,
     notCompared,
     neverReceived,
-    isUnclear,
+    isAmbiguous: isUnclear,
     tallies,
-    findings: differenceGroups,
+    differenceGroups,
   } = result;
   const [first] = result.differences;
   return {

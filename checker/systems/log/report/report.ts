@@ -91,7 +91,7 @@ export function formatLogReport(
 }
 
 function formatCounts(result: ValidationResult): string {
-  const { lines, matched, skipped, notCompared, isUnclear: isAmbiguous, neverReceived } = result;
+  const { lines, matched, skipped, notCompared, isAmbiguous, neverReceived } = result;
   const parts = [
     `${count(matched)} of ${counted(lines, 'line')} matched`,
     ...(skipped > 0 ? [`${count(skipped)} skipped`] : []),

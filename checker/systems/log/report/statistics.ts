@@ -14,7 +14,7 @@ export function formatStatistics(
   { result, source }: ValidatedLog,
   paint: Colours,
 ): readonly string[] {
-  const { findings: differenceGroups, tallies } = result;
+  const { differenceGroups, tallies } = result;
   const total = differenceGroups.reduce((sum, group) => sum + group.count, 0);
   const groupLines = differenceGroups
     .slice(0, MAX_GROUPS)

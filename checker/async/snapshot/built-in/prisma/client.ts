@@ -4,14 +4,14 @@
  */
 
 import { isObject } from '../../../../language/validators.ts';
-import { currentRuntime, refuse } from '../../../runtime/runtime.ts';
+import { abortSearch, currentRuntime } from '../../../runtime/runtime.ts';
 import { type Driver, EXECUTE, type Link, type Send } from '../../../tasks/driver.ts';
-import { isRead, type Mode, WAITS } from './database.ts';
+import { isRead, type StatementMode, WAITS } from './database.ts';
 import { transactionError } from './errors.ts';
 import type { Isolation } from './transaction.ts';
 import { definedEntries } from './values.ts';
 
-export interface TransactionOptions {
+export interface PrismaTransactionOptions {
   /** `ReadCommitted` by default, `RepeatableRead` or `Serializable`. */
   readonly isolationLevel?: string | undefined;
   /** After this many milliseconds, 5000 by default, the transaction is rolled back. */
@@ -33,9 +33,9 @@ export const PRISMA_DRIVER: Driver = {
   connect(link) {
     let lastId = 0;
     return (method, args) => {
-      if (method === '$transaction') return transaction(link, ++lastId, args);
+      if (method === '$transaction') return runTransaction(link, ++lastId, args);
       if (!method.includes('.')) return link.send(method, args);
-      return sessionOf(link.send, ++lastId, null)(method, args);
+      return openSession(link.send, ++lastId, null)(method, args);
     };
   },
   takesCallback: (method) => method === '$transaction',
@@ -46,24 +46,26 @@ export const PRISMA_DRIVER: Driver = {
 };
 
 /** Sends statements in one session. Each one is resumed for as long as it has to wait for locks. */
-const sessionOf =
+const openSession =
   (send: Send, id: number, isolation: Isolation | null) =>
   async (call: string, args: readonly unknown[] = []): Promise<unknown> => {
-    for (let mode: Mode = 'start'; ; mode = 'resume') {
+    for (let mode: StatementMode = 'start'; ; mode = 'resume') {
       const response = await send(EXECUTE, [id, mode, isolation, call, ...args]);
       if (!isObject(response) || !(WAITS in response)) return response;
     }
   };
 
-async function transaction(link: Link, id: number, [work, options = {}]: readonly unknown[]) {
+async function runTransaction(link: Link, id: number, [work, options = {}]: readonly unknown[]) {
   if (typeof work !== 'function')
-    refuse('fakePrisma does not support $transaction([…]). Use $transaction(async (tx) => { … }).');
+    abortSearch(
+      'fakePrisma does not support $transaction([…]). Use $transaction(async (tx) => { … }).',
+    );
   const { isolationLevel = 'ReadCommitted', timeout = 5000, maxWait, ...others } = Object(options);
   for (const [name] of definedEntries(others))
-    refuse(`fakePrisma does not support the option ${name} of $transaction. Remove it.`);
+    abortSearch(`fakePrisma does not support the option ${name} of $transaction. Remove it.`);
   const isolation = ISOLATION_LEVELS.get(isolationLevel);
   if (isolation === undefined) throw transactionError(`Invalid isolation level: ${isolationLevel}`);
-  const connection = new Connection(sessionOf(link.send, id, isolation), isolation);
+  const connection = new TransactionConnection(openSession(link.send, id, isolation), isolation);
   // A driver runs only in a task.
   const { timers } = currentRuntime()!.host;
   const timer = timers.start('transaction', () => connection.expire(), timeout);
@@ -84,8 +86,8 @@ async function transaction(link: Link, id: number, [work, options = {}]: readonl
 const isLoss = (error: unknown): boolean => error instanceof Error && error.message === 'no answer';
 
 /** The connection of a transaction, which sends one statement at a time. */
-class Connection {
-  readonly #send: ReturnType<typeof sessionOf>;
+class TransactionConnection {
+  readonly #send: ReturnType<typeof openSession>;
   readonly #isolation: Isolation;
   #status: 'open' | 'committed' | 'rolled back' | 'expired' = 'open';
   #queue: Promise<unknown> = Promise.resolve();
@@ -94,7 +96,7 @@ class Connection {
   /** The error with which the connection has failed. */
   #loss: unknown;
 
-  constructor(send: ReturnType<typeof sessionOf>, isolation: Isolation) {
+  constructor(send: ReturnType<typeof openSession>, isolation: Isolation) {
     this.#send = send;
     this.#isolation = isolation;
   }
@@ -102,7 +104,9 @@ class Connection {
   async query(call: string, args: readonly unknown[]): Promise<unknown> {
     const [, method] = call.split('.');
     if (method === undefined)
-      refuse(`fakePrisma does not support ${call} in a transaction. Use only the tables of tx.`);
+      abortSearch(
+        `fakePrisma does not support ${call} in a transaction. Use only the tables of tx.`,
+      );
     this.#requireOpen('query');
     this.#hasState ||= this.#isolation !== 'ReadCommitted' || !isRead(method);
     return this.#enqueue(call, args);

@@ -1,18 +1,18 @@
 /** Compiles the `data` and `select` arguments of Prisma statements to functions on rows, for `FakeTable`. */
 
-import { invalid, unsupported } from './errors.ts';
+import { rejectUnsupported, validationError } from './errors.ts';
 import { rejectMarker } from './filter.ts';
 import {
-  coerced,
+  coerce,
   columnOf,
   copyOf,
   definedEntries,
   isDecimal,
   isLiteral,
-  jsonText,
+  toJsonbString,
 } from './values.ts';
 
-export type Change<Row> = {
+export type RowUpdate<Row> = {
   readonly [Column in keyof Row]?:
     | Row[Column]
     | undefined
@@ -37,16 +37,16 @@ const OPERATIONS = [
  * @param rows existing rows, from which the types of the columns are inferred
  * @throws ModelError if the data has an operation that is not supported
  */
-export function changeOf(
+export function compileUpdate(
   data: unknown,
   rows: readonly object[],
   isInsert = false,
 ): <Row extends object>(row: Row) => Row {
-  if (!isLiteral(data)) throw invalid('Argument `data` is missing.');
+  if (!isLiteral(data)) throw validationError('Argument `data` is missing.');
   const changes = definedEntries(data).map(([column, change]) => {
     const holder = rows.find((row) => columnOf(row, column) !== null);
     const sample = holder && columnOf(holder, column);
-    return [column, columnChange(column, change, sample, isInsert)] as const;
+    return [column, compileColumnUpdate(column, change, sample, isInsert)] as const;
   });
   return (row) => ({
     ...row,
@@ -54,7 +54,7 @@ export function changeOf(
   });
 }
 
-function columnChange(
+function compileColumnUpdate(
   column: string,
   change: unknown,
   sample: unknown,
@@ -62,18 +62,18 @@ function columnChange(
 ): (value: unknown) => unknown {
   rejectMarker(column, change);
   if (!isLiteral(change))
-    return () => (Number.isNaN(change) ? null : copyOf(coerced(change, sample)));
+    return () => (Number.isNaN(change) ? null : copyOf(coerce(change, sample)));
   const names = Object.keys(change);
   const isArithmetic = names.every((name) => ARITHMETIC.includes(name));
   const isJson =
     isLiteral(sample) ||
     (isInsert && isArithmetic) ||
-    !names.every((one) => OPERATIONS.includes(one));
-  if (isJson || names.length === 0) return () => JSON.parse(jsonText(change));
-  if (!isArithmetic) unsupported(`${column}: { ${names.join(', ')}: … }`);
+    !names.every((key) => OPERATIONS.includes(key));
+  if (isJson || names.length === 0) return () => JSON.parse(toJsonbString(change));
+  if (!isArithmetic) rejectUnsupported(`${column}: { ${names.join(', ')}: … }`);
   const [[name, amount] = [], ...others] = definedEntries(change);
   if ((amount ?? null) === null || others.length > 0)
-    throw invalid(`Argument \`${column}\` needs exactly one operation with a number.`);
+    throw validationError(`Argument \`${column}\` needs exactly one operation with a number.`);
   return (value) => sum(value, amount, name === 'increment' ? 1 : -1);
 }
 
@@ -85,14 +85,15 @@ function sum(value: unknown, amount: unknown, sign: 1 | -1): unknown {
 }
 
 /** Compiles a `select`. As with Prisma's generated types, the caller knows which columns the result has. */
-export function projectionOf<Row extends object>(select: object | undefined): (row: Row) => Row {
+export function compileSelect<Row extends object>(select: object | undefined): (row: Row) => Row {
   if (select === undefined || select === null) return (row) => row;
   const columns = definedEntries(select).flatMap(([column, isSelected]) => {
     if (typeof isSelected === 'object' || column === '_count')
-      unsupported(`select: { ${column}: … }`);
+      rejectUnsupported(`select: { ${column}: … }`);
     return isSelected ? [column] : [];
   });
   if (columns.length === 0)
-    throw invalid('The `select` statement needs at least one truthy value.');
-  return (row) => Object.fromEntries(columns.map((one) => [one, columnOf(row, one)])) as Row;
+    throw validationError('The `select` statement needs at least one truthy value.');
+  return (row) =>
+    Object.fromEntries(columns.map((column) => [column, columnOf(row, column)])) as Row;
 }

@@ -1,7 +1,7 @@
 /** Evaluates the `where` argument of Prisma statements for `FakeTable`, with SQL's three-valued logic. */
 
-import { invalid, unsupported } from './errors.ts';
-import { coerced, columnOf, comparable, definedEntries, isLiteral } from './values.ts';
+import { rejectUnsupported, validationError } from './errors.ts';
+import { coerce, columnOf, definedEntries, isLiteral, toSqlComparable } from './values.ts';
 
 /** A column's value, or comparisons that it must satisfy. */
 type Condition<Value> = Value | Comparisons<Value> | undefined;
@@ -22,17 +22,18 @@ type Test = (value: unknown) => boolean | null;
  * Compiles a filter. It is checked before any row is, so that an unsupported one is rejected even for an empty table.
  * @throws ModelError if it is not supported
  */
-export function predicateOf(where: object = {}, keys: UniqueKeys = []): (row: object) => boolean {
-  if (!isLiteral(where)) throw invalid('Argument `where` must be an object.');
-  const tests = flattened(where, keys).flatMap(([column, condition]) => {
-    if (['AND', 'OR', 'NOT'].includes(column) || Array.isArray(condition)) unsupported(column);
+export function compileFilter(where: object = {}, keys: UniqueKeys = []): (row: object) => boolean {
+  if (!isLiteral(where)) throw validationError('Argument `where` must be an object.');
+  const tests = flattenConditions(where, keys).flatMap(([column, condition]) => {
+    if (['AND', 'OR', 'NOT'].includes(column) || Array.isArray(condition))
+      rejectUnsupported(column);
     return testsOf(column, condition).map((test) => (row: object) => test(columnOf(row, column)));
   });
   return (row) => tests.every((test) => test(row) === true);
 }
 
 /** The conditions by column. Prisma writes a compound key as `userId_postId: { userId, postId }`. */
-const flattened = (where: object, keys: UniqueKeys): [string, unknown][] =>
+const flattenConditions = (where: object, keys: UniqueKeys): [string, unknown][] =>
   definedEntries(where).flatMap(([name, condition]): [string, unknown][] => {
     if (!isLiteral(condition)) return [[name, condition]];
     const columns = [Object.keys(condition), ...keys].find(
@@ -40,7 +41,7 @@ const flattened = (where: object, keys: UniqueKeys): [string, unknown][] =>
     );
     if (columns === undefined) return [[name, condition]];
     const missing = columns.find((column) => (condition[column] ?? null) === null);
-    if (missing !== undefined) throw invalid(`Argument \`${missing}\` is missing.`);
+    if (missing !== undefined) throw validationError(`Argument \`${missing}\` is missing.`);
     return Object.entries(condition);
   });
 
@@ -51,17 +52,18 @@ const testsOf = (column: string, condition: unknown): readonly Test[] =>
 
 function operatorTests(column: string, name: string, operand: unknown): readonly Test[] {
   if (name === 'equals') return [equalTo(column, operand)];
-  if (name === 'in') return [among(column, operand)];
+  if (name === 'in') return [isIn(column, operand)];
   if (name === 'not') {
-    if (isLiteral(operand) && 'not' in operand) unsupported(`${column}: { not: { not: … } }`);
+    if (isLiteral(operand) && 'not' in operand) rejectUnsupported(`${column}: { not: { not: … } }`);
     // Prisma negates each comparison separately.
     return testsOf(column, operand).map((test) => (value) => {
       const result = test(value);
       return result === null ? null : !result;
     });
   }
-  if (!Object.hasOwn(ORDERINGS, name)) unsupported(`${column}: { ${name}: … }`);
-  if (comparable(operand) === null) throw invalid(`Argument \`${name}\` must not be null.`);
+  if (!Object.hasOwn(ORDERINGS, name)) rejectUnsupported(`${column}: { ${name}: … }`);
+  if (toSqlComparable(operand) === null)
+    throw validationError(`Argument \`${name}\` must not be null.`);
   return [comparison(column, operand, ORDERINGS[name]!)];
 }
 
@@ -75,15 +77,15 @@ const ORDERINGS: Readonly<Record<string, Comparison>> = {
 };
 
 const equalTo = (column: string, operand: unknown): Test =>
-  comparable(operand) === null
+  toSqlComparable(operand) === null
     ? (value) => value === null
     : comparison(column, operand, (value, other) => value === other);
 
-function among(column: string, operands: unknown): Test {
+function isIn(column: string, operands: unknown): Test {
   if (operands === null) return equalTo(column, null);
-  if (!Array.isArray(operands) || operands.some((one) => comparable(one) === null))
-    throw invalid('Argument `in` must be a list without null or undefined.');
-  const tests = operands.map((one) => equalTo(column, one));
+  if (!Array.isArray(operands) || operands.some((operand) => toSqlComparable(operand) === null))
+    throw validationError('Argument `in` must be a list without null or undefined.');
+  const tests = operands.map((operand) => equalTo(column, operand));
   return (value) =>
     value === null && tests.length > 0 ? null : tests.some((test) => test(value) === true);
 }
@@ -93,9 +95,14 @@ function comparison(column: string, operand: unknown, compare: Comparison): Test
   return (value) => {
     if (value === null) return null;
     if (isMistyped(value, operand))
-      throw invalid(`Argument \`${column}\`: expected a ${typeof value}, not a ${typeof operand}.`);
+      throw validationError(
+        `Argument \`${column}\`: expected a ${typeof value}, not a ${typeof operand}.`,
+      );
     // Values of one column are mutually comparable.
-    return compare(comparable(value) as never, comparable(coerced(operand, value)) as never);
+    return compare(
+      toSqlComparable(value) as never,
+      toSqlComparable(coerce(operand, value)) as never,
+    );
   };
 }
 
@@ -106,20 +113,20 @@ function comparison(column: string, operand: unknown, compare: Comparison): Test
 const isMistyped = (value: unknown, operand: unknown): boolean =>
   typeof value !== typeof operand &&
   [value, operand].every(
-    (one) => ['string', 'number', 'boolean'].includes(typeof one) && !Number.isNaN(Number(one)),
+    (side) => ['string', 'number', 'boolean'].includes(typeof side) && !Number.isNaN(Number(side)),
   );
 
 /** Rejects `Prisma.DbNull`, `Prisma.skip` and the like, which are instances without data. */
 export function rejectMarker(column: string, value: unknown): void {
   const isInstance = Object.prototype.toString.call(value) === '[object Object]';
   if (isInstance && !isLiteral(value) && Object.keys(Object(value)).length === 0)
-    unsupported(`${column}: ${Object(value).constructor.name}`);
+    rejectUnsupported(`${column}: ${Object(value).constructor.name}`);
 }
 
 /** The unique constraint for whose columns a filter gives values. */
-export function uniqueKeyIn(where: object, keys: UniqueKeys): readonly string[] | undefined {
-  const given = new Map(flattened(where, keys));
-  return keys.find((key) => key.every((column) => given.has(column)));
+export function findUniqueKey(where: object, keys: UniqueKeys): readonly string[] | undefined {
+  const conditions = new Map(flattenConditions(where, keys));
+  return keys.find((key) => key.every((column) => conditions.has(column)));
 }
 
 /**
@@ -127,13 +134,13 @@ export function uniqueKeyIn(where: object, keys: UniqueKeys): readonly string[] 
  * @throws the error of Prisma if the filter cannot identify a row
  */
 export function requireUnique(where: object | undefined, keys: UniqueKeys): void {
-  if (!isLiteral(where)) throw invalid('Argument `where` is missing.');
+  if (!isLiteral(where)) throw validationError('Argument `where` is missing.');
   for (const [column = '', ...others] of keys)
     if (others.length === 0 && (where[column] === null || isLiteral(where[column])))
-      throw invalid(`Argument \`${column}\` must be a value, and not null.`);
+      throw validationError(`Argument \`${column}\` must be a value, and not null.`);
   const values = Object.values(where);
   const mayBeUnique =
-    !values.includes(undefined) && values.some((value) => comparable(value) !== null);
-  if (uniqueKeyIn(where, keys) === undefined && !mayBeUnique)
-    throw invalid('Argument `where` needs at least one unique field.');
+    !values.includes(undefined) && values.some((value) => toSqlComparable(value) !== null);
+  if (findUniqueKey(where, keys) === undefined && !mayBeUnique)
+    throw validationError('Argument `where` needs at least one unique field.');
 }

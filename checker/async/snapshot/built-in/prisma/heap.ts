@@ -2,7 +2,7 @@
 
 import { uniqueViolation } from './errors.ts';
 import type { UniqueKeys } from './filter.ts';
-import { columnOf, comparable, setHidden } from './values.ts';
+import { columnOf, setHidden, toSqlComparable } from './values.ts';
 
 /** The storage of a table. */
 export interface Heap<Row extends object = object> {
@@ -18,7 +18,9 @@ export function scan<Row extends object>(heap: Heap<Row>): readonly Row[] {
   const order: readonly number[] | undefined = Reflect.get(heap, SCAN_ORDER);
   if (order === undefined) return heap.rows;
   // A subclass may have added or removed rows directly.
-  return [...new Set([...order, ...heap.rows.keys()])].flatMap((at) => heap.rows[at] ?? []);
+  return [...new Set([...order, ...heap.rows.keys()])].flatMap(
+    (position) => heap.rows[position] ?? [],
+  );
 }
 
 /** @param scanned the same rows in the order of a scan */
@@ -27,10 +29,14 @@ export function store<Row extends object>(
   rows: Row[],
   scanned: readonly Row[],
 ): void {
-  const indices = new Map(rows.map((row, at) => [row, at]));
+  const indices = new Map(rows.map((row, position) => [row, position]));
   const order = scanned.map((row) => indices.get(row));
   heap.rows = rows;
-  setHidden(heap, SCAN_ORDER, order.every((index, at) => index === at) ? undefined : order);
+  setHidden(
+    heap,
+    SCAN_ORDER,
+    order.every((index, position) => index === position) ? undefined : order,
+  );
 }
 
 export const uniqueKeysOf = ({ unique = [] }: Heap): UniqueKeys => [
@@ -39,10 +45,10 @@ export const uniqueKeysOf = ({ unique = [] }: Heap): UniqueKeys => [
 ];
 
 /** Whether two rows violate a unique constraint. As in SQL, NULL equals nothing. */
-export const collide = (key: readonly string[], one: object, other: object): boolean =>
+export const collide = (key: readonly string[], a: object, b: object): boolean =>
   key.every((column) => {
-    const value = comparable(columnOf(one, column));
-    return value !== null && value === comparable(columnOf(other, column));
+    const value = toSqlComparable(columnOf(a, column));
+    return value !== null && value === toSqlComparable(columnOf(b, column));
   });
 
 /** Observes a statement while transactions are open, when a table holds only the rows that this statement may see. */

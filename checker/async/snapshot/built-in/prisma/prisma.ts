@@ -6,8 +6,8 @@ import { ModelError } from '../../../../language/errors.ts';
 import { a, recordOf, validateArguments } from '../../../../language/validators.ts';
 import { caller, onCrash } from '../../../caller.ts';
 import { setDriver } from '../../../tasks/driver.ts';
-import { PRISMA_DRIVER, type TransactionOptions } from './client.ts';
-import { Database, type Mode } from './database.ts';
+import { PRISMA_DRIVER, type PrismaTransactionOptions } from './client.ts';
+import { FakeDatabase, type StatementMode } from './database.ts';
 import { FakeTable } from './table.ts';
 import type { Isolation } from './transaction.ts';
 
@@ -34,7 +34,7 @@ export class FakePrisma<Tables> {
    */
   async $transaction<Result>(
     _work: (tx: Tables) => Promise<Result>,
-    _options?: TransactionOptions,
+    _options?: PrismaTransactionOptions,
   ): Promise<Result> {
     // In a task, the driver handles this call.
     throw new ModelError(
@@ -45,12 +45,12 @@ export class FakePrisma<Tables> {
   /** Receives a statement, or the end of a transaction, from the driver. It is not part of Prisma's API. */
   async $execute(
     id: number,
-    mode: Mode,
+    mode: StatementMode,
     isolation: Isolation | null,
     call: string,
     ...args: readonly unknown[]
   ): Promise<unknown> {
-    const database = new Database(this);
+    const database = new FakeDatabase(this);
     if (isolation === null && database.isIdle) {
       const [name = '', method = ''] = call.split('.');
       const table: object = Reflect.get<object, string>(this, name);
@@ -65,7 +65,7 @@ export class FakePrisma<Tables> {
 
   /** PostgreSQL rolls back the transactions of a connection that closes. */
   [onCrash](task: string): void {
-    new Database(this).rollBackAllOf(task);
+    new FakeDatabase(this).rollBackAllOf(task);
   }
 }
 

@@ -2,17 +2,17 @@
 // PostgreSQL's serializable snapshot isolation looks for two consecutive read-write conflicts between overlapping transactions. It tracks
 // reads by row, page or table, depending on the query plan. So a transaction must fail if the conflicts are real, and may fail if they
 // exist between whole tables.
-import { predicateOf } from './filter.ts';
+import { compileFilter } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
-import type { Footprint, TableAccess, Transaction } from './transaction.ts';
+import type { ReadWriteSets, TableAccess, Transaction } from './transaction.ts';
 
 type Heaps = Readonly<Record<string, Heap>>;
 
 /** The footprint that a transaction would leave if it committed now. */
-export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): Footprint {
+export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
   const byTable = (select: (access: TableAccess, heap: Heap) => readonly object[]) =>
     Object.fromEntries(
-      Object.entries(tables).map(([name, one]) => [name, select(one, heaps[name]!)]),
+      Object.entries(tables).map(([name, access]) => [name, select(access, heaps[name]!)]),
     );
   const reads = byTable((access) => access.reads);
   const rows = byTable(({ writes }, heap) =>
@@ -22,18 +22,26 @@ export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps):
   return { reads, rows, hasStaleRead, hasOverlapped: overlapping.length > 0 };
 }
 
-const conflicts = (reads: Footprint['reads'], rows: Footprint['rows'], heaps: Heaps): boolean =>
+const conflicts = (
+  reads: ReadWriteSets['reads'],
+  rows: ReadWriteSets['rows'],
+  heaps: Heaps,
+): boolean =>
   Object.entries(reads).some(([name, filters]) =>
-    filters.some((where) => rows[name]?.some(predicateOf(where, uniqueKeysOf(heaps[name]!)))),
+    filters.some((where) => rows[name]?.some(compileFilter(where, uniqueKeysOf(heaps[name]!)))),
   );
 
 /** Whether a commit would complete two consecutive conflicts, of which the second leads to the transaction that committed first. */
-export function mustFail(own: Footprint, overlapping: readonly Footprint[], heaps: Heaps): boolean {
+export function mustFail(
+  footprint: ReadWriteSets,
+  overlapping: readonly ReadWriteSets[],
+  heaps: Heaps,
+): boolean {
   return overlapping.some(
-    (writer, at) =>
-      conflicts(own.reads, writer.rows, heaps) &&
+    (writer, index) =>
+      conflicts(footprint.reads, writer.rows, heaps) &&
       (writer.hasStaleRead ||
-        overlapping.slice(at).some((reader) => conflicts(reader.reads, own.rows, heaps))),
+        overlapping.slice(index).some((reader) => conflicts(reader.reads, footprint.rows, heaps))),
   );
 }
 

@@ -7,17 +7,17 @@ import { uniqueViolation, writeConflict } from './errors.ts';
 import { collide, type Heap, type Observer, observers, scan } from './heap.ts';
 import { FakeTable } from './table.ts';
 import {
+  committedVersions,
   isStale,
   overlay,
+  type RowWrite,
   type Slot,
   storeVersions,
   type TableAccess,
   type Transaction,
   type Version,
-  versionsIn,
-  type Write,
 } from './transaction.ts';
-import { columnOf, comparable, copyOf, jsonText } from './values.ts';
+import { columnOf, copyOf, toJsonbString, toSqlComparable } from './values.ts';
 
 /** Thrown to interrupt a statement that has to wait. It runs again when the holder of the lock has ended. */
 export class LockWait {
@@ -62,7 +62,7 @@ export class Statement implements Observer {
     this.#table = table;
     this.#access = access;
     this.#others = others;
-    this.#committed = versionsIn(table);
+    this.#committed = committedVersions(table);
     this.#visible = overlay(access.snapshot ?? this.#committed, access.writes);
   }
 
@@ -75,7 +75,7 @@ export class Statement implements Observer {
     const before = { ...table };
     const copy = method && isBuiltIn(table, method) ? (row: object) => row : copyOf;
     const view = this.#visible.map((version) => ({ ...version, row: copy(version.row) }));
-    for (const [at, { row }] of view.entries()) this.#origins.set(row, this.#visible[at]);
+    for (const [index, { row }] of view.entries()) this.#origins.set(row, this.#visible[index]);
     this.#keepsCandidates = ['update', 'updateMany', 'delete', 'deleteMany'].includes(method ?? '');
     storeVersions(table, view);
     observers.set(table, this);
@@ -107,11 +107,13 @@ export class Statement implements Observer {
     // A snapshot is the same after a wait, and its rows are locked in order until one turns out to be stale.
     const stale = versions.findIndex((version) => version !== undefined && isStale(version));
     const first =
-      stale < 0 ? candidates : versions.slice(0, stale).flatMap((one) => one?.slot ?? []);
+      stale < 0
+        ? candidates
+        : versions.slice(0, stale).flatMap((candidate) => candidate?.slot ?? []);
     for (const slot of first) this.#lockSlot(slot);
     if (stale >= 0) throw writeConflict();
     const locked = new Set<Slot | null>([null, ...candidates]);
-    return found.filter((_, at) => locked.has(versions[at]?.slot ?? null));
+    return found.filter((_, index) => locked.has(versions[index]?.slot ?? null));
   }
 
   replace(before: object | undefined, after: object): void {
@@ -122,7 +124,9 @@ export class Statement implements Observer {
   /** A unique index holds the latest rows, whatever the snapshot, and also those that are not committed yet. */
   checkUnique(key: readonly string[], row: object, others: Iterable<object>): void {
     const collides = (other: object | null) => other !== null && collide(key, row, other);
-    const rival = overlay(this.#committed, this.#writesIn(others)).find((one) => collides(one.row));
+    const rival = overlay(this.#committed, this.#writesIn(others)).find((candidate) =>
+      collides(candidate.row),
+    );
     const contested = rival && !rival.isOwn ? rival.slot : undefined;
     const [writer] =
       this.#others.find(([, { writes }]) =>
@@ -148,12 +152,14 @@ export class Statement implements Observer {
   }
 
   /** All writes of the transaction, if the table is left with these rows. */
-  #writesIn(rows: Iterable<object>): readonly Write[] {
+  #writesIn(rows: Iterable<object>): readonly RowWrite[] {
     const all = [...rows];
     const missing = new Set<Version | undefined>(this.#visible);
     for (const row of all) missing.delete(this.#origins.get(row));
-    const changed = all.flatMap((row): Write[] => {
-      const origin = this.#origins.has(row) ? this.#origins.get(row) : claim(missing, row);
+    const changed = all.flatMap((row): RowWrite[] => {
+      const origin = this.#origins.has(row)
+        ? this.#origins.get(row)
+        : takeReplacedVersion(missing, row);
       const isSame = origin !== undefined && !this.#written.has(row) && isEqual(row, origin.row);
       return isSame && !origin.isOwn ? [] : [{ row, slot: origin ? slotToWrite(origin) : null }];
     });
@@ -171,12 +177,11 @@ function slotToWrite(version: Version): Slot | null {
   return version.slot;
 }
 
-const isEqual = (one: object, other: object): boolean =>
-  one === other || jsonText(one) === jsonText(other);
+const isEqual = (a: object, b: object): boolean => a === b || toJsonbString(a) === toJsonbString(b);
 
 /** Finds and removes the version that a subclass has replaced by a new object: one with the same id or, lacking that, the same columns. */
-function claim(missing: Set<Version | undefined>, row: object): Version | undefined {
-  const idOf = (one: object) => comparable(columnOf(one, 'id')) ?? jsonText(one);
+function takeReplacedVersion(missing: Set<Version | undefined>, row: object): Version | undefined {
+  const idOf = (one: object) => toSqlComparable(columnOf(one, 'id')) ?? toJsonbString(one);
   const version = [...missing].find((one) => one !== undefined && idOf(one.row) === idOf(row));
   missing.delete(version);
   return version;

@@ -4,9 +4,9 @@
  */
 
 import type { Driver, Send } from '../../../tasks/driver.ts';
-import { uniqueKeyIn } from './filter.ts';
+import { findUniqueKey } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
-import { type Columns, comparable, definedEntries, isLiteral } from './values.ts';
+import { type Columns, definedEntries, isLiteral, toSqlComparable } from './values.ts';
 
 /** The methods of a Prisma model that return rows, including those that only a subclass can provide. */
 const RETURNING_ROWS = [
@@ -72,13 +72,13 @@ function withNulls(result: unknown): unknown {
  */
 function readsFirst(table: Heap, { where, create, update, select, ...others }: Columns): boolean {
   if (!isLiteral(where) || !isLiteral(create) || !isLiteral(update)) return false;
-  const key = uniqueKeyIn(where, uniqueKeysOf(table));
+  const key = findUniqueKey(where, uniqueKeysOf(table));
   // Only the subclass can handle other options, or a key that the table does not know.
   if (key === undefined || definedEntries(others).length > 0) return false;
   const sought = { ...where, ...Object(where[key.join('_')]) };
   return (
     definedEntries(update).length === 0 ||
-    key.some((column) => comparable(sought[column]) !== comparable(create[column]))
+    key.some((column) => toSqlComparable(sought[column]) !== toSqlComparable(create[column]))
   );
 }
 

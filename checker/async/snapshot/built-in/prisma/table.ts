@@ -9,9 +9,9 @@ import {
   validateArguments,
 } from '../../../../language/validators.ts';
 import { setDriver } from '../../../tasks/driver.ts';
-import { type Change, changeOf, projectionOf, type Select } from './columns.ts';
-import { imitatePrismaErrors, invalid, notFound, unsupported } from './errors.ts';
-import { predicateOf, requireUnique, type Where } from './filter.ts';
+import { compileSelect, compileUpdate, type RowUpdate, type Select } from './columns.ts';
+import { imitatePrismaErrors, notFound, rejectUnsupported, validationError } from './errors.ts';
+import { compileFilter, requireUnique, type Where } from './filter.ts';
 import { observers, scan, uniqueKeysOf, write } from './heap.ts';
 import { TABLE_DRIVER } from './table-client.ts';
 import { columnOf, copyOf, definedEntries } from './values.ts';
@@ -44,9 +44,9 @@ export class FakeTable<Row extends object> {
     args: { readonly where?: Where<Row>; readonly select?: Select<Row> } = {},
   ): Promise<Row[]> {
     allowOnly(args, 'where', 'select');
-    const project = projectionOf<Row>(args.select);
+    const project = compileSelect<Row>(args.select);
     return scan(this)
-      .filter(predicateOf(args.where, uniqueKeysOf(this)))
+      .filter(compileFilter(args.where, uniqueKeysOf(this)))
       .map(project);
   }
 
@@ -71,10 +71,10 @@ export class FakeTable<Row extends object> {
 
   async create(args: { readonly data: Partial<Row>; readonly select?: Select<Row> }): Promise<Row> {
     allowOnly(args, 'data', 'select');
-    const project = projectionOf<Row>(args.select);
-    const change = changeOf(args.data, this.rows, true);
+    const project = compileSelect<Row>(args.select);
+    const change = compileUpdate(args.data, this.rows, true);
     const id: unknown = Reflect.get(args.data, 'id');
-    if (id === null) throw invalid('Argument `id` must not be null.');
+    if (id === null) throw validationError('Argument `id` must not be null.');
     const row = change(blankRow(this, id ?? nextId(this)));
     write(this, new Map([[undefined, row]]));
     return project(row);
@@ -82,28 +82,28 @@ export class FakeTable<Row extends object> {
 
   async updateMany(args: {
     readonly where?: Where<Row>;
-    readonly data: Change<Row>;
+    readonly data: RowUpdate<Row>;
   }): Promise<{ count: number }> {
     rejectSelect(args, 'updateMany');
     const { data, ...query } = args;
-    const change = changeOf(data, this.rows);
+    const change = compileUpdate(data, this.rows);
     const found = await this.findMany(query);
     if (isEmpty(data)) return { count: found.length };
-    const rows = locked(this, found);
+    const rows = lockRows(this, found);
     write(this, new Map(rows.map((row) => [row, change(row)])));
     return { count: rows.length };
   }
 
   async update(args: {
     readonly where: Where<Row>;
-    readonly data: Change<Row>;
+    readonly data: RowUpdate<Row>;
     readonly select?: Select<Row>;
   }): Promise<Row> {
     const { data, select, ...query } = args;
-    const project = projectionOf<Row>(select);
-    const change = changeOf(data, this.rows);
+    const project = compileSelect<Row>(select);
+    const change = compileUpdate(data, this.rows);
     const found = await findOne(this, query);
-    const [before] = isEmpty(data) ? found : locked(this, found);
+    const [before] = isEmpty(data) ? found : lockRows(this, found);
     if (before === undefined) throw notFound();
     const after = change(before);
     if (!isEmpty(data)) write(this, new Map([[before, after]]));
@@ -112,15 +112,15 @@ export class FakeTable<Row extends object> {
 
   async deleteMany(args: { readonly where?: Where<Row> } = {}): Promise<{ count: number }> {
     rejectSelect(args, 'deleteMany');
-    const rows = locked(this, await this.findMany(args));
+    const rows = lockRows(this, await this.findMany(args));
     write(this, new Map(rows.map((row) => [row, undefined])));
     return { count: rows.length };
   }
 
   async delete(args: { readonly where: Where<Row>; readonly select?: Select<Row> }): Promise<Row> {
     const { select, ...query } = args;
-    const project = projectionOf<Row>(select);
-    const [row] = locked(this, await findOne(this, query));
+    const project = compileSelect<Row>(select);
+    const [row] = lockRows(this, await findOne(this, query));
     if (row === undefined) throw notFound();
     write(this, new Map([[row, undefined]]));
     return project(row);
@@ -164,7 +164,10 @@ async function findOne<Row extends object>(
 }
 
 /** Locks the rows that a statement has found, and returns those that it may write. */
-function locked<Row extends object>(table: FakeTable<Row>, found: readonly Row[]): readonly Row[] {
+function lockRows<Row extends object>(
+  table: FakeTable<Row>,
+  found: readonly Row[],
+): readonly Row[] {
   const stored = new Set(table.rows);
   if (!found.every((row) => stored.has(row)))
     throw new ModelError(
@@ -175,9 +178,9 @@ function locked<Row extends object>(table: FakeTable<Row>, found: readonly Row[]
 
 function allowOnly(args: object, ...names: readonly string[]): void {
   const other = definedEntries(args).find(([name]) => !names.includes(name));
-  if (other !== undefined) unsupported(other[0]);
+  if (other !== undefined) rejectUnsupported(other[0]);
 }
 
 function rejectSelect(args: object, method: string): void {
-  if (Reflect.get(args, 'select') !== undefined) unsupported(`select in ${method}`);
+  if (Reflect.get(args, 'select') !== undefined) rejectUnsupported(`select in ${method}`);
 }

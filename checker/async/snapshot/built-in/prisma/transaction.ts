@@ -20,7 +20,7 @@ export interface Version {
 }
 
 /** An insert has no slot, and a delete has no row. */
-export interface Write {
+export interface RowWrite {
   readonly slot: Slot | null;
   readonly row: object | null;
 }
@@ -28,7 +28,7 @@ export interface Write {
 /** A transaction's locks, reads and writes in one table. */
 export interface TableAccess {
   locks: Slot[];
-  writes: readonly Write[];
+  writes: readonly RowWrite[];
   /** Above read committed: the rows that were committed when its first statement began. */
   snapshot: readonly Version[] | null;
   /** If it is serializable: the filters of its statements. */
@@ -38,7 +38,7 @@ export interface TableAccess {
 }
 
 /** The read and write sets of a committed serializable transaction, by table. */
-export interface Footprint {
+export interface ReadWriteSets {
   readonly reads: Readonly<Record<string, readonly object[]>>;
   /** The changed rows, both before and after. */
   readonly rows: Readonly<Record<string, readonly object[]>>;
@@ -58,16 +58,16 @@ export interface Transaction {
   waitsFor: string | null;
   tables: Readonly<Record<string, TableAccess>>;
   /** The serializable transactions that have committed since this serializable one began, in order. */
-  overlapping: readonly Footprint[];
+  overlapping: readonly ReadWriteSets[];
 }
 
-export const nameOf = ({ owner, id }: Pick<Transaction, 'owner' | 'id'>): string =>
+export const transactionName = ({ owner, id }: Pick<Transaction, 'owner' | 'id'>): string =>
   `${owner} #${id}`;
 
 export const isStale = ({ slot, isOwn }: Version): boolean => slot === null && !isOwn;
 
 /** The committed rows, in the order of a scan. */
-export function versionsIn(heap: Heap): readonly Version[] {
+export function committedVersions(heap: Heap): readonly Version[] {
   const slots = new Map(heap.rows.map((row, slot) => [row, slot]));
   return scan(heap).map((row) => ({ row, slot: slots.get(row)! }));
 }
@@ -75,7 +75,7 @@ export function versionsIn(heap: Heap): readonly Version[] {
 /** The versions after some writes, in the order of a scan. */
 export function overlay(
   versions: readonly Version[],
-  writes: readonly Write[],
+  writes: readonly RowWrite[],
 ): readonly Version[] {
   const written = new Set(writes.map(({ slot }) => slot));
   return [
@@ -87,7 +87,7 @@ export function overlay(
 /** Fills a table with versions. Returns them in the order of its `rows`. */
 export function storeVersions(heap: Heap, versions: readonly Version[]): readonly Version[] {
   const rank = ({ slot }: Version) => slot ?? Number.MAX_SAFE_INTEGER;
-  const sorted = versions.toSorted((one, other) => rank(one) - rank(other));
+  const sorted = versions.toSorted((a, b) => rank(a) - rank(b));
   const rowsOf = (all: readonly Version[]) => all.map(({ row }) => row);
   store(heap, rowsOf(sorted), rowsOf(versions));
   return sorted;
@@ -96,11 +96,11 @@ export function storeVersions(heap: Heap, versions: readonly Version[]): readonl
 /** Applies the writes of a committing transaction to a table, and adjusts the slots to which the others refer. */
 export function publish(
   heap: Heap,
-  writes: readonly Write[],
+  writes: readonly RowWrite[],
   others: readonly TableAccess[],
 ): void {
-  const stored = storeVersions(heap, overlay(versionsIn(heap), writes));
-  const moved = new Map(stored.map(({ slot }, at) => [slot, at]));
+  const stored = storeVersions(heap, overlay(committedVersions(heap), writes));
+  const moved = new Map(stored.map(({ slot }, index) => [slot, index]));
   const written = new Set(writes.map(({ slot }) => slot));
   const current = (slot: Slot | null) => (slot === null ? null : (moved.get(slot) ?? null));
   const remaining = (slots: readonly Slot[]) => slots.flatMap((slot) => current(slot) ?? []);

@@ -30,16 +30,16 @@ export const isDecimal = (value: unknown): value is Decimal =>
   isObject(value) && ['plus', 'minus', 'toNumber'].every((name) => name in value);
 
 /** A primitive that compares as the value does in SQL. NULL is null, and so is NaN, which Prisma sends as JSON. */
-export function comparable(value: unknown): unknown {
+export function toSqlComparable(value: unknown): unknown {
   if (value === undefined || Number.isNaN(value)) return null;
   if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
   if (!isObject(value)) return value;
   if (value instanceof Date) return value.getTime();
-  return isDecimal(value) ? value.toNumber() : jsonText(value);
+  return isDecimal(value) ? value.toNumber() : toJsonbString(value);
 }
 
 /** PostgreSQL's jsonb orders keys by length, and then alphabetically. */
-export const jsonText = (value: unknown): string =>
+export const toJsonbString = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) => {
     if (typeof part === 'bigint') return String(part);
     if (!isLiteral(part)) return part;
@@ -49,7 +49,7 @@ export const jsonText = (value: unknown): string =>
   });
 
 /** Converts a value as Prisma does for a column that holds values like the sample. */
-export function coerced(value: unknown, sample: unknown): unknown {
+export function coerce(value: unknown, sample: unknown): unknown {
   if (typeof sample === 'bigint' && /^-?\d+$/.test(String(value))) return BigInt(String(value));
   if (sample instanceof Date && typeof value === 'string') return new Date(value);
   if (isDecimal(sample) && (typeof value === 'string' || typeof value === 'number'))

@@ -36,23 +36,23 @@ export const isCommand = (name: string): boolean => Object.hasOwn(ARITIES, name)
 
 /** The error for a wrong number of arguments, which Redis reports before it runs or queues a command. */
 export function arityError(command: string, args: readonly unknown[]): ReplyError | undefined {
-  const [least = 0, most = Infinity] = ARITIES[command] ?? [];
+  const [min = 0, max = Infinity] = ARITIES[command] ?? [];
   const { length } = args.flat();
-  return length < least || length > most
+  return length < min || length > max
     ? new ReplyError(`ERR wrong number of arguments for '${command}' command`)
     : undefined;
 }
 
 /** The strings that ioredis sends for the arguments of a command. Those that every command has are typed as present. */
 export function encode(command: string, args: readonly unknown[]): [string, string, ...string[]] {
-  if (args.some((one) => typeof one === 'function'))
+  if (args.some((arg) => typeof arg === 'function'))
     throw new ModelError(
       `FakeRedis.${command} does not support a callback here. Await its result.`,
     );
   const error = arityError(command, args);
   if (error !== undefined) throw error;
   // A command that reads the second string has at least two.
-  return args.flat().map((one) => String(one ?? '')) as [string, string, ...string[]];
+  return args.flat().map((arg) => String(arg ?? '')) as [string, string, ...string[]];
 }
 
 export const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
@@ -71,7 +71,7 @@ export function parseLifetime(command: string, text: string, unit: 'EX' | 'PX'):
 }
 
 /** Expands options in the style of node-redis: `{ PX: 1000, NX: true }` becomes `'PX', 1000, 'NX'`. */
-export const spelledOut = (option: unknown): readonly unknown[] =>
+export const expandOptions = (option: unknown): readonly unknown[] =>
   !isObject(option) || Array.isArray(option) || option instanceof Uint8Array
     ? [option]
     : Object.entries(option).flatMap(([name, value]) => {
@@ -104,14 +104,18 @@ export interface SetOptions {
 }
 
 export function parseSetOptions(options: readonly string[]): SetOptions {
-  const words = options.map((one) => one.toUpperCase());
+  const tokens = options.map((option) => option.toUpperCase());
   let condition: string | undefined;
   let expiry: readonly [text: string, unit: 'EX' | 'PX'] | undefined;
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    if (UNSUPPORTED_SET_OPTIONS.includes(word)) rejectSetOption(word);
-    if ((word === 'NX' || word === 'XX') && (condition ?? word) === word) condition = word;
-    else if ((word === 'EX' || word === 'PX') && (expiry?.[1] ?? word) === word && words.length > 0)
-      expiry = [words.shift()!, word];
+  for (let token = tokens.shift(); token !== undefined; token = tokens.shift()) {
+    if (UNSUPPORTED_SET_OPTIONS.includes(token)) rejectSetOption(token);
+    if ((token === 'NX' || token === 'XX') && (condition ?? token) === token) condition = token;
+    else if (
+      (token === 'EX' || token === 'PX') &&
+      (expiry?.[1] ?? token) === token &&
+      tokens.length > 0
+    )
+      expiry = [tokens.shift()!, token];
     else throw new ReplyError('ERR syntax error');
   }
   return { condition, lifetime: expiry && parseLifetime('set', ...expiry) };
@@ -128,9 +132,9 @@ const EXPIRE_CONDITIONS: Readonly<Record<string, (current: number, next: number)
 export function parseExpireOptions(
   options: readonly string[],
 ): (current: number, next: number) => boolean {
-  const unknown = options.find((one) => !Object.hasOwn(EXPIRE_CONDITIONS, one.toUpperCase()));
+  const unknown = options.find((option) => !Object.hasOwn(EXPIRE_CONDITIONS, option.toUpperCase()));
   if (unknown !== undefined) throw new ReplyError(`ERR Unsupported option ${unknown}`);
-  const names = new Set(options.map((one) => one.toUpperCase()));
+  const names = new Set(options.map((option) => option.toUpperCase()));
   if (names.has('NX') && names.size > 1)
     throw new ReplyError('ERR NX and XX, GT or LT options at the same time are not compatible');
   if (names.has('GT') && names.has('LT'))

@@ -1,10 +1,10 @@
 /** The client side of `FakeRedis`, which runs inside a task and imitates ioredis: ordered commands, callbacks, and `multi` queues. */
 
-import { refuse } from '../../../runtime/runtime.ts';
+import { abortSearch } from '../../../runtime/runtime.ts';
 import type { Driver, Send } from '../../../tasks/driver.ts';
 import { isCommand } from './arguments.ts';
 
-export type Commands = readonly (readonly [name: string, ...args: unknown[]])[];
+export type QueuedCommands = readonly (readonly [name: string, ...args: unknown[]])[];
 
 /** The result of each command of a transaction, or its error. */
 export type Replies = readonly (readonly [error: Error | null, result?: unknown])[];
@@ -27,13 +27,15 @@ export type Multi<Redis> = {
 } & { exec(): Promise<Replies> };
 
 /** As in ioredis, every command is added to the same queue, so the calls need not be chained. */
-export function multiOf<Redis extends { exec(commands: Commands): Promise<Replies> }>(
+export function createMulti<Redis extends { exec(commands: QueuedCommands): Promise<Replies> }>(
   redis: Redis,
-  initial: Commands = [],
+  initial: QueuedCommands = [],
 ): Multi<Redis> {
   if (!Array.isArray(initial))
-    refuse('FakeRedis.multi does not support options, such as { pipeline: false }. Remove them.');
-  const queue: Commands[number][] = [];
+    abortSearch(
+      'FakeRedis.multi does not support options, such as { pipeline: false }. Remove them.',
+    );
+  const queue: QueuedCommands[number][] = [];
   let replies: Promise<Replies> | undefined;
   const exec = (...args: readonly unknown[]) => {
     replies ??= redis.exec([...queue]);
@@ -41,16 +43,20 @@ export function multiOf<Redis extends { exec(commands: Commands): Promise<Replie
   };
   const enqueue = (name: string, args: readonly unknown[]) => {
     if (replies !== undefined)
-      refuse(`FakeRedis does not support ${name} on a multi after exec. Start another multi.`);
-    if (args.some((one) => typeof one === 'function'))
-      refuse(`FakeRedis does not support a callback of ${name} in multi. Use the result of exec.`);
+      abortSearch(`FakeRedis does not support ${name} on a multi after exec. Start another multi.`);
+    if (args.some((arg) => typeof arg === 'function'))
+      abortSearch(
+        `FakeRedis does not support a callback of ${name} in multi. Use the result of exec.`,
+      );
     queue.push([name, ...args]);
     return multi;
   };
   const member = (name: string) => {
     // In a task, the client rejects the commands that the fake lacks.
     if (typeof Reflect.get(redis, name) !== 'function' || name === 'multi')
-      refuse(`FakeRedis does not support ${name} in multi. Add a method ${name} in a subclass.`);
+      abortSearch(
+        `FakeRedis does not support ${name} in multi. Add a method ${name} in a subclass.`,
+      );
     return (...args: readonly unknown[]) => enqueue(name, args);
   };
   // The proxy has every command that its type names.

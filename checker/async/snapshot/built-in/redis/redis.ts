@@ -6,15 +6,21 @@ import {
   type Argument,
   arityError,
   encode,
+  expandOptions,
   isInt64,
   parseExpireOptions,
   parseInteger,
   parseLifetime,
   parseSetOptions,
   ReplyError,
-  spelledOut,
 } from './arguments.ts';
-import { type Commands, type Multi, multiOf, REDIS_DRIVER, type Replies } from './client.ts';
+import {
+  createMulti,
+  type Multi,
+  type QueuedCommands,
+  REDIS_DRIVER,
+  type Replies,
+} from './client.ts';
 
 /** The script from the Redis manual that releases a lock, without spaces and quotes. */
 const DELETE_IF_EQUAL =
@@ -45,8 +51,8 @@ export class FakeRedis {
   async set(
     ...args: [key: string, value: Argument, ...options: readonly (string | number | object)[]]
   ): Promise<'OK' | null> {
-    const spelled = args.flatMap((one, at) => (at < 2 ? [one] : spelledOut(one)));
-    const [key, value, ...options] = encode('set', spelled);
+    const expanded = args.flatMap((arg, index) => (index < 2 ? [arg] : expandOptions(arg)));
+    const [key, value, ...options] = encode('set', expanded);
     const { condition, lifetime } = parseSetOptions(options);
     if (condition === ((await this.exists(key)) ? 'NX' : 'XX')) return null;
     this.texts = withEntry(this.texts, key, value);
@@ -125,8 +131,8 @@ export class FakeRedis {
   }
 
   async ttl(...args: [key: string]): Promise<number> {
-    const left = await this.pttl(encode('ttl', args)[0]);
-    return left < 0 ? left : Math.round(left / 1000);
+    const remaining = await this.pttl(encode('ttl', args)[0]);
+    return remaining < 0 ? remaining : Math.round(remaining / 1000);
   }
 
   /** The milliseconds until a key expires; -1 if it never does, and -2 if it does not exist. */
@@ -142,7 +148,7 @@ export class FakeRedis {
     ...args: [script: string, keyCount: number | string, key: string, value: Argument]
   ): Promise<unknown> {
     const [script, keyCount, key, value] = encode('eval', args);
-    if (keyCount !== '1' || key === undefined || !DELETE_IF_EQUAL.test(bare(script)))
+    if (keyCount !== '1' || key === undefined || !DELETE_IF_EQUAL.test(normalizeScript(script)))
       throw new ModelError(
         'FakeRedis supports only the standard script that releases a lock. Implement your script in TypeScript: class Redis extends FakeRedis { async eval(script: string, …) { … } }.',
       );
@@ -150,12 +156,12 @@ export class FakeRedis {
   }
 
   /** Queues commands that take effect together: `redis.multi().incr('visits').expire('visits', 60).exec()`. */
-  get multi(): (commands?: Commands) => Multi<this> {
-    return (commands) => multiOf(this, commands);
+  get multi(): (commands?: QueuedCommands) => Multi<this> {
+    return (commands) => createMulti(this, commands);
   }
 
   /** Runs the commands of a `multi`. As in Redis, one that fails does not stop the others, but a malformed one stops all. */
-  async exec(commands: Commands): Promise<Replies> {
+  async exec(commands: QueuedCommands): Promise<Replies> {
     if (!Array.isArray(commands)) throw new ReplyError('ERR EXEC without MULTI');
     const method = (name: string) => Reflect.get<object, string>(this, name);
     const isBuiltIn = (name: string) => method(name) === Reflect.get(FakeRedis.prototype, name);
@@ -166,7 +172,7 @@ export class FakeRedis {
       try {
         replies.push([null, await Reflect.apply(method(name), this, args)]);
       } catch (error) {
-        if (!(error instanceof Error) || isMistake(error)) throw error;
+        if (!(error instanceof Error) || isBug(error)) throw error;
         replies.push([error]);
       }
     }
@@ -177,10 +183,10 @@ export class FakeRedis {
 setDriver(FakeRedis, REDIS_DRIVER);
 
 /** Whether an error indicates a bug in the fake or its use, which must not be mistaken for a reply. */
-const isMistake = (error: Error): boolean =>
+const isBug = (error: Error): boolean =>
   [ModelError, TypeError, ReferenceError].some((kind) => error instanceof kind);
 
-const bare = (script: string): string => script.replaceAll(/[\s;'"]/g, '');
+const normalizeScript = (script: string): string => script.replaceAll(/[\s;'"]/g, '');
 
 const expiryOf = ({ expiries }: FakeRedis, key: string): number =>
   Object.hasOwn(expiries, key) ? expiries[key]! : Infinity;
@@ -188,5 +194,5 @@ const expiryOf = ({ expiries }: FakeRedis, key: string): number =>
 /** The keys stay sorted, so that states do not differ by the order of their creation. Even `__proto__` is an ordinary key. */
 const withEntry = <Value>(record: Record<string, Value>, key: string, value: Value) =>
   Object.fromEntries(
-    Object.entries({ ...record, [key]: value }).sort(([one], [other]) => (one < other ? -1 : 1)),
+    Object.entries({ ...record, [key]: value }).sort(([a], [b]) => (a < b ? -1 : 1)),
   );
