@@ -1,3 +1,5 @@
+/** Saves a real test database to a file before a check rewrites it, so that the user can recover the data if its restoration fails. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Endpoint } from './url.ts';
 
@@ -29,7 +31,7 @@ export function writeBackupFile(
   return { path, advice: `The original data is in a file. To load it, run: ${command} ${path}` };
 }
 
-/** Adds the place of the copy to the error of a restoration. */
+/** Adds the advice on the backup file to the error of a failed restoration. */
 export const withAdvice = <Result>({ advice }: BackupFile, restoration: Promise<Result>) =>
   restoration.catch((error) => {
     throw error instanceof ModelError ? new ModelError(`${error.message} ${advice}`) : error;

@@ -1,11 +1,13 @@
+/** An exit and signal hook, with which a check restores real databases when it is interrupted. */
+
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** How long the process lingers, so that the servers read the last request before its connection closes. */
 const LINGER_MILLISECONDS = 200;
 
 /**
- * Calls `lastWords` synchronously if the process exits or gets a signal, which then has its usual effect. A test runner gives a check no
- * other chance after Ctrl-C. Returns a function that cancels this.
+ * Calls `cleanUp` synchronously if the process exits or gets a signal, which then has its usual effect. A test runner gives a check no
+ * other chance after Ctrl-C. Returns a function that removes the hook.
  */
 export function beforeExit(lastWords: () => void): () => void {
   const onExit = () => {

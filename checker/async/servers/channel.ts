@@ -1,12 +1,17 @@
+/**
+ * The transport of a tapped database connection: Holds sits between the client library and its socket, and forwards, holds back or injects
+ * whole messages.
+ */
+
 import type { Socket } from 'node:net';
 import { type DivertedReads, divertReads } from './socket-reader.ts';
 import { writeDirectly } from './sockets.ts';
 import type { Codec, CodecListener, WireRequest, WireResponse } from './wire.ts';
 
 export interface ChannelListener extends CodecListener {
-  /** Follows each read, once its responses and messages have been reported. */
+  /** Called after each read, once its responses and messages have been reported. */
   onRead(): void;
-  /** The server has closed the connection. The client hears of it next. */
+  /** The server has closed the connection. The client is notified next. */
   onEnd(): void;
   onClose(): void;
 }
@@ -38,7 +43,7 @@ export class Channel<Wire extends WireRequest> {
     return !this.#hasEnded && !this.socket.destroyed && !this.socket.writableEnded;
   }
 
-  /** Whether the socket has emitted `close`, or its listeners have been removed so that nobody will hear of it. */
+  /** Whether the socket has emitted `close`, or its listeners have been removed so that the event would go unnoticed. */
   get hasClosed(): boolean {
     return !this.socket.listeners('close').includes(this.#close);
   }
@@ -57,7 +62,7 @@ export class Channel<Wire extends WireRequest> {
   }
 
   /**
-   * Sends a request of which the client learns nothing. Resolves to undefined if the connection closes first.
+   * Sends a request that is invisible to the client. Resolves to undefined if the connection closes first.
    * @param isOwn recognises its response, if the client may still be waiting for one of its own
    */
   inject(
@@ -71,7 +76,7 @@ export class Channel<Wire extends WireRequest> {
     });
   }
 
-  /** Closes the socket without telling the client, whose code therefore never continues. */
+  /** Closes the socket without notifying the client, whose code therefore never continues. */
   mute(): void {
     this.#endInjection();
     this.socket.removeAllListeners().on('error', () => undefined);

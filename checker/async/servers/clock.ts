@@ -1,9 +1,14 @@
+/**
+ * The virtual clock that real servers follow during a check, and the warnings for requests that depend on a server's real clock or random
+ * numbers.
+ */
+
 import type { Finding } from '../../language/findings/finding.ts';
 
 /** An execution takes about this many real milliseconds anyway, so a real clock that lags by less is as good as a virtual one. */
 const TOLERANCE = 10;
 
-/** The virtual time of the present execution as the servers know it, and the findings of the whole check about what does not follow it. */
+/** The virtual time of the current execution. Its findings accumulate over the whole check. */
 export class ServerClock {
   /** The date at which the execution began, in milliseconds since 1970. */
   origin = Date.now();

@@ -3,21 +3,21 @@ import { currentOwner } from '../runtime/live-context.ts';
 import { confinedName, type Fence, runWithin } from './quarantine.ts';
 
 /**
- * Keeps the code of a check within the world when no task is acting. The requests of `reset` and `atEnd` are not scheduled, but a client
- * with the wrong URL would wipe a database that no guard has accepted, or judge one that the tasks never touched.
+ * Restricts code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
+ * client with the wrong URL would wipe a database that no guard has accepted, or check one that the tasks never touched.
  */
 export class Confinement implements Fence {
   isQuarantined = false;
-  /** Whether any request was refused, including those of tasks. */
+  /** Whether any request was rejected, including those of tasks. */
   hasRefused = false;
-  /** The first refusal outside a task. It ends the check. */
+  /** The first rejection outside a task. It ends the check. */
   refusal: ModelError | undefined;
   #abandoned: ModelError | undefined;
   #running: { readonly name: string; readonly abort: (error: Error) => void } | undefined;
 
   /**
-   * The name of the calling code, if it is confined. Code that Holds has not started is free until a refusal, after which a client may
-   * reconnect in any context.
+   * The name of the calling code, if it is confined. Code that Holds has not started is unrestricted until a rejection, after which a
+   * client may reconnect in any context.
    */
   get subject(): string | undefined {
     const running = currentOwner() === undefined ? undefined : this.#running?.name;
@@ -43,7 +43,7 @@ export class Confinement implements Fence {
     return runWithin(this, name, code);
   }
 
-  /** @throws ModelError as soon as a request is refused, because the code may catch the error or retry forever */
+  /** @throws ModelError as soon as a request is rejected, because the code may catch the error or retry forever */
   async run<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
     if (this.#abandoned) throw this.#abandoned;
     const aborted = new Promise<never>((_, abort) => {

@@ -1,3 +1,8 @@
+/**
+ * A client's connection to a real server, as the search sees it: each request and response is held back until the executor releases it as a
+ * step.
+ */
+
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
@@ -10,7 +15,7 @@ import { abandonedRequest } from './sessions/findings.ts';
 import type { Activity } from './waiting.ts';
 import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 
-/** What the connections of one check share. */
+/** The state that all tapped connections of one check share. */
 export interface Tap<Task extends Actor> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
@@ -19,12 +24,12 @@ export interface Tap<Task extends Actor> {
   /** For each crashed task, how many more of its requests fail. Some code retries forever. */
   readonly crashed: WeakMap<Task, number>;
   readonly sessionChanges: SessionChanges;
-  /** The warnings about what was not explored, by their keys. */
+  /** The warnings about unexplored behaviour, by their keys. */
   readonly findings: Map<string, Finding>;
   isHolding: boolean;
-  /** Whether a request has been sent, or a connection has closed, since Holds last asked who waits for whom. */
+  /** Whether a request has been sent, or a connection has closed, since Holds last queried the lock waits. */
   hasChanged: boolean;
-  /** Whether a client has written a request that is no step since `advance` last looked for such requests. */
+  /** Whether a client has written a request that is not a step since `advance` last looked for such requests. */
   hasUnseenRequest: boolean;
 }
 
@@ -43,7 +48,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   implements Connection<Task>
 {
   readonly queue: Queued<Task, Wire>[] = [];
-  /** Each with the response that the server had sent before it, if the client had not received that. */
+  /** Held-back notifications, each with the undelivered response that the server had sent before it, if any. */
   readonly messages: (WireResponse & { readonly after: WireResponse | undefined })[] = [];
   readonly channel: Channel<Wire>;
   flight: Flight<Task, Wire> | undefined;
@@ -83,11 +88,11 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   abstract rollBack(): Promise<void>;
   /** After `rollBack`, releases the session's locks, and undoes its changes as `SessionChanges` decides. */
   abstract resetSession(): Promise<void>;
-  /** Whether the server would make this request's changes last without another word from the client. */
+  /** Whether the server would commit this request's changes without a further message from the client. */
   protected abstract mayCommit(request: Wire): boolean;
   /** Whether the server's side of a connection that has closed is gone. */
   protected abstract hasExited(): Promise<boolean>;
-  /** Says how a request would reach data outside the world, as the rest of a sentence whose subject is its sender. */
+  /** Describes how a request would reach data outside the world, as the rest of a sentence whose subject is its sender. */
   protected abstract trespassOf(request: Wire): string | undefined;
   /** The code of the error, if the response says that the server has not let the client in. */
   protected abstract loginErrorIn(request: Wire, response: WireResponse): string | undefined;
@@ -105,7 +110,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     return response;
   }
 
-  /** Lets a subclass change a request of the client on its way to the server. */
+  /** Lets a subclass change a client's request before it is sent. */
   protected rewrite(request: Wire): Wire {
     return request;
   }
@@ -149,7 +154,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     return this.channel.isOpen || this.waitsToCommit;
   }
 
-  /** Receives what the client writes. */
+  /** Receives the bytes that the client writes. */
   write(bytes: Buffer): void {
     const task = this.tap.scheduler.acting();
     const subject = task?.name ?? this.tap.confinement.subject;
@@ -206,7 +211,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
       if (!(await this.tap.activity.within(100))) await this.cancel();
   }
 
-  /** Ends what a crashed task has in the server. A pending request fails. */
+  /** Ends a crashed task's transaction and session state in the server. A pending request fails. */
   async abandon(): Promise<void> {
     await this.timeOut();
     const { flight } = this;
@@ -243,7 +248,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     await this.terminate();
   }
 
-  /** Does one thing that needs no choice, and returns what it did. */
+  /** Performs one action that involves no scheduling choice, and returns which. */
   async pass(): Promise<'sent' | 'delivered' | undefined> {
     if (this.flight) return this.#passResponse(this.flight);
     const [request] = this.queue;
@@ -259,7 +264,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     return 'sent';
   }
 
-  /** Lets everything pass, as it does between executions. */
+  /** Forwards everything without scheduling, as between executions. */
   flow(): void {
     for (const message of this.messages.splice(0)) this.channel.toClient(message.bytes);
     this.#deliverIfAnswered();

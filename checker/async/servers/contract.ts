@@ -1,6 +1,6 @@
 /**
- * What the executor of async code knows about real servers. While a check runs, Holds taps the sockets of its own process, so it sees each
- * request of any client library, and decides when the request reaches the server and when its response reaches the client.
+ * The interface between the executor of async code and real servers. While a check runs, Holds taps the sockets of its own process, so it
+ * sees each request of any client library, and decides when the request reaches the server and when its response reaches the client.
  */
 
 import type { ModelError } from '../../language/errors.ts';
@@ -13,11 +13,11 @@ export interface Actor {
   readonly name: string;
 }
 
-/** What the tap needs from the executor. */
+/** The services that the executor provides to the tap. */
 export interface Scheduler<Task extends Actor = Actor> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
   acting(): Task | undefined;
-  /** Captures the running code, in an execution that is explained. */
+  /** Captures the stack of the running code, in an execution that is replayed to explain a counterexample. */
   origin?(): Origin | undefined;
   /** Runs code in the async context of a task, or without one in that of Holds, which has real timers. */
   runAs<Result>(task: Task | undefined, code: () => Result): Result;
@@ -30,14 +30,14 @@ export interface Scheduler<Task extends Actor = Actor> {
 /** Returns the frames of the user's code that has made a request. */
 export type Origin = () => readonly StackFrame[];
 
-/** What the server says about a statement: the tables that it only reads, those that it writes, and the columns of its result. */
+/** The tables that a statement only reads, those that it writes, and the columns of its result, as the server reports them. */
 export type Footprint = Readonly<Record<'reads' | 'writes' | 'columns', readonly string[]>>;
 
 /** A statement, a Redis command, a script or a whole `MULTI … EXEC`. */
 export interface Request<Task extends Actor = Actor> {
   /** Undefined if it was made outside an execution. */
   readonly task: Task | undefined;
-  /** For people, with values but without passwords. It may be long. */
+  /** A human-readable form, with values but without passwords. It may be long. */
   readonly text: string;
   /** Without values, so it is the same whenever a schedule is repeated. */
   readonly shape: string;
@@ -49,7 +49,7 @@ export interface Request<Task extends Actor = Actor> {
 }
 
 export interface Response {
-  /** For people, such as `→ 1 row` or `✗ 23505 duplicate key …`. It may be empty. */
+  /** A human-readable form, such as `→ 1 row` or `✗ 23505 duplicate key …`. It may be empty. */
   readonly text: string;
   /** Without values: the command tag with its row count, or the error code. */
   readonly shape: string;
@@ -96,12 +96,14 @@ export interface Connection<Task extends Actor = Actor> {
   readonly holdsLocks: boolean;
   /** Whether the pending request waits in the server, and would then commit by itself. */
   readonly waitsToCommit: boolean;
-  /** Whether the connection has closed during such a wait. The server does not notice that, so the request goes on unless `abort` ends it. */
+  /**
+   * Whether the connection has closed during such a wait. The server does not notice that, so the request continues unless `abort` ends it.
+   */
   readonly isAbandoned: boolean;
 
   /**
    * Sends `next`. Its response stays in `pending` until `deliver`.
-   * @param deferCommit wraps it in a hidden transaction. `deliver` then makes the commit `next`, and the client hears nothing until the
+   * @param deferCommit wraps it in a hidden transaction. `deliver` then makes the commit `next`, and the client receives nothing until the
    *   response to that commit is delivered.
    * @throws ModelError if Holds cannot schedule or undo the request
    */
@@ -128,12 +130,12 @@ export interface Servers<Task extends Actor = Actor> {
   readonly connections: readonly Connection<Task>[];
   /** Whether `advance` has missed a request, a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
   readonly isBusy: boolean;
-  /** The first thing that the code was not allowed to do in this execution, such as using TLS or a server outside the world. */
+  /** The error for the first forbidden action of the code in this execution, such as using TLS or a server outside the world. */
   readonly refusal: ModelError | undefined;
   readonly clock: ServerClock;
   /** The time on `clock` at which a server will next do something by itself, such as end a wait or announce an expiry, or Infinity. */
   readonly nextDeadline: number;
-  /** The warnings about what was not explored. */
+  /** The warnings about unexplored behaviour. */
   readonly findings: readonly Finding[];
 
   /** Runs an execution in such a way that code which it leaves running cannot reach a server outside the world either. */
@@ -148,10 +150,10 @@ export interface Servers<Task extends Actor = Actor> {
    */
   confine<Result>(name: string, code: () => Promise<Result>): Promise<Result>;
   /**
-   * Does what needs no choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed tasks. It waits until each
+   * Does everything that involves no scheduling choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed tasks. It waits until each
    * request in a server has its response or is blocked there, and until all notifications have arrived.
    * @returns whether a client received something. If so, let the code run and call it again.
-   * @throws ModelError `refusal`, once
+   * @throws ModelError `rejection`, once
    */
   advance(): Promise<boolean>;
   /** The connections that wait for each other in a cycle. PostgreSQL could choose any of them as the victim. */

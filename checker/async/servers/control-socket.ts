@@ -1,3 +1,5 @@
+/** Holds's own connection to a real server, on which it runs its guards, saves and restores the data, and asks about locks. */
+
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
 import { peerOf, sockets } from './sockets.ts';
@@ -8,13 +10,13 @@ import { type Fallback, startWatchdog } from './watchdog.ts';
 const CONNECT_SECONDS = 10;
 const RESPONSE_SECONDS = 60;
 
-/** The same once the check should have ended. It exceeds the time for which Holds's statements wait for a lock. */
+/** The response timeout once the check should have ended. It exceeds the time for which Holds's statements wait for a lock. */
 const LAST_RESPONSE_SECONDS = 12;
 
 /** The connections of the running check. */
 export const controlSockets = new Set<ControlSocket<unknown>>();
 
-/** Holds's own connection to a server. Replies are matched to requests in order. */
+/** Replies are matched to requests in order. */
 export class ControlSocket<Reply> {
   readonly socket: Socket;
   /** Why the connection has ended, if it has. */
@@ -69,7 +71,7 @@ export class ControlSocket<Reply> {
     return Promise.all(Array.from({ length: count }, reply));
   }
 
-  /** Has these bytes sent if this thread dies before `close` or `dismissWatchdog`. */
+  /** Makes a watchdog process send these bytes if this thread dies before `close` or `dismissWatchdog`. */
   sendOnDeath(bytes: Buffer, fallback?: Fallback): void {
     this.#dismissWatchdog = startWatchdog(this.socket, bytes, fallback);
   }

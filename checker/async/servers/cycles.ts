@@ -1,4 +1,4 @@
-/** The nodes that can reach themselves. */
+/** The nodes of a graph that lie on a cycle. Applied to a wait-for graph, it finds the connections that are deadlocked in a real server. */
 export function onCycles<Node>(
   nodes: readonly Node[],
   successors: (node: Node) => readonly Node[],

@@ -1,10 +1,14 @@
+/**
+ * The interface that each kind of real server (PostgreSQL, Redis) implements, so that a check can guard, save, tap and restore its data.
+ */
+
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../language/errors.ts';
 import type { TappedConnection } from './connection.ts';
 import type { Actor, Footprint } from './contract.ts';
 import type { Endpoint } from './url.ts';
 
-/** The most rows or keys that a database for tests may have. */
+/** The maximum number of rows or keys in a database for tests. */
 export const MOST_ROWS = 10_000;
 
 /** How long a check waits for another one that uses the same database. */
@@ -27,7 +31,7 @@ export interface Database<Task extends Actor> {
   awaitTurn(signal?: AbortSignal): Promise<void>;
   /** @throws ModelError if the database may matter to someone, or Holds lacks the rights to restore it */
   requireDisposable(signal?: AbortSignal): Promise<void>;
-  /** Notes the data with which every execution begins. */
+  /** Saves the data with which every execution begins. */
   save(): Promise<void>;
   restore(): Promise<void>;
   /** Asks the server to restore the data without waiting for it, because the process is about to end. */

@@ -1,3 +1,5 @@
+/** The socket policy during a check: taps the sockets that lead to the real servers in its world, and keeps tasks away from all others. */
+
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
 import type { Tap, TappedConnection } from './connection.ts';
@@ -20,7 +22,6 @@ const MOST_CONNECTIONS = 30;
 
 const isEncrypted = (socket: Socket): boolean => 'encrypted' in socket;
 
-/** Taps the sockets that lead to the world's servers, and keeps tasks away from all others. */
 export class Network<Task extends Actor> implements Interceptor {
   readonly connections = new Map<Socket, TappedConnection<Task>>();
   readonly ownServers = new OwnServers();
@@ -189,7 +190,7 @@ const busyError = ({ endpoint }: Database<Actor>): ModelError =>
     `${endpoint.label}: a connection of this process is still waiting for a response as the check begins. Await your setup first, and start workers that block inside a task.`,
   );
 
-/** Waits until the client's last request has had a response, as far as Holds has seen. */
+/** Waits until the client's last request has had a response, as far as Holds has observed. */
 async function awaitSilence(socket: Socket, database: Database<Actor>): Promise<void> {
   const record = sockets.records.get(socket);
   if (record === undefined) return;

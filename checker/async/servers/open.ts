@@ -1,3 +1,8 @@
+/**
+ * Opens the real servers of a check: connects, waits for exclusive use, runs the guards, saves the data, and arranges its restoration on
+ * exit.
+ */
+
 import { DeadlinePassed, ModelError } from '../../language/errors.ts';
 import { shared } from '../runtime/shared.ts';
 import { beforeExit } from './before-exit.ts';

@@ -1,3 +1,8 @@
+/**
+ * Tracks servers that listen inside this process, such as the application's HTTP server, so that tasks may connect to them, and the
+ * executor can wait until their traffic has arrived.
+ */
+
 import type { Server, Socket } from 'node:net';
 import { shared } from '../runtime/shared.ts';
 import { addressOf } from './sockets.ts';
@@ -17,7 +22,6 @@ export function isOwnServer(url: string): boolean {
   return protocol === 'http:' && [...running].some((servers) => servers.listenAt(address));
 }
 
-/** The servers of this process, such as an application's HTTP server, and the traffic of tasks with them. */
 export class OwnServers {
   readonly #net = process.getBuiltinModule('node:net');
   readonly #listen = this.#net.Server.prototype.listen;

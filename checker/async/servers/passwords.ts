@@ -1,10 +1,12 @@
+/** Redacts database passwords from reports, traces and errors. */
+
 import { ModelError } from '../../language/errors.ts';
 
 /** The password in a URL, also if an abbreviation has cut it short, and in a connection string. A port is no password. */
 const IN_URL = /(?<=:\/\/[^\s:/]*:)(?!\d+[/…]\S*@|\d+…)(?:\S*(?=@)|[^\s/]*…)/g;
 const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|[^\s&'"]+)/gi;
 
-/** Finds the passwords of the servers that this process has used, wherever they stand as words. */
+/** Patterns for the passwords of the servers that this process has used, wherever they occur as whole words. */
 const known = new Map<string, RegExp>();
 
 /** From now on, hides this password outside URLs too, unless it is an everyday word of reports, such as `test` or `postgres`. */

@@ -1,6 +1,6 @@
 /**
- * A refusal ends a check, but not the code that the check has started: a pool still has statements in its queue, and a client reconnects
- * and sends its command again. This module follows that code by its async context, and keeps it off the network for good.
+ * Rejecting a connection ends a check, but not the code that the check has started: a pool still has statements in its queue, and a client
+ * reconnects and sends its command again. This module follows that code by its async context, and keeps it off the network for good.
  */
 
 import type { Socket } from 'node:net';
@@ -9,7 +9,7 @@ import { shared } from '../runtime/shared.ts';
 import { isAccepted } from './own-servers.ts';
 import { addressOfSocket, type Interceptor } from './sockets.ts';
 
-/** Stands for one check. */
+/** The quarantine status of one check. */
 export interface Fence {
   isQuarantined: boolean;
 }
@@ -33,14 +33,14 @@ const CUT_OFF: Origin = { fence: { isQuarantined: true }, name: 'a client' };
 export const runWithin = <Result>(fence: Fence, name: string, code: () => Result): Result =>
   state.origins.run({ fence, name }, code);
 
-/** The name that `runWithin` has given to the running code. */
+/** The name under which `runConfined` started the running code. */
 export const confinedName = (): string | undefined => state.origins.getStore()?.name;
 
 export const clear = (socket: Socket): void => void state.cleared.add(socket);
 
 /**
  * Destroys a socket, and quarantines whatever its client does in response.
- * @param isOfTask whether the client's timers stay virtual. Otherwise a later check must not take its retries for those of a task.
+ * @param isOfTask whether the client's timers stay virtual. Otherwise a later check must not mistake its retries for a task's.
  */
 export function cutOff(socket: Socket, isOfTask = false): void {
   const { emit } = socket;
@@ -70,7 +70,7 @@ export const quarantine: Interceptor = {
 
 /**
  * Ends a check, and returns the interceptor that must follow it. Contexts slow down every promise, so they are tracked only from the
- * first refusal on.
+ * first rejection on.
  */
 export function leave(fence: Fence, hasRefused: boolean): Interceptor | undefined {
   fence.isQuarantined = hasRefused;

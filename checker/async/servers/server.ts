@@ -1,3 +1,5 @@
+/** `postgres()` and `redis()`: the public functions that put a real server into the world of `inEveryOrder`. */
+
 import { aFunction, fields, optional, validateArguments } from '../../language/validators.ts';
 import type { Actor, Scheduler, Servers } from './contract.ts';
 import type { ServerSettings } from './settings.ts';

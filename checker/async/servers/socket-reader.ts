@@ -1,3 +1,5 @@
+/** Diverts the incoming bytes of a database client's socket to Holds, so that the search decides when the client receives each response. */
+
 import type { Socket } from 'node:net';
 
 /** The client's end of a socket whose incoming bytes Holds receives first. */
@@ -22,7 +24,7 @@ function onReadOf(socket: Socket) {
 export const hasReader = (socket: Socket): boolean =>
   socket.listenerCount('data') > 0 || onReadOf(socket) !== undefined;
 
-/** Sends what a socket reads to `receive` in place of the client. Null is the end of the stream. */
+/** Passes a socket's incoming bytes to `receive` instead of the client. Null is the end of the stream. */
 export function divertReads(
   socket: Socket,
   receive: (bytes: Buffer | null) => void,

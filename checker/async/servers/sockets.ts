@@ -1,7 +1,9 @@
+/** Patches `net.Socket`, so that a check can intercept the connections and writes of any database client in this process. */
+
 import type { Socket } from 'node:net';
 import { builtIn, shared } from '../runtime/shared.ts';
 
-/** What Holds has seen of a socket. */
+/** The activity that Holds has observed on a socket. */
 export interface SocketRecord {
   /** The address that the code asked for, if it connected after the watch began. */
   readonly address: string | undefined;

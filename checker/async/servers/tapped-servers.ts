@@ -1,3 +1,5 @@
+/** The implementation of `Servers`: coordinates the tapped connections and real databases of one check, for the executor of async code. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { clipped } from '../tasks/step-text.ts';
@@ -234,7 +236,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     throw this.refusal;
   }
 
-  /** Forgets the connections that have closed, once their locks are free and their clients have been told. */
+  /** Forgets the connections that have closed, once their locks are free and their clients have been notified. */
   async #removeClosed(): Promise<void> {
     for (const [socket, connection] of this.#network.connections) {
       if (connection.channel.isOpen) continue;
@@ -244,7 +246,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     }
   }
 
-  /** Waits until every request in a server is answered or blocked, and then for the notifications that they have caused. */
+  /** Waits until every request in a server has a response or is blocked, and then for the notifications that they have caused. */
   async #awaitResponses(): Promise<void> {
     if (this.#hasClosing) await this.#removeClosed();
     if (!this.#tap.hasChanged) return;

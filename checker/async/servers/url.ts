@@ -1,9 +1,11 @@
+/** Parses and validates the URL of a real server, without ever quoting its password. */
+
 import { ModelError } from '../../language/errors.ts';
 import { notePassword } from './passwords.ts';
 import type { ServerSettings } from './settings.ts';
 import { addressOf } from './sockets.ts';
 
-/** A server's URL, taken apart. Only `label` may appear in messages. */
+/** A parsed server URL. Only `label` may appear in messages. */
 export interface Endpoint {
   /** The name in the world and the location, such as `db (PostgreSQL at localhost:5432/shop_test)`. */
   readonly label: string;

@@ -1,3 +1,5 @@
+/** The data of real servers as properties see it, and the hidden details, such as a key's type, that `keyDetails` and traces need. */
+
 import { ModelError } from '../../language/errors.ts';
 import { aString, validateArguments } from '../../language/validators.ts';
 
@@ -9,7 +11,7 @@ type Fields = Readonly<Record<string, string>>;
 /** The value of each key: a string, the members of a list, set or sorted set, the ids of a stream, or the fields of a hash. */
 export type Keys = Readonly<Record<string, string | readonly string[] | Fields>>;
 
-/** What a Redis key has besides its value in `Keys`. */
+/** The attributes of a Redis key besides its value in `Keys`. */
 export interface KeyDetails {
   /** The reply to `TYPE`. */
   readonly type: string;
@@ -26,7 +28,7 @@ export interface KeyDetails {
   }[];
 }
 
-/** What a view leaves out for the convenience of properties, and traces and `serializable` need. */
+/** The information that traces and `serializable` need, but that a view omits for the convenience of properties. */
 export interface Details {
   /** Replacements for the tables or keys whose plain values are incomplete. */
   readonly exact?: Readonly<Record<string, unknown>>;

@@ -1,3 +1,5 @@
+/** Waiting for real servers: polling, waking on socket activity, and the limit that keeps a stalled check from hanging. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Cutoff } from '../../search/engine/limits/deadline.ts';
 import { withoutPasswords } from './passwords.ts';
@@ -55,7 +57,7 @@ export class Activity {
   }
 }
 
-/** Durations are counted in ticks of so many milliseconds rather than measured, so time in a debugger does not count. */
+/** Durations are counted in ticks of this many milliseconds rather than measured, so time in a debugger does not count. */
 const TICK = 250;
 
 /** The seconds without a step after which a wait ends: in any case, and after the time limit or Ctrl-C. */
@@ -64,13 +66,13 @@ const [STALLED, STALLED_WHEN_DUE] = [60, 2];
 /** The seconds in which an execution may still finish after the time limit or Ctrl-C, and in which it must unwind after that. */
 const GRACE = 10;
 
-/** What a check waits for, and how to end that. */
+/** The waits of a check, and the means to end them. */
 export interface Waits {
-  /** The object of "waiting for". */
+  /** A description that completes "waiting for …". */
   readonly awaited: string;
   /** Makes the present execution throw, so that it unwinds and the data is restored as usual. */
   stopExecution(error: ModelError): void;
-  /** Gives up on whatever still keeps the check from ending. */
+  /** Abandons whatever still keeps the check from ending. */
   abandonWaits(error: ModelError): void;
 }
 

@@ -1,3 +1,5 @@
+/** A child process that restores a real database if the check is killed before it can do so itself. */
+
 import type { Socket } from 'node:net';
 import type { BackupFile } from './backup-file.ts';
 

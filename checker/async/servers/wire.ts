@@ -1,6 +1,8 @@
+/** The protocol-independent types of a tapped database connection: requests, responses, and the codec that frames them. */
+
 import type { Actor, Request, Response } from './contract.ts';
 
-/** What a client sends before it waits for the server. */
+/** The bytes that a client sends before it waits for the server. */
 export interface WireRequest extends Omit<Request, 'task'> {
   readonly bytes: Buffer;
   /** Only a `step` is scheduled. The others touch no data and pass by themselves, and a `setting` appears in traces. */

@@ -4,7 +4,10 @@ import type { LiveHooks } from '../../runtime/runtime.ts';
 import { isOwnServer } from '../own-servers.ts';
 import { memorySockets } from './memory-socket.ts';
 
-/** Lets fakes answer the requests that tasks make with `node:http` and `node:https`, unless a server of this process does. */
+/**
+ * Routes the requests that tasks make with `node:http` and `node:https` to the check's fakes, so that HTTP clients work unchanged without a
+ * network. Requests to a server of this process are left alone.
+ */
 export function redirectAgents(): void {
   for (const scheme of ['http', 'https'] as const) {
     const { Agent, globalAgent } = process.getBuiltinModule(`node:${scheme}`);

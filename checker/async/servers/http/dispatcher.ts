@@ -1,3 +1,5 @@
+/** Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a fake. */
+
 import { wrapMethod } from '../../runtime/patch.ts';
 
 /** A request of undici, the library behind `fetch`. */
@@ -22,7 +24,7 @@ export function redirectDispatcher(): void {
   const realGlobal = process.getBuiltinModule('node:vm').runInThisContext('globalThis');
   for (const version of [1, 2]) {
     const dispatcher = realGlobal[Symbol.for(`undici.globalDispatcher.${version}`)];
-    // A MockAgent answers by itself.
+    // A MockAgent responds by itself.
     if (dispatcher === undefined || dispatcher.isMockActive) continue;
     wrapMethod(dispatcher, 'dispatch', ({ live }, { args, original }) =>
       live && !Object(args[0]).upgrade

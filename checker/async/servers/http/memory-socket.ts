@@ -1,6 +1,9 @@
 import type { Duplex } from 'node:stream';
 
-/** Creates the two ends of a connection that exists only in memory. The client's end has the methods that HTTP clients expect of a socket. */
+/**
+ * Creates the two ends of an in-memory connection, over which a task's HTTP client talks to a fake. The client's end has the methods that
+ * HTTP clients expect of a socket.
+ */
 export function memorySockets() {
   const endFacing = (other: () => Duplex): Duplex =>
     new (process.getBuiltinModule('node:stream').Duplex)({

@@ -1,3 +1,5 @@
+/** Password authentication (cleartext, MD5 and SCRAM-SHA-256) for Holds's own PostgreSQL client. */
+
 import { type Message, message } from './messages.ts';
 
 const CLEARTEXT = 3;
@@ -16,7 +18,7 @@ function saslPrep(password: string): string {
   return isProhibited || mapped === '' ? password : mapped.normalize('NFKC');
 }
 
-/** Answers a server's requests for a password. */
+/** Responds to a server's requests for a password. */
 export class Authenticator {
   readonly #crypto = process.getBuiltinModule('node:crypto');
   readonly #firstMessage = `n=,r=${this.#crypto.randomBytes(18).toString('base64')}`;

@@ -1,3 +1,8 @@
+/**
+ * Saves the rows and sequences of a real PostgreSQL database, and restores them after each execution, so that all executions begin with the
+ * same data.
+ */
+
 import { ModelError } from '../../../language/errors.ts';
 import { type BackupFile, removeBackupFile, writeBackupFile } from '../backup-file.ts';
 import type { Endpoint } from '../url.ts';
@@ -7,7 +12,7 @@ import { queryMessage } from './messages.ts';
 import { type Part, saveSequence, saveTable } from './parts.ts';
 import { literal } from './sql.ts';
 
-/** A part with the result that its checksum has at the start. */
+/** A table or sequence with its checksum at the start of the check. */
 type Saved = Part & { readonly original: string | undefined };
 
 const arrayOf = (queries: readonly string[]) =>
@@ -20,7 +25,7 @@ const vacuum = (tables: readonly Part[]) =>
 
 const DUMP_SETTINGS = `SELECT format('SET client_encoding = UTF8; SET session_replication_role = replica; SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))`;
 
-/** The rows and sequences of a database. They are restored from temporary tables, and also kept in a file in case that fails. */
+/** The data is restored from temporary tables, and also kept in a file in case that fails. */
 export class Backup {
   readonly file: BackupFile;
   readonly #client: PostgresClient;
@@ -62,7 +67,7 @@ export class Backup {
     return new Backup(client, parts, file);
   }
 
-  /** Puts back what has changed. The first call rewrites everything, so that all executions begin with the same pages. */
+  /** Restores the relations that have changed. The first call rewrites everything, so that all executions begin with the same pages. */
   async restore(): Promise<void> {
     const current = await this.#client.json<readonly string[]>('EXECUTE holds_probe');
     const changed = this.#parts.filter((_, index) => current[index] !== this.#restored[index]);
@@ -71,7 +76,7 @@ export class Backup {
     const stale = this.#parts.filter((part) => changed.includes(part) || truncated.has(part.id));
     const emptied = stale.filter(({ id, empty }) => empty && !truncated.has(id));
     const truncation = truncated.size > 0 ? `TRUNCATE ONLY ${[...truncated].join(', ONLY ')}` : '';
-    // Without VACUUM, rows would land in other places each time, and a query without ORDER BY would not repeat its result.
+    // Without VACUUM, rows would land at other positions each time, and a query without ORDER BY would not repeat its result.
     this.#restored = await this.#client.json(
       emptied.map(({ empty }) => empty).join(';'),
       ...vacuum(emptied),
@@ -86,7 +91,7 @@ export class Backup {
     this.#client.run(lastScript(this.#parts)).catch(() => undefined);
   }
 
-  /** Refills each part that differs from the original, and describes those that still do. If there are none, it deletes the file. */
+  /** Refills each relation that differs from the original, and describes those that still do. If there are none, it deletes the file. */
   async finish(): Promise<readonly string[]> {
     const repair = async ({ id, checksum, refill, original }: Saved) => {
       try {
@@ -124,7 +129,7 @@ async function rehearse(client: PostgresClient, { label }: Endpoint, parts: read
 }
 
 /**
- * One statement that restores every part that it can, and does nothing if it is sent again. Its locks make it wait for the statements that a
+ * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait for the statements that a
  * dead process has left running.
  */
 function lastScript(parts: readonly Part[]): string {

@@ -1,3 +1,5 @@
+/** Queries PostgreSQL's catalog for the user's tables, sequences and functions, which Holds must save, restore and show to properties. */
+
 import type { PostgresClient } from './client.ts';
 
 export interface Table {

@@ -1,3 +1,5 @@
+/** A minimal PostgreSQL client for Holds's own connection, so that users need not install a particular library. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { ControlSocket } from '../control-socket.ts';
 import type { Endpoint } from '../url.ts';
@@ -15,7 +17,7 @@ import {
 /** The name under which Holds's own connections appear in `pg_stat_activity`. */
 export const APPLICATION_NAME = 'holds';
 
-/** These override what the role or the database sets. Without `row_security`, a policy is an error instead of hiding rows. */
+/** These override the settings of the role or the database. Without `row_security`, a policy is an error instead of hiding rows. */
 const SETTINGS = {
   application_name: APPLICATION_NAME,
   client_encoding: 'UTF8',
@@ -66,7 +68,7 @@ function replyDecoder(): (bytes: Buffer) => readonly (readonly Message[])[] {
   };
 }
 
-/** Holds's own client. It needs only simple queries, so that users need not install a particular library. */
+/** It supports only simple queries. */
 export class PostgresClient {
   readonly control: ControlSocket<readonly Message[]>;
   readonly #endpoint: Endpoint;

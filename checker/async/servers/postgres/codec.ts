@@ -1,3 +1,8 @@
+/**
+ * Groups the PostgreSQL wire messages of a tapped connection into whole requests and responses, and tracks the session's protocol state, so
+ * that each statement can be one step of the search.
+ */
+
 import type { Codec, CodecListener, WireRequest } from '../wire.ts';
 import { formatCell, notificationOf, responseOf } from './describe.ts';
 import { bytesOf, cellsOf, type Message, MessageReader, twoStrings } from './messages.ts';
@@ -15,7 +20,7 @@ const LAST_OF_REQUEST = 'QSHpX';
 /** CopyDone and CopyFail. The server ignores them unless it is waiting for data. */
 const END_OF_COPY = 'cf';
 
-/** For each message of a client, the messages that can end the server's response to it. Nothing answers Terminate. */
+/** For each message of a client, the messages that can end the server's response to it. Terminate has no response. */
 const LAST_OF_RESPONSE: Readonly<Record<string, string>> = {
   P: '1',
   B: '2',

@@ -1,4 +1,7 @@
-/** Requests that run several statements, which the server would interleave with those of other sessions. */
+/**
+ * Recognizes PostgreSQL requests that run several statements. A real server would interleave these with other sessions, so Holds splits off
+ * a final `COMMIT`, or warns that it explored them as one step.
+ */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { clipped } from '../../tasks/step-text.ts';
@@ -26,7 +29,7 @@ export function splitOffCommit({ types, bytes, shape }: PostgresRequest, isInTra
   return body.fitsInTransaction && sqlOf(head).shape !== shape ? { head, body } : undefined;
 }
 
-/** The command tags of statements whose place among those of other sessions does not matter. */
+/** The command tags of statements whose order relative to other sessions does not matter. */
 const INERT =
   /^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|RESET|SHOW|PREPARE|DEALLOCATE|DISCARD|CLOSE)\b/;
 

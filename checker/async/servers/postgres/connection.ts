@@ -1,3 +1,8 @@
+/**
+ * The PostgreSQL side of a tapped connection: deferred commits, virtual timeouts, injected errors, and the reset of the session after an
+ * execution.
+ */
+
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { type Tap, TappedConnection } from '../connection.ts';
@@ -22,7 +27,7 @@ import type { Sql } from './sql.ts';
 import { SessionTimeouts, type Timeout } from './timeouts.ts';
 import type { Uses } from './uses.ts';
 
-/** What a connection needs from its database. */
+/** The services that a database provides to its connections, mainly control over their server processes. */
 export interface Backends {
   readonly name: string;
   readonly endpoint: Endpoint;

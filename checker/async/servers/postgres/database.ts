@@ -26,10 +26,13 @@ import { literal, type Sql } from './sql.ts';
 import { Uses } from './uses.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
 
-/** The most changed objects that an error names. */
+/** The maximum number of changed objects that an error lists. */
 const MOST_NAMED = 8;
 
-/** A real PostgreSQL database: Holds restores it between executions, and asks it who waits for whom. */
+/**
+ * A real PostgreSQL database in the world of a check. Holds guards and saves it, restores it between executions, and queries it for lock
+ * waits.
+ */
 export class PostgresDatabase<Task extends Actor> implements Database<Task>, Backends {
   readonly name: string;
   readonly endpoint: Endpoint;

@@ -1,3 +1,5 @@
+/** Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. */
+
 import { printable, type WireResponse } from '../wire.ts';
 import { bytesOf, cellsOf, errorIn, type Message } from './messages.ts';
 
@@ -24,7 +26,7 @@ export function columnsIn(messages: readonly Message[]): readonly string[] {
   });
 }
 
-/** Of a wide row, shows the first column, which is mostly its key, and then those that matter. */
+/** Of a wide row, shows the first column, which is usually its key, and then the relevant ones. */
 function formatRow({ body }: Message, names: readonly string[], matters?: ReadonlySet<string>) {
   const cells = cellsOf(body);
   const rank = (at: number) => Number(at > 0 && !matters?.has(names[at] ?? ''));

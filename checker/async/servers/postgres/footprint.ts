@@ -1,3 +1,7 @@
+/**
+ * Asks PostgreSQL which tables a statement reads and writes, so that a counterexample can point out the statements that affect a property.
+ */
+
 import type { Footprint } from '../contract.ts';
 import type { PostgresClient } from './client.ts';
 import { columnsIn } from './describe.ts';

@@ -1,4 +1,4 @@
-/** The conditions under which Holds may rewrite a database. Nothing here writes to it. */
+/** The safety checks that a PostgreSQL database must pass before Holds may rewrite it. Nothing here writes to it. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { MOST_ROWS, TURN_SECONDS } from '../database.ts';

@@ -1,4 +1,7 @@
-/** Checksums of all that Holds does not restore: the schema, large objects, materialised views and the tables of extensions. */
+/**
+ * Detects changes to the parts of a PostgreSQL database that Holds cannot restore between executions: the schema, large objects,
+ * materialised views and the tables of extensions.
+ */
 
 import { checksumQuery, IS_OF_EXTENSION, USER_RELATIONS } from './catalog.ts';
 import type { PostgresClient } from './client.ts';

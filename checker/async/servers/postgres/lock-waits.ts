@@ -1,3 +1,5 @@
+/** Asks PostgreSQL which connections wait for which others' locks, so that the search knows when a statement is blocked or deadlocked. */
+
 import { onCycles } from '../cycles.ts';
 import type { PostgresClient } from './client.ts';
 
@@ -36,8 +38,8 @@ const hasCycle = (pids: readonly number[], waits: Waits): boolean =>
   onCycles(pids, (pid) => waits[pid] ?? []).length > 0;
 
 /**
- * Who these processes wait for. A cycle through a lock's queue is no deadlock, because the server reorders the queue after
- * `deadlock_timeout`. Until then, no process counts as waiting.
+ * The processes that these processes wait for. A cycle through a lock's queue is not a deadlock, because the server reorders the queue
+ * after `deadlock_timeout`. Until then, no process counts as waiting.
  */
 export async function lockWaits(client: PostgresClient, pids: readonly number[]): Promise<Waits> {
   const waits = await client.json<Waits>(`EXECUTE holds_waits ('{${pids}}')`);

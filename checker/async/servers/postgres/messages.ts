@@ -1,4 +1,4 @@
-/** The framing of version 3 of PostgreSQL's protocol. */
+/** Encodes and decodes the messages of PostgreSQL's wire protocol, version 3, for Holds's own client and for tapped connections. */
 
 export interface Message {
   /** One character, such as `Q` for a query. */

@@ -1,4 +1,4 @@
-/** The SQL that saves, compares and restores one table or sequence. */
+/** Builds the SQL with which `Backup` saves, compares and restores one PostgreSQL table or sequence between executions. */
 
 import { checksumQuery, type Sequence, type Table } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
@@ -6,7 +6,7 @@ import { literal } from './sql.ts';
 
 export interface Part {
   readonly id: string;
-  /** A cheap query whose result changes whenever the part does. */
+  /** A cheap query whose result changes whenever the relation does. */
   readonly probe: string;
   /** A query whose result depends only on the contents. */
   readonly checksum: string;

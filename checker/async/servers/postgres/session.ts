@@ -1,3 +1,8 @@
+/**
+ * Tracks and resets the session state of a tapped PostgreSQL connection, so that one execution's settings, locks or subscriptions do not
+ * leak into the next.
+ */
+
 import type { SessionChanges } from '../sessions/changes.ts';
 import type { PostgresRequest } from './codec.ts';
 import { SHIFT } from './timeouts.ts';
@@ -37,8 +42,8 @@ const stateQuery = (customSettings: Iterable<string>) => `
       FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid() HAVING count(*) > 0) parts (key, value)`;
 
 /**
- * What a connection keeps between transactions: settings, channels, advisory locks, temporary tables and statements made by `PREPARE`.
- * The async methods need a connection that is outside a transaction.
+ * The state that a connection keeps between transactions: settings, channels, advisory locks, temporary tables and statements made by
+ * `PREPARE`. The async methods need a connection that is outside a transaction.
  */
 export class PostgresSession {
   readonly #run: (sql: string) => Promise<string | undefined>;

@@ -1,4 +1,7 @@
-/** Classifies SQL by its keywords. Comments, strings and function bodies are skipped, so their contents never count. */
+/**
+ * Classifies the SQL of a tapped request by its keywords, to decide whether it is a step, may write, or is forbidden. Comments, strings and
+ * function bodies are skipped, so their contents never count.
+ */
 
 import type { WireRequest } from '../wire.ts';
 
@@ -65,7 +68,7 @@ function tokenize(sql: string): { readonly text: string; readonly statements: re
   return { text: text.trim(), statements: statements.filter((one) => one !== '') };
 }
 
-/** Leaves out what query builders add: the default schema and long lists of columns. */
+/** Omits the noise that query builders add: the default schema and long lists of columns. */
 const abbreviate = (text: string): string =>
   text
     .replace(/\bpublic\./g, '')

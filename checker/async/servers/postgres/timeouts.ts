@@ -1,5 +1,5 @@
 /**
- * Makes the timeouts of a session follow virtual time. Holds adds twelve days to each, so that none fires in real time, while the server
+ * Makes the timeouts of a PostgreSQL session follow virtual time. Holds adds twelve days to each, so that none fires in real time, while the server
  * still tracks the value through transactions and savepoints. Holds then ends a wait itself when the original value has passed.
  */
 
@@ -19,7 +19,7 @@ const NEEDS_REAL = /\b(pg_sleep\w*|lock_not_available|55p03)\b/;
 
 /** The timeout that will end a wait. */
 export interface Timeout {
-  /** It is undefined if Holds cannot tell the timeout, or cannot imitate it. */
+  /** Undefined if Holds cannot determine the timeout, or cannot imitate it. */
   readonly name: 'lock_timeout' | 'statement_timeout' | undefined;
   readonly wait: number;
   readonly due: number;
@@ -35,7 +35,7 @@ export class SessionTimeouts {
   readonly #run: (sql: string) => Promise<WireResponse | undefined>;
   /** In milliseconds, where 0 means none. */
   #values: Partial<Record<(typeof NAMES)[number], number>> = {};
-  /** A session that has no timeouts and never mentions them is asked only once. */
+  /** A session that has no timeouts and never mentions them is queried only once. */
   #mustAsk = true;
   #mayChange = false;
   #isShifted = false;
@@ -43,7 +43,7 @@ export class SessionTimeouts {
   #sentAt = 0;
   #lock: string | undefined;
 
-  /** @param run sends a query of which the client learns nothing */
+  /** @param run sends a query that is invisible to the client */
   constructor(run: (sql: string) => Promise<WireResponse | undefined>) {
     this.#run = run;
   }

@@ -1,4 +1,7 @@
-/** Finds out what a statement uses, directly or through the functions, views, policies, defaults and triggers of the database. */
+/**
+ * Finds the code that a PostgreSQL statement may run through functions, views, policies, defaults and triggers, so that Holds can warn if
+ * it uses the real clock, random numbers or several statements.
+ */
 
 import type { ServerClock } from '../clock.ts';
 import type { PostgresClient } from './client.ts';
@@ -11,7 +14,7 @@ interface Definition {
   readonly isOnWrite: boolean;
 }
 
-/** Stands among the definitions of a table with a trigger that may run at the commit. */
+/** A marker among the definitions of a table that has a trigger which may run at commit. */
 export const DEFERRABLE = '<deferrable>';
 
 /** Built-in objects have lower ids. */

@@ -1,3 +1,5 @@
+/** Reads the committed rows of a real PostgreSQL database as plain data, which is the state that properties see. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { parseExactJson } from '../../../language/exact-json.ts';
 import { withDetails } from '../views.ts';
@@ -36,7 +38,7 @@ export async function readView(
   const text = String(await client.run(query));
   const viewOf = (rows: unknown) =>
     Object.fromEntries(tables.map((table, index) => [nameOf(table), Object(rows)[index]]));
-  // A double has room for any 15 digits.
+  // A double represents any 15 digits exactly.
   if (!/[\d.]{16}/.test(text)) return withDetails(viewOf(JSON.parse(text)), { tables });
   const exact = viewOf(parseExactJson(text, isExact));
   return withDetails(viewOf(parseExactJson(text, suitsProperties)), { exact, tables });

@@ -5,7 +5,9 @@ import { type Command, ErrorReply, encode, FrameReader, itemsOf, type Value } fr
 
 const OLDEST_VERSION = '6.2';
 
-/** Holds's own client, so that users need not install a particular library. */
+/**
+ * A minimal Redis client with which Holds guards, saves and restores a real database, so that users need not install a particular library.
+ */
 export class RedisClient {
   readonly control: ControlSocket<Value>;
   readonly #endpoint: Endpoint;

@@ -1,3 +1,8 @@
+/**
+ * Groups the RESP frames of a tapped Redis connection into whole requests and responses, and tracks its transactions and subscriptions, so
+ * that each command can be one step of the search.
+ */
+
 import type { SessionChanges } from '../sessions/changes.ts';
 import type { Codec, CodecListener, WireResponse } from '../wire.ts';
 import { type RedisRequest, requestOf } from './commands.ts';
@@ -20,7 +25,7 @@ export class RedisCodec implements Codec<RedisRequest> {
   database = '0';
   /** Whether the server may send messages. */
   isSubscriber = false;
-  /** Each by the request that has made it. */
+  /** The subscriptions, by the request that made each. */
   readonly subscriptions = new Map<string, Subscription>();
   isInMulti = false;
   isWatching = false;

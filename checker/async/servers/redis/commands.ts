@@ -1,4 +1,7 @@
-/** What Holds must know about particular Redis commands. */
+/**
+ * Classifies the commands of a tapped Redis connection: which are steps of the search, which block, and which are forbidden because Holds
+ * cannot undo them.
+ */
 
 import { printable, type WireRequest } from '../wire.ts';
 import { type Command, encode } from './resp.ts';

@@ -1,3 +1,8 @@
+/**
+ * The Redis side of a tapped connection: keeps commands within the test database, translates them to virtual time, and resets the session
+ * after an execution.
+ */
+
 import type { Socket } from 'node:net';
 import { type Tap, TappedConnection } from '../connection.ts';
 import type { Actor } from '../contract.ts';
@@ -8,7 +13,7 @@ import { MARK } from './keys.ts';
 import { type Command, ErrorReply } from './resp.ts';
 import { inVirtualTime, isOpaque } from './translation.ts';
 
-/** What a connection needs from its server. A client can switch between the server's databases. */
+/** The services that a server provides to its connections. A client can switch between the server's databases. */
 export interface RedisServer {
   readonly address: string;
   /** The number of a database of the server that has keys and is not meant for tests. */
@@ -139,7 +144,7 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
     if (!this.#codec.isInMulti) this.#transaction = { requests: [], time: clock.elapsed };
     this.#transaction.requests.push(request);
     if (!this.#server.isVirtual(this.#codec.database)) return request;
-    // The client may use the hash of its own script after the check. It hears of a syntax error from the translated one.
+    // The client may use the hash of its own script after the check. It learns of a syntax error from the translated one.
     if (/^EVAL(_RO)?$/.test(request.name))
       this.#server.call(['SCRIPT', 'LOAD', ...request.args.slice(0, 1)]).catch(() => undefined);
     return inVirtualTime(request, clock);

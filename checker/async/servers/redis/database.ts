@@ -14,7 +14,10 @@ import { type Command, encode, itemsOf, stringOf } from './resp.ts';
 import { learnEarlierScripts, UNSEEN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
 
-/** One numbered database of a real Redis server. */
+/**
+ * One numbered database of a real Redis server in the world of a check. Holds guards and saves it, restores it between executions, and
+ * expires its keys in virtual time.
+ */
 export class RedisDatabase<Task extends Actor> implements Database<Task> {
   readonly name: string;
   readonly endpoint: Endpoint;
@@ -61,7 +64,7 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
     return new Lifetimes(this.#client, this.#tap.clock);
   }
 
-  /** Whether a client may hear that a key expires. Otherwise the exact moment does not matter. */
+  /** Whether a client may be notified that a key expires. Otherwise the exact moment does not matter. */
   get #isExpiryHeard(): boolean {
     return this.#publishesExpiry && this.#open.some(({ isSubscriber }) => isSubscriber);
   }
@@ -97,7 +100,7 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
       this.#file = writeBackupFile(this.endpoint, script, 'resp', 'redis-cli -u YOUR_URL --pipe <');
     const fallback = this.#file && { ...this.#file, confirmation: `+OK\r\n:${keys}\r\n` };
     this.#client.control.sendOnDeath(script, fallback);
-    // A server that is short of memory refuses the transaction as a whole, so it is tried while the keys are still there.
+    // A server that is short of memory rejects the transaction as a whole, so it is tried while the keys are still there.
     await this.restore();
     await this.#lifetimes.freeze();
     this.#reset = await backUp(this.#client, 'ABSTTL');

@@ -1,4 +1,4 @@
-/** The conditions under which Holds may empty a database. Nothing here writes to it. */
+/** The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { MOST_ROWS, TURN_SECONDS } from '../database.ts';

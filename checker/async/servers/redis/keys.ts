@@ -1,4 +1,7 @@
-/** Saves, restores and ages the keys of a database. */
+/**
+ * The Lua scripts that save the keys of a real Redis database for their restoration between executions, and that age its stream entries in
+ * virtual time.
+ */
 
 import type { RedisClient } from './client.ts';
 import { EXPIRY } from './lifetimes.ts';

@@ -1,5 +1,5 @@
 /**
- * Makes the lifetimes of keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the far future, so
+ * Makes the lifetimes of Redis keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the far future, so
  * nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read a lifetime,
  * and those that let the server choose the id of a stream entry from its clock.
  */
@@ -12,7 +12,7 @@ import { type Command, itemsOf, stringOf } from './resp.ts';
 /** The date that stands for the beginning of an execution. It lies in the year 2286. */
 const EPOCH = 1e13;
 
-/** Reads a date of expiry with any `call`. Before version 7, Redis only tells the time that is left. */
+/** Reads a date of expiry with any `call`. Before version 7, Redis reports only the remaining time. */
 export const EXPIRY = `local function expiry(call, ...)
   if redis.REDIS_VERSION_NUM then return call('PEXPIRETIME', ...) end
   local left, time = call('PTTL', ...), call('TIME')

@@ -1,4 +1,4 @@
-/** The framing of Redis's protocol, versions 2 and 3. */
+/** Encodes and decodes RESP, the wire protocol of Redis, in versions 2 and 3, for Holds's own client and for tapped connections. */
 
 import { printable } from '../wire.ts';
 

@@ -1,4 +1,7 @@
-/** Rewrites the commands and scripts that may set or read a lifetime, so that they run behind the prelude of `lifetimes.ts`. */
+/**
+ * Makes Redis commands and scripts follow virtual time: rewrites those that may set or read a key's lifetime, so that they run behind the
+ * Lua prelude of `lifetimes.ts`.
+ */
 
 import type { ServerClock } from '../clock.ts';
 import { sockets } from '../sockets.ts';

@@ -1,3 +1,5 @@
+/** Reads the keys of a real Redis database as plain data, which is the state that properties see. */
+
 import { type KeyDetails, type Keys, withDetails } from '../views.ts';
 import type { RedisClient } from './client.ts';
 import { forEachKey, MARK } from './keys.ts';

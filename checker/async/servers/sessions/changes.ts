@@ -1,12 +1,12 @@
 /**
- * Decides which changes of a session end with their execution. A task that sends `LISTEN` or `SET` sends it again in the next execution,
+ * Decides which changes to a database session end with their execution. A task that sends `LISTEN` or `SET` sends it again in the next execution,
  * so the change must be undone. A pool that sets up each new connection, or a client that remembers its subscriptions, does not, so the
- * change must stay. The two look alike until a schedule is repeated, which the executor does whenever there is a new change.
+ * change must stay. The two are indistinguishable until a schedule is repeated, which the executor does whenever there is a new change.
  */
 export class SessionChanges {
-  /** Whether a change has been kept for the first time. The executor resets it. */
+  /** Whether a change has been seen, and left in effect, for the first time. The executor resets this flag. */
   hasNew = false;
-  /** By the request that has caused the change. */
+  /** Whether the code has repeated a change, by the request that caused it. */
   readonly #isRepeated = new Map<string, boolean>();
 
   isRepeated = (text: string): boolean => this.#isRepeated.get(text) === true;

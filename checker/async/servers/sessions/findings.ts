@@ -1,3 +1,5 @@
+/** The warnings about behaviour of real database sessions that a check did not explore. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import { clipped } from '../../tasks/step-text.ts';
 import type { Request } from '../contract.ts';
