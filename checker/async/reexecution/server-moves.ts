@@ -1,6 +1,6 @@
 import { ModelError } from '../../language/errors.ts';
-import type { Connection, Request, Response } from '../servers/contract.ts';
-import { abandonedRequest } from '../servers/sessions/findings.ts';
+import type { Response, ServerConnection, ServerRequest } from '../servers/contract.ts';
+import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
 import { clipped, inCall, shortStatement } from '../tasks/step-text.ts';
 import { type Actor, FATE_TEXTS, FATES, type Fate, fatefulMoves, type Move } from './move.ts';
 import { findRecipient } from './recipient.ts';
@@ -16,19 +16,19 @@ export class ServerMoves {
   /** Whether the last step has released a lock for which several statements waited, so that the server has chosen among them. */
   hasServerChosen = false;
   readonly #scene: Scene;
-  readonly #actors = new WeakMap<Request<Task>, Actor>();
+  readonly #actors = new WeakMap<ServerRequest<Task>, Actor>();
   /** Cancels the timeout of each blocking command. */
-  readonly #timeouts = new Map<Connection<Task>, () => void>();
-  readonly #expired: Connection<Task>[] = [];
-  #waiters: readonly Connection<Task>[] = [];
+  readonly #timeouts = new Map<ServerConnection<Task>, () => void>();
+  readonly #expired: ServerConnection<Task>[] = [];
+  #waiters: readonly ServerConnection<Task>[] = [];
   /** The connection whose commit or response the last step has delayed as a detour. */
-  #justDeferred: Connection<Task> | undefined;
+  #justDeferred: ServerConnection<Task> | undefined;
   /** The requests whose responses are late only so that a message can overtake them. */
-  readonly #awaitingMessage = new Set<Request<Task>>();
+  readonly #awaitingMessage = new Set<ServerRequest<Task>>();
   /** The abandoned statements that the server goes on with. */
-  readonly #lingering = new Map<Connection<Task>, () => void>();
+  readonly #lingering = new Map<ServerConnection<Task>, () => void>();
   /** The lines about each connection's present statement. */
-  readonly #lines = new Map<Connection<Task>, readonly Line[]>();
+  readonly #lines = new Map<ServerConnection<Task>, readonly Line[]>();
 
   constructor(scene: Scene) {
     this.#scene = scene;
@@ -83,9 +83,9 @@ export class ServerMoves {
     }
   }
 
-  #noteQueue(shared: Connection<Task>): void {
+  #noteQueue(shared: ServerConnection<Task>): void {
     const { servers, stage } = this.#scene;
-    const isOther = (one: Connection<Task>) =>
+    const isOther = (one: ServerConnection<Task>) =>
       one !== shared && one.server === shared.server && one.user?.stage === stage;
     stage.mode.sharing?.note(shared.server, servers.connections.some(isOther));
   }
@@ -96,7 +96,7 @@ export class ServerMoves {
     for (const connection of this.#scene.servers.connections) {
       const request = connection.pending?.request;
       if (request?.task === task && connection.waitsToCommit && !connection.isAbandoned)
-        connection.warn(abandonedRequest(request, 'crashed while it waited for a lock in'));
+        connection.warn(abandonedRequestWarning(request, 'crashed while it waited for a lock in'));
     }
   }
 
@@ -118,7 +118,7 @@ export class ServerMoves {
   }
 
   /** PostgreSQL notices that the client of a waiting statement has gone only if it is configured to check. */
-  #fatesOfAbandoned(connection: Connection<Task>): readonly Move[] {
+  #fatesOfAbandoned(connection: ServerConnection<Task>): readonly Move[] {
     const request = connection.pending?.request;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
@@ -165,7 +165,7 @@ export class ServerMoves {
       .toSorted(byShape);
   }
 
-  #sends(connection: Connection<Task>): readonly Move[] {
+  #sends(connection: ServerConnection<Task>): readonly Move[] {
     const { next: request, canDeferCommit, hasDeferredCommit } = connection;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
@@ -205,7 +205,7 @@ export class ServerMoves {
   }
 
   /** Whether any other statement could run before this one commits. */
-  #hasRivals({ task }: Actor, connection: Connection<Task>): boolean {
+  #hasRivals({ task }: Actor, connection: ServerConnection<Task>): boolean {
     const { tasks, servers } = this.#scene;
     return (
       tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
@@ -215,7 +215,7 @@ export class ServerMoves {
     );
   }
 
-  #returns(connection: Connection<Task>): readonly Move[] {
+  #returns(connection: ServerConnection<Task>): readonly Move[] {
     const { request, response } = connection.pending ?? {};
     const actor = request && this.#actorOf(request);
     if (!request || !actor || !response || actor.task.isDown) return [];
@@ -228,7 +228,7 @@ export class ServerMoves {
     ];
   }
 
-  #messages(connection: Connection<Task>): readonly Move[] {
+  #messages(connection: ServerConnection<Task>): readonly Move[] {
     const { message, user } = connection;
     const { tasks, stage } = this.#scene;
     // A connection that subscribed before the check belongs to no task.
@@ -244,11 +244,11 @@ export class ServerMoves {
   }
 
   async #arrive(
-    connection: Connection<Task>,
+    connection: ServerConnection<Task>,
     actor: Actor,
     text: string,
     fate?: Fate,
-    sent?: Request<Task>,
+    sent?: ServerRequest<Task>,
   ) {
     const { pending, server } = connection;
     const response = pending?.response;
@@ -274,7 +274,7 @@ export class ServerMoves {
 
   /** Corrects the trace if another task turns out to have issued the statement. Its moves keep their names. */
   async #deliver(
-    connection: Connection<Task>,
+    connection: ServerConnection<Task>,
     sender: Task,
     lines: readonly Line[],
   ): Promise<void> {
@@ -299,14 +299,14 @@ export class ServerMoves {
     return tasks.some((task) => task.isActive && !senders.includes(task));
   }
 
-  #startTimeout(connection: Connection<Task>, { host: { timers } }: Task): void {
+  #startTimeout(connection: ServerConnection<Task>, { host: { timers } }: Task): void {
     const timeout = connection.pending?.request.timeout ?? Infinity;
     if (timeout === Infinity) return;
     const id = timers.start('timeout', () => this.#expired.push(connection), timeout);
     this.#timeouts.set(connection, () => timers.stop(id));
   }
 
-  async #drop(connection: Connection<Task>, task: Task): Promise<void> {
+  async #drop(connection: ServerConnection<Task>, task: Task): Promise<void> {
     task.hasLostConnection = true;
     const { timers } = task.host;
     const earlier = timers.pending();
@@ -317,13 +317,13 @@ export class ServerMoves {
   }
 
   /** Logs a request that passes without a step of its own. */
-  logPassed(request: Request<Task>, response: Response): void {
+  logPassed(request: ServerRequest<Task>, response: Response): void {
     const actor = this.#actorOf(request);
     if (actor !== undefined && !actor.task.isDown)
       this.#log(actor, clipped(`${request.text} ${response.text}`, 110));
   }
 
-  #actorOf(request: Request<Task>): Actor | undefined {
+  #actorOf(request: ServerRequest<Task>): Actor | undefined {
     const { task } = request;
     return this.#actors.get(request) ?? (task && { task, call: task.call });
   }
@@ -339,12 +339,12 @@ const SERVER_CHOOSES =
 const byShape = (one: Move, other: Move): number =>
   Number(one.shape > other.shape) - Number(one.shape < other.shape);
 
-function incidentOf(pending: Connection<Task>['pending']): string | undefined {
+function incidentOf(pending: ServerConnection<Task>['pending']): string | undefined {
   if (pending?.response) return pending.response.text.startsWith('✗') ? 'fails' : undefined;
   return pending?.blockers.length ? WAITS : undefined;
 }
 
-function waitText(blockers: readonly Connection<Task>[]): string {
+function waitText(blockers: readonly ServerConnection<Task>[]): string {
   const names = [...new Set(blockers.flatMap(({ user }) => user?.name ?? []))].sort();
   return names.length === 0 ? '→ waits' : `→ waits for ${names.join(' and ')}`;
 }

@@ -4,7 +4,7 @@ import { HOLDS, runAs } from '../runtime/live-context.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { builtIn } from '../runtime/shared.ts';
 import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
-import type { Origin } from '../servers/contract.ts';
+import type { RequestOrigin } from '../servers/contract.ts';
 import { isCalledByUser } from './own-choices.ts';
 import type { Quiescence } from './quiescence.ts';
 import type { Sharing } from './sharing.ts';
@@ -23,7 +23,7 @@ export interface Mode {
   /** Whether the log is known to become a trace. */
   readonly isTraced?: boolean;
   /** Is set if the statements of the execution are explained, which is slow. */
-  readonly origins?: { ofRequest(): Origin } | undefined;
+  readonly origins?: { ofRequest(): RequestOrigin } | undefined;
   /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
   readonly sharing?: Sharing;
   /** Notes the random choices of the code. */

@@ -1,5 +1,5 @@
 import type { StateForm } from '../../search/semantics/transition.ts';
-import type { Footprint, Request, Response } from '../servers/contract.ts';
+import type { Response, ServerRequest, StatementFootprint } from '../servers/contract.ts';
 
 /** One step of a trace. */
 export interface Line {
@@ -13,10 +13,10 @@ export interface Line {
   isUnfinished?: boolean;
   /** Says that it waits, fails, or suffers a fault. */
   incident?: string | undefined;
-  statement?: Omit<Request, 'task'> & {
+  statement?: Omit<ServerRequest, 'task'> & {
     readonly server: string;
     readonly rows: Response['rows'];
-    footprint?: Footprint | undefined;
+    footprint?: StatementFootprint | undefined;
   };
 }
 

@@ -9,10 +9,10 @@ const LINGER_MILLISECONDS = 200;
  * Calls `cleanUp` synchronously if the process exits or gets a signal, which then has its usual effect. A test runner gives a check no
  * other chance after Ctrl-C. Returns a function that removes the hook.
  */
-export function beforeExit(lastWords: () => void): () => void {
+export function beforeExit(cleanUp: () => void): () => void {
   const onExit = () => {
     cancel();
-    lastWords();
+    cleanUp();
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LINGER_MILLISECONDS);
   };
   const onSignal = (signal: NodeJS.Signals) => {

@@ -77,7 +77,7 @@ export class Channel<Wire extends WireRequest> {
   }
 
   /** Closes the socket without notifying the client, whose code therefore never continues. */
-  mute(): void {
+  closeSilently(): void {
     this.#endInjection();
     this.socket.removeAllListeners().on('error', () => undefined);
     this.socket.destroy();

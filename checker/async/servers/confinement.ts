@@ -1,17 +1,17 @@
 import { ModelError } from '../../language/errors.ts';
 import { currentOwner } from '../runtime/live-context.ts';
-import { confinedName, type Fence, runWithin } from './quarantine.ts';
+import { confinedName, type QuarantineStatus, runConfined } from './quarantine.ts';
 
 /**
  * Restricts code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
  * client with the wrong URL would wipe a database that no guard has accepted, or check one that the tasks never touched.
  */
-export class Confinement implements Fence {
+export class Confinement implements QuarantineStatus {
   isQuarantined = false;
   /** Whether any request was rejected, including those of tasks. */
-  hasRefused = false;
+  hasRejected = false;
   /** The first rejection outside a task. It ends the check. */
-  refusal: ModelError | undefined;
+  rejection: ModelError | undefined;
   #abandoned: ModelError | undefined;
   #running: { readonly name: string; readonly abort: (error: Error) => void } | undefined;
 
@@ -21,7 +21,7 @@ export class Confinement implements Fence {
    */
   get subject(): string | undefined {
     const running = currentOwner() === undefined ? undefined : this.#running?.name;
-    return running ?? confinedName() ?? (this.refusal && 'the code');
+    return running ?? confinedName() ?? (this.rejection && 'the code');
   }
 
   /** The name of the hook that has not returned. */
@@ -40,7 +40,7 @@ export class Confinement implements Fence {
 
   /** Confines the code, and whatever it leaves running. */
   watch<Result>(name: string, code: () => Result): Result {
-    return runWithin(this, name, code);
+    return runConfined(this, name, code);
   }
 
   /** @throws ModelError as soon as a request is rejected, because the code may catch the error or retry forever */
@@ -51,16 +51,16 @@ export class Confinement implements Fence {
     });
     try {
       const result = await Promise.race([aborted, this.watch(name, code)]);
-      if (this.refusal) throw this.refusal;
+      if (this.rejection) throw this.rejection;
       return result;
     } finally {
       this.#running = undefined;
     }
   }
 
-  refuse(message: string): void {
-    this.hasRefused = true;
-    this.refusal ??= new ModelError(message);
-    this.#running?.abort(this.refusal);
+  reject(message: string): void {
+    this.hasRejected = true;
+    this.rejection ??= new ModelError(message);
+    this.#running?.abort(this.rejection);
   }
 }

@@ -9,14 +9,14 @@ import { type Finding, findingKey } from '../../language/findings/finding.ts';
 import { Channel } from './channel.ts';
 import type { ServerClock } from './clock.ts';
 import type { Confinement } from './confinement.ts';
-import type { Actor, Connection, Scheduler } from './contract.ts';
+import type { Scheduler, ServerConnection, TaskIdentity } from './contract.ts';
 import type { SessionChanges } from './sessions/changes.ts';
-import { abandonedRequest } from './sessions/findings.ts';
+import { abandonedRequestWarning } from './sessions/findings.ts';
 import type { Activity } from './waiting.ts';
 import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 
 /** The state that all tapped connections of one check share. */
-export interface Tap<Task extends Actor> {
+export interface Tap<Task extends TaskIdentity> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
   readonly confinement: Confinement;
@@ -34,24 +34,26 @@ export interface Tap<Task extends Actor> {
 }
 
 /** The request that is in the server, or whose response the client has not received. */
-export interface Flight<Task extends Actor, Wire extends WireRequest> {
+export interface InFlightRequest<Task extends TaskIdentity, Wire extends WireRequest> {
   readonly request: Queued<Task, Wire>;
   /** Whether the executor delivers its response. */
   isScheduled: boolean;
   response: WireResponse | undefined;
   isBlocked: boolean;
-  blockers: readonly Connection<Task>[];
+  blockers: readonly ServerConnection<Task>[];
 }
 
 /** The scheduling of one connection's requests. A subclass adds what depends on the protocol. */
-export abstract class TappedConnection<Task extends Actor, Wire extends WireRequest = WireRequest>
-  implements Connection<Task>
+export abstract class TappedConnection<
+  Task extends TaskIdentity,
+  Wire extends WireRequest = WireRequest,
+> implements ServerConnection<Task>
 {
   readonly queue: Queued<Task, Wire>[] = [];
   /** Held-back notifications, each with the undelivered response that the server had sent before it, if any. */
   readonly messages: (WireResponse & { readonly after: WireResponse | undefined })[] = [];
   readonly channel: Channel<Wire>;
-  flight: Flight<Task, Wire> | undefined;
+  inFlight: InFlightRequest<Task, Wire> | undefined;
   user: Task | undefined;
   protected readonly tap: Tap<Task>;
   readonly #codec: Codec<Wire>;
@@ -62,10 +64,10 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     this.#codec = codec;
     this.channel = new Channel(socket, codec, {
       onResponse: (response) => this.#receive(this.translate(response)),
-      onMessage: (message) => this.messages.push({ ...message, after: this.flight?.response }),
+      onMessage: (message) => this.messages.push({ ...message, after: this.inFlight?.response }),
       onOther: (bytes) => this.#receiveOther(bytes),
       onRead: () => this.#continue(),
-      onEnd: () => this.#deliverIfAnswered(),
+      onEnd: () => this.#deliverIfResponded(),
       onClose: () => this.#continue(),
     });
   }
@@ -93,7 +95,7 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   /** Whether the server's side of a connection that has closed is gone. */
   protected abstract hasExited(): Promise<boolean>;
   /** Describes how a request would reach data outside the world, as the rest of a sentence whose subject is its sender. */
-  protected abstract trespassOf(request: Wire): string | undefined;
+  protected abstract outsideAccessOf(request: Wire): string | undefined;
   /** The code of the error, if the response says that the server has not let the client in. */
   protected abstract loginErrorIn(request: Wire, response: WireResponse): string | undefined;
   /** Ends the server's side of a connection that has closed, and waits until that has happened. */
@@ -127,12 +129,12 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
 
   get next(): Queued<Task, Wire> | undefined {
     const [request] = this.queue;
-    const isReady = request && !this.flight && !this.#hasCrashed(request);
-    return isReady && !this.#passesByItself(request) ? request : undefined;
+    const isReady = request && !this.inFlight && !this.#hasCrashed(request);
+    return isReady && !this.#needsNoStep(request) ? request : undefined;
   }
 
-  get pending(): Flight<Task, Wire> | undefined {
-    return this.flight?.isScheduled ? this.flight : undefined;
+  get pending(): InFlightRequest<Task, Wire> | undefined {
+    return this.inFlight?.isScheduled ? this.inFlight : undefined;
   }
 
   get message(): WireResponse | undefined {
@@ -174,16 +176,16 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   }
 
   deliver(): void {
-    const { flight } = this;
-    if (flight?.response === undefined) return;
-    this.flight = undefined;
-    this.tell(flight.response, flight.request.task);
+    const { inFlight } = this;
+    if (inFlight?.response === undefined) return;
+    this.inFlight = undefined;
+    this.tell(inFlight.response, inFlight.request.task);
   }
 
   deliverMessage(task: Task): void {
     const message = this.messages.shift();
     // On one connection, the two keep their order, but the client may read them at once.
-    if (message?.after && message.after === this.flight?.response) this.deliver();
+    if (message?.after && message.after === this.inFlight?.response) this.deliver();
     if (message) this.tell(message, task);
   }
 
@@ -195,28 +197,28 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   }
 
   async abortAsVictim(): Promise<void> {
-    const { flight } = this;
-    if (flight === undefined) return;
+    const { inFlight } = this;
+    if (inFlight === undefined) return;
     await this.timeOut();
-    flight.response = this.errorFor(flight.request, 'deadlock');
+    inFlight.response = this.errorFor(inFlight.request, 'deadlock');
   }
 
   async timeOut(): Promise<void> {
-    const { flight } = this;
-    if (flight === undefined || flight.response) return;
+    const { inFlight } = this;
+    if (inFlight === undefined || inFlight.response) return;
     this.tap.hasChanged = true;
     await this.cancel();
     // A request that had not begun to wait misses the first cancellation.
-    while (this.channel.isOpen && !flight.response)
+    while (this.channel.isOpen && !inFlight.response)
       if (!(await this.tap.activity.within(100))) await this.cancel();
   }
 
   /** Ends a crashed task's transaction and session state in the server. A pending request fails. */
   async abandon(): Promise<void> {
     await this.timeOut();
-    const { flight } = this;
-    if (flight?.isScheduled) flight.response = this.errorFor(flight.request, 'crash');
-    if (flight) flight.isScheduled = false;
+    const { inFlight } = this;
+    if (inFlight?.isScheduled) inFlight.response = this.errorFor(inFlight.request, 'crash');
+    if (inFlight) inFlight.isScheduled = false;
     await this.rollBack();
     await this.resetSession();
     this.messages.length = 0;
@@ -225,10 +227,10 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   /** Makes sure that the server has released everything of a connection that has closed, unless that must wait. */
   async awaitRelease(): Promise<void> {
     if (this.#isReleased) return;
-    const unsent = this.queue.find((one) => one.kind === 'step' && !this.#hasCrashed(one));
+    const unsent = this.queue.find((queued) => queued.kind === 'step' && !this.#hasCrashed(queued));
     if (unsent?.task && this.mayCommit(unsent))
-      this.warn(abandonedRequest(unsent, 'closed its connection right after writing'));
-    const isBlocked = this.flight?.isBlocked;
+      this.warn(abandonedRequestWarning(unsent, 'closed its connection right after writing'));
+    const isBlocked = this.inFlight?.isBlocked;
     if (this.isAbandoned && (isBlocked || !(await this.hasExited()))) return;
     // The server completes an orderly close by itself.
     if (isBlocked || this.channel.socket.destroyed) await this.abort();
@@ -243,36 +245,36 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
     this.#isReleased = true;
     // Otherwise the client would receive the error with which the server ends the session.
     this.channel.socket.destroy();
-    if (!this.holdsLocks && (!this.flight || this.flight.response)) return;
+    if (!this.holdsLocks && (!this.inFlight || this.inFlight.response)) return;
     this.tap.hasChanged = true;
     await this.terminate();
   }
 
   /** Performs one action that involves no scheduling choice, and returns which. */
-  async pass(): Promise<'sent' | 'delivered' | undefined> {
-    if (this.flight) return this.#passResponse(this.flight);
+  async advanceUnscheduled(): Promise<'sent' | 'delivered' | undefined> {
+    if (this.inFlight) return this.#passResponse(this.inFlight);
     const [request] = this.queue;
     if (request === undefined) return undefined;
     if (request.task && this.#hasCrashed(request) && !this.#isHarmless(request))
       return this.#failCrashed(request, request.task);
     this.#rejectIfForbidden(request);
-    if (!this.#passesByItself(request)) return undefined;
+    if (!this.#needsNoStep(request)) return undefined;
     if (request.kind === 'setting') await this.prepare(request, false);
     this.queue.shift();
-    if (this.#failIfTrespassing(request)) return 'delivered';
+    if (this.#failIfOutsideWorld(request)) return 'delivered';
     this.#launch(request, request.kind === 'step' && request.task !== undefined);
     return 'sent';
   }
 
   /** Forwards everything without scheduling, as between executions. */
-  flow(): void {
+  passThrough(): void {
     for (const message of this.messages.splice(0)) this.channel.toClient(message.bytes);
-    this.#deliverIfAnswered();
+    this.#deliverIfResponded();
     const [request] = this.queue;
-    if (!request || this.flight || this.channel.isInjecting) return;
-    if (this.#refusalOf(request) !== undefined || this.#hasCrashed(request)) return;
+    if (!request || this.inFlight || this.channel.isInjecting) return;
+    if (this.#rejectionOf(request) !== undefined || this.#hasCrashed(request)) return;
     this.queue.shift();
-    if (!this.#failIfTrespassing(request)) this.#launch(request, false);
+    if (!this.#failIfOutsideWorld(request)) this.#launch(request, false);
   }
 
   /** Gives the client a response in the context of the task that asked, because clients with callbacks pass that context on. */
@@ -282,16 +284,21 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   }
 
   #launch(request: Queued<Task, Wire>, isScheduled: boolean, wire: Wire = request): void {
-    this.flight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
+    this.inFlight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
     this.user = request.task ?? this.user;
     this.tap.hasChanged = true;
     this.tap.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
   }
 
-  #passResponse({ request, response, isScheduled }: Flight<Task, Wire>): 'delivered' | undefined {
+  #passResponse({
+    request,
+    response,
+    isScheduled,
+  }: InFlightRequest<Task, Wire>): 'delivered' | undefined {
     if (response === undefined || (isScheduled && !this.isFirstHalf)) return undefined;
-    const isShown = request.kind === 'setting' && request.task && !this.isFirstHalf;
-    if (isShown && !this.#hasCrashed(request)) this.tap.scheduler.onPassed(request, response);
+    const appearsInTrace = request.kind === 'setting' && request.task && !this.isFirstHalf;
+    if (appearsInTrace && !this.#hasCrashed(request))
+      this.tap.scheduler.onPassed(request, response);
     this.deliver();
     return 'delivered';
   }
@@ -307,65 +314,65 @@ export abstract class TappedConnection<Task extends Actor, Wire extends WireRequ
   }
 
   /** The error comes later, because a client does not expect a response while it is still writing. */
-  #failIfTrespassing(request: Queued<Task, Wire>): boolean {
-    const trespass = request.subject && this.trespassOf(request);
-    if (!trespass) return false;
-    this.tap.confinement.refuse(`${request.subject} ${trespass}`);
+  #failIfOutsideWorld(request: Queued<Task, Wire>): boolean {
+    const outsideAccess = request.subject && this.outsideAccessOf(request);
+    if (!outsideAccess) return false;
+    this.tap.confinement.reject(`${request.subject} ${outsideAccess}`);
     queueMicrotask(() => this.tell(this.errorFor(request, 'crash'), undefined));
-    if (!this.tap.isHolding) this.flow();
+    if (!this.tap.isHolding) this.passThrough();
     return true;
   }
 
-  #passesByItself(request: Queued<Task, Wire>): boolean {
+  #needsNoStep(request: Queued<Task, Wire>): boolean {
     return request.kind !== 'step' || request.task === undefined || this.isSecondHalf(request);
   }
 
   #isHarmless(request: Queued<Task, Wire>): boolean {
-    return request.kind === 'housekeeping' && this.#refusalOf(request) === undefined;
+    return request.kind === 'housekeeping' && this.#rejectionOf(request) === undefined;
   }
 
   #hasCrashed({ task }: Queued<Task, Wire>): boolean {
     return task !== undefined && this.tap.crashed.has(task);
   }
 
-  #refusalOf(request: Queued<Task, Wire>): string | undefined {
+  #rejectionOf(request: Queued<Task, Wire>): string | undefined {
     const { task, forbidden } = request;
     if (task === undefined) return undefined;
     if (forbidden !== undefined)
       return `${task.name} sends ${forbidden}, which Holds cannot schedule or undo. It was not sent. Move it out of the tasks.`;
-    const trespass = this.trespassOf(request);
-    return trespass && `${task.name} ${trespass}`;
+    const outsideAccess = this.outsideAccessOf(request);
+    return outsideAccess && `${task.name} ${outsideAccess}`;
   }
 
   #rejectIfForbidden(request: Queued<Task, Wire>): void {
-    const refusal = this.#refusalOf(request);
-    if (refusal !== undefined) throw new ModelError(refusal);
+    const rejection = this.#rejectionOf(request);
+    if (rejection !== undefined) throw new ModelError(rejection);
   }
 
   #receive(response: WireResponse): void {
-    if (this.flight === undefined) return;
-    Object.assign(this.flight, { response, isBlocked: false, blockers: [] });
-    const error = this.loginErrorIn(this.flight.request, response);
+    if (this.inFlight === undefined) return;
+    Object.assign(this.inFlight, { response, isBlocked: false, blockers: [] });
+    const error = this.loginErrorIn(this.inFlight.request, response);
     if (error !== undefined)
-      this.tap.confinement.refuse(
+      this.tap.confinement.reject(
         `${this.server} accepts the URL in the world, but rejects the login of the code's own client (${error}). Give that client the same user and password.`,
       );
   }
 
   /** Keeps the order of the stream: the bytes follow a response that is being held. */
   #receiveOther(bytes: Buffer): void {
-    const held = this.flight?.response;
+    const held = this.inFlight?.response;
     if (held) this.#receive({ ...held, bytes: Buffer.concat([held.bytes, bytes]) });
     else this.channel.toClient(bytes);
   }
 
-  #deliverIfAnswered(): void {
-    if (this.flight?.response) this.deliver();
+  #deliverIfResponded(): void {
+    if (this.inFlight?.response) this.deliver();
   }
 
   #continue(): void {
     if (this.tap.isHolding) this.tap.scheduler.onActivity();
-    else this.flow();
+    else this.passThrough();
     this.tap.activity.notify();
   }
 }

@@ -9,32 +9,34 @@ import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { ServerClock } from './clock.ts';
 
 /** One incarnation of a task, compared by identity. */
-export interface Actor {
+export interface TaskIdentity {
   readonly name: string;
 }
 
 /** The services that the executor provides to the tap. */
-export interface Scheduler<Task extends Actor = Actor> {
+export interface Scheduler<Task extends TaskIdentity = TaskIdentity> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
   acting(): Task | undefined;
   /** Captures the stack of the running code, in an execution that is replayed to explain a counterexample. */
-  origin?(): Origin | undefined;
+  origin?(): RequestOrigin | undefined;
   /** Runs code in the async context of a task, or without one in that of Holds, which has real timers. */
   runAs<Result>(task: Task | undefined, code: () => Result): Result;
   /** Something has happened on a connection: a new request, a response, a message or its end. */
   onActivity(): void;
   /** A request that touches no data but matters to a reader, such as `SET` or `SAVEPOINT`, has passed without a step of its own. */
-  onPassed(request: Request<Task>, response: Response): void;
+  onPassed(request: ServerRequest<Task>, response: Response): void;
 }
 
 /** Returns the frames of the user's code that has made a request. */
-export type Origin = () => readonly StackFrame[];
+export type RequestOrigin = () => readonly StackFrame[];
 
 /** The tables that a statement only reads, those that it writes, and the columns of its result, as the server reports them. */
-export type Footprint = Readonly<Record<'reads' | 'writes' | 'columns', readonly string[]>>;
+export type StatementFootprint = Readonly<
+  Record<'reads' | 'writes' | 'columns', readonly string[]>
+>;
 
 /** A statement, a Redis command, a script or a whole `MULTI … EXEC`. */
-export interface Request<Task extends Actor = Actor> {
+export interface ServerRequest<Task extends TaskIdentity = TaskIdentity> {
   /** Undefined if it was made outside an execution. */
   readonly task: Task | undefined;
   /** A human-readable form, with values but without passwords. It may be long. */
@@ -43,7 +45,7 @@ export interface Request<Task extends Actor = Actor> {
   readonly shape: string;
   /** The SQL as the client wrote it. */
   readonly source?: string;
-  readonly origin?: Origin | undefined;
+  readonly origin?: RequestOrigin | undefined;
   /** For a blocking command such as `BLPOP`: the milliseconds after which the executor must call `timeOut`, or Infinity. */
   readonly timeout?: number;
 }
@@ -64,24 +66,24 @@ export interface Response {
 }
 
 /** A request that `send` has passed to the server, and whose response the client has not received. */
-export interface Pending<Task extends Actor = Actor> {
-  readonly request: Request<Task>;
+export interface Pending<Task extends TaskIdentity = TaskIdentity> {
+  readonly request: ServerRequest<Task>;
   /** Once `advance` has nothing more to do, this is undefined only if the request waits in the server. */
   readonly response: Response | undefined;
   /** The connections whose locks it waits for. A blocking Redis command has none. */
-  readonly blockers: readonly Connection<Task>[];
+  readonly blockers: readonly ServerConnection<Task>[];
 }
 
 /** A client's connection, which has at most one request in the server. After each method, call `advance` until nothing moves. */
-export interface Connection<Task extends Actor = Actor> {
+export interface ServerConnection<Task extends TaskIdentity = TaskIdentity> {
   /** The server's name in the world. */
   readonly server: string;
   /** The task that has used it last, possibly in an earlier execution. */
   readonly user: Task | undefined;
   /** The requests that the client has written and the server has not seen, in order. */
-  readonly queue: readonly Request<Task>[];
+  readonly queue: readonly ServerRequest<Task>[];
   /** The request that `send` would send. There is none while another is pending, or if its task has crashed. */
-  readonly next: Request<Task> | undefined;
+  readonly next: ServerRequest<Task> | undefined;
   readonly pending: Pending<Task> | undefined;
   /** The timeout of the session that will end the wait of `pending` when virtual time passes. */
   readonly timeout?: { readonly wait: number; readonly due: number } | undefined;
@@ -125,13 +127,13 @@ export interface Connection<Task extends Actor = Actor> {
 }
 
 /** The open servers of one check. Every method may throw a ModelError, for example when a server has stopped. */
-export interface Servers<Task extends Actor = Actor> {
+export interface Servers<Task extends TaskIdentity = TaskIdentity> {
   /** The open and the abandoned connections of the code to these servers, oldest first. */
-  readonly connections: readonly Connection<Task>[];
+  readonly connections: readonly ServerConnection<Task>[];
   /** Whether `advance` has missed a request, a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
   readonly isBusy: boolean;
   /** The error for the first forbidden action of the code in this execution, such as using TLS or a server outside the world. */
-  readonly refusal: ModelError | undefined;
+  readonly rejection: ModelError | undefined;
   readonly clock: ServerClock;
   /** The time on `clock` at which a server will next do something by itself, such as end a wait or announce an expiry, or Infinity. */
   readonly nextDeadline: number;
@@ -157,7 +159,7 @@ export interface Servers<Task extends Actor = Actor> {
    */
   advance(): Promise<boolean>;
   /** The connections that wait for each other in a cycle. PostgreSQL could choose any of them as the victim. */
-  deadlocked(): readonly Connection<Task>[];
+  deadlocked(): readonly ServerConnection<Task>[];
   /**
    * Rolls back the task's transactions and resets its sessions. None of its requests reaches a server any more: the next 20 fail, so that its
    * code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
@@ -169,7 +171,7 @@ export interface Servers<Task extends Actor = Actor> {
   advanceSequences(): Promise<void>;
   /** The committed rows and the keys of each server, by its name in the world, as JSON values. */
   view(): Promise<Record<string, unknown>>;
-  footprintOf(server: string, source: string): Promise<Footprint | undefined>;
+  footprintOf(server: string, source: string): Promise<StatementFootprint | undefined>;
   /** Ends an execution: silently closes connections that still have requests, resets the others, releases, and restores the data. */
   restore(): Promise<void>;
   /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */

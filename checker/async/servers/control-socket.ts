@@ -52,7 +52,7 @@ export class ControlSocket<Reply> {
   }
 
   /** Allows the server less time for each response from now on. */
-  hurry(): void {
+  shortenTimeout(): void {
     if (this.#isEstablished) this.socket.setTimeout(1000 * LAST_RESPONSE_SECONDS);
   }
 

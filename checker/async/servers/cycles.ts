@@ -1,5 +1,5 @@
 /** The nodes of a graph that lie on a cycle. Applied to a wait-for graph, it finds the connections that are deadlocked in a real server. */
-export function onCycles<Node>(
+export function nodesOnCycles<Node>(
   nodes: readonly Node[],
   successors: (node: Node) => readonly Node[],
 ): readonly Node[] {

@@ -5,17 +5,17 @@
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../language/errors.ts';
 import type { TappedConnection } from './connection.ts';
-import type { Actor, Footprint } from './contract.ts';
+import type { StatementFootprint, TaskIdentity } from './contract.ts';
 import type { Endpoint } from './url.ts';
 
 /** The maximum number of rows or keys in a database for tests. */
-export const MOST_ROWS = 10_000;
+export const MAX_ROWS = 10_000;
 
 /** How long a check waits for another one that uses the same database. */
 export const TURN_SECONDS = 600;
 
 /** One server of the world. The methods up to `save` are called in this order, and none before `save` writes anything. */
-export interface Database<Task extends Actor> {
+export interface ServerDatabase<Task extends TaskIdentity> {
   readonly name: string;
   readonly endpoint: Endpoint;
   /** The address that Holds's own connection has reached. A client may know the host by another name. */
@@ -51,5 +51,5 @@ export interface Database<Task extends Actor> {
   passTime(milliseconds: number): Promise<void>;
   advanceSequences?(): Promise<void>;
   view(): Promise<unknown>;
-  footprintOf?(source: string): Promise<Footprint>;
+  footprintOf?(source: string): Promise<StatementFootprint>;
 }

@@ -3,10 +3,10 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
 import type { Tap, TappedConnection } from './connection.ts';
-import type { Actor } from './contract.ts';
-import type { Database } from './database.ts';
+import type { TaskIdentity } from './contract.ts';
+import type { ServerDatabase } from './database.ts';
 import { activeHandles, isAccepted, OwnServers } from './own-servers.ts';
-import { clear, cutOff, leave, quarantine } from './quarantine.ts';
+import { cutOff, endConfinement, exemptFromQuarantine, quarantine } from './quarantine.ts';
 import { hasReader } from './socket-reader.ts';
 import { addressOfSocket, type Interceptor, peerOf, sockets, writeDirectly } from './sockets.ts';
 import { poll, sleep } from './waiting.ts';
@@ -18,21 +18,21 @@ const ADOPTION_SECONDS = 3;
 const LOGIN = { writes: 3, milliseconds: 100 };
 
 /** Beyond this many connections, Holds closes those that earlier executions have left over. PostgreSQL allows 100 by default. */
-const MOST_CONNECTIONS = 30;
+const MAX_CONNECTIONS = 30;
 
 const isEncrypted = (socket: Socket): boolean => 'encrypted' in socket;
 
-export class Network<Task extends Actor> implements Interceptor {
+export class SocketTap<Task extends TaskIdentity> implements Interceptor {
   readonly connections = new Map<Socket, TappedConnection<Task>>();
   readonly ownServers = new OwnServers();
-  refusal: ModelError | undefined;
-  readonly #databases: readonly Database<Task>[];
+  rejection: ModelError | undefined;
+  readonly #databases: readonly ServerDatabase<Task>[];
   readonly #tap: Tap<Task>;
   /** The sockets that have been tapped in this execution. */
   readonly #opened: Socket[] = [];
   readonly #evicted = new WeakSet<Socket>();
 
-  constructor(databases: readonly Database<Task>[], tap: Tap<Task>) {
+  constructor(databases: readonly ServerDatabase<Task>[], tap: Tap<Task>) {
     this.#databases = databases;
     this.#tap = tap;
     sockets.interceptor = this;
@@ -44,11 +44,11 @@ export class Network<Task extends Actor> implements Interceptor {
     const isInWorld = this.#databases.some(({ endpoint }) => endpoint.address === address);
     if (!isEncrypted(socket) && (isInWorld || this.ownServers.admits(socket, address)))
       return false;
-    return this.#refuse(socket);
+    return this.#rejectSocket(socket);
   }
 
   write(socket: Socket, bytes: () => Buffer): boolean {
-    if (this.#evicted.has(socket)) this.refuseTask(new ModelError(EVICTED));
+    if (this.#evicted.has(socket)) this.rejectTask(new ModelError(EVICTED));
     const isUntapped = !this.connections.has(socket);
     if (isUntapped && !this.#isTaskActing && quarantine.write(socket, bytes)) return true;
     const connection = this.connections.get(socket) ?? this.#tapNew(socket, bytes);
@@ -59,7 +59,7 @@ export class Network<Task extends Actor> implements Interceptor {
     }
     if (isAccepted(socket) || socket === process.stdout || socket === process.stderr) return false;
     const isOwn = !isEncrypted(socket) && this.ownServers.admits(socket, addressOfSocket(socket));
-    return !isOwn && this.#refuse(socket);
+    return !isOwn && this.#rejectSocket(socket);
   }
 
   isForeign(socket: unknown): boolean {
@@ -81,25 +81,27 @@ export class Network<Task extends Actor> implements Interceptor {
 
   /** Ends an execution. A pool that a task has created would close its idle connections, but its timers never fire. */
   closeLeftOvers(): void {
-    const excess = Math.max(0, this.connections.size - MOST_CONNECTIONS);
-    const unused = [...this.connections].filter(([one]) => sockets.records.get(one)?.isLeftOver);
+    const excess = Math.max(0, this.connections.size - MAX_CONNECTIONS);
+    const unused = [...this.connections].filter(
+      ([candidate]) => sockets.records.get(candidate)?.isLeftOver,
+    );
     for (const [socket, { channel }] of unused.slice(0, excess)) {
-      channel.mute();
+      channel.closeSilently();
       // If the client is still in use, it must write rather than hang.
       this.#evicted.add(Object.defineProperty(socket, 'writable', { value: true }));
     }
     for (const socket of this.#opened.splice(0)) markLeftOver(socket, true);
   }
 
-  refuseTask(error: ModelError): void {
-    this.refusal ??= error;
-    this.#tap.confinement.hasRefused = true;
+  rejectTask(error: ModelError): void {
+    this.rejection ??= error;
+    this.#tap.confinement.hasRejected = true;
   }
 
   /** Gives all sockets back to their clients. */
   close(): void {
     const { confinement } = this.#tap;
-    sockets.interceptor = leave(confinement, confinement.hasRefused);
+    sockets.interceptor = endConfinement(confinement, confinement.hasRejected);
     this.ownServers.close();
     for (const socket of [...this.connections.keys()]) this.#detach(socket);
   }
@@ -109,7 +111,7 @@ export class Network<Task extends Actor> implements Interceptor {
     return this.#tap.scheduler.acting() !== undefined;
   }
 
-  #databasesAt(socket: Socket): readonly Database<Task>[] {
+  #databasesAt(socket: Socket): readonly ServerDatabase<Task>[] {
     const [address, reached] = [addressOfSocket(socket), peerOf(socket)];
     return this.#databases.filter(
       ({ endpoint, peer }) => endpoint.address === address || (reached && peer === reached),
@@ -133,11 +135,11 @@ export class Network<Task extends Actor> implements Interceptor {
     if (isEncrypted(socket) || sockets.bypassed.has(socket) || socket.bytesWritten === 0) return;
     for (const database of this.#databasesAt(socket)) {
       if (!isUsable()) return;
-      await awaitSilence(socket, database);
+      await awaitIdle(socket, database);
       const connection = isUsable() ? database.tapSocket(socket) : undefined;
       if (connection === undefined) continue;
       this.connections.set(socket, connection);
-      if (await adoptInTime(connection, database)) connection.flow();
+      if (await adoptInTime(connection, database)) connection.passThrough();
       else this.#detach(socket, false);
     }
   }
@@ -147,27 +149,27 @@ export class Network<Task extends Actor> implements Interceptor {
     this.connections.delete(socket);
     if (connection === undefined) return;
     const unsent = connection.queue.splice(0);
-    if (isAdopted && connection.isInWorld) clear(socket);
-    if (this.#tap.confinement.hasRefused && unsent.some(({ subject }) => subject)) cutOff(socket);
+    if (isAdopted && connection.isInWorld) exemptFromQuarantine(socket);
+    if (this.#tap.confinement.hasRejected && unsent.some(({ subject }) => subject)) cutOff(socket);
     for (const { bytes } of unsent) writeDirectly(socket, bytes);
     connection.channel.detach();
   }
 
   /** Keeps a task from using a socket, and `reset` and `atEnd` from using one that leads to a server. Other code may use any. */
-  #refuse(socket: Socket): boolean {
+  #rejectSocket(socket: Socket): boolean {
     const task = this.#tap.scheduler.acting();
     const { confinement } = this.#tap;
     const subject = task?.name ?? (addressOfSocket(socket) && confinement.subject);
     if (subject === undefined || socket.destroyed) return false;
-    const message = `${subject} ${this.#offenceOf(socket)}`;
-    if (task === undefined) confinement.refuse(message);
-    else this.refuseTask(new ModelError(message));
+    const message = `${subject} ${this.#describeForbiddenUse(socket)}`;
+    if (task === undefined) confinement.reject(message);
+    else this.rejectTask(new ModelError(message));
     cutOff(socket, task !== undefined);
     this.#tap.scheduler.onActivity();
     return true;
   }
 
-  #offenceOf(socket: Socket): string {
+  #describeForbiddenUse(socket: Socket): string {
     const address = addressOfSocket(socket);
     const [database] = this.#databasesAt(socket);
     if (address === undefined)
@@ -178,36 +180,35 @@ export class Network<Task extends Actor> implements Interceptor {
   }
 }
 
-const EVICTED = `the tasks have left more than ${MOST_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections.`;
+const EVICTED = `the tasks have left more than ${MAX_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections.`;
 
 function markLeftOver(socket: Socket, isLeftOver: boolean): void {
   const record = sockets.records.get(socket);
   if (record) record.isLeftOver = isLeftOver;
 }
 
-const busyError = ({ endpoint }: Database<Actor>): ModelError =>
+const busyError = ({ endpoint }: ServerDatabase<TaskIdentity>): ModelError =>
   new ModelError(
     `${endpoint.label}: a connection of this process is still waiting for a response as the check begins. Await your setup first, and start workers that block inside a task.`,
   );
 
 /** Waits until the client's last request has had a response, as far as Holds has observed. */
-async function awaitSilence(socket: Socket, database: Database<Actor>): Promise<void> {
+async function awaitIdle(socket: Socket, database: ServerDatabase<TaskIdentity>): Promise<void> {
   const record = sockets.records.get(socket);
   if (record === undefined) return;
-  const isSilent = async () => {
+  const isIdle = async () => {
     const { writes } = record;
     if (writes > 0 && writes < LOGIN.writes) await sleep(LOGIN.milliseconds);
     return (
       socket.destroyed || (writes === record.writes && socket.bytesRead > record.readBeforeWrite)
     );
   };
-  if (!(await poll(isSilent, { seconds: ADOPTION_SECONDS, interval: 5 })))
-    throw busyError(database);
+  if (!(await poll(isIdle, { seconds: ADOPTION_SECONDS, interval: 5 }))) throw busyError(database);
 }
 
 async function adoptInTime(
-  connection: TappedConnection<Actor>,
-  database: Database<Actor>,
+  connection: TappedConnection<TaskIdentity>,
+  database: ServerDatabase<TaskIdentity>,
 ): Promise<boolean> {
   let isLate = false;
   // The response to Holds's request would confuse the client later, so the connection cannot be given back.

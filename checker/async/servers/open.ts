@@ -9,16 +9,16 @@ import { beforeExit } from './before-exit.ts';
 import { ServerClock } from './clock.ts';
 import { Confinement } from './confinement.ts';
 import type { Tap } from './connection.ts';
-import type { Actor, Scheduler, Servers } from './contract.ts';
-import type { Database } from './database.ts';
-import { Network } from './network.ts';
+import type { Scheduler, Servers, TaskIdentity } from './contract.ts';
+import type { ServerDatabase } from './database.ts';
+import { SocketTap } from './network.ts';
 import { PostgresDatabase } from './postgres/database.ts';
 import { RedisDatabase } from './redis/database.ts';
 import { SessionChanges } from './sessions/changes.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
 import { TappedServers } from './tapped-servers.ts';
-import { endpointOf } from './url.ts';
+import { parseEndpoint } from './url.ts';
 import { Activity, type WaitLimit } from './waiting.ts';
 
 /** The sockets of a process can serve only one check at a time. */
@@ -35,16 +35,17 @@ async function awaitEarlierChecks(): Promise<() => void> {
   return finish;
 }
 
-const locationOf = ({ endpoint }: Database<Actor>) => `${endpoint.address}/${endpoint.database}`;
+const locationOf = ({ endpoint }: ServerDatabase<TaskIdentity>) =>
+  `${endpoint.address}/${endpoint.database}`;
 
 /** Sorted by location, so that two checks never wait for each other's turn. */
-function databasesOf<Task extends Actor>(
+function createDatabases<Task extends TaskIdentity>(
   world: Readonly<Record<string, ServerSettings>>,
   tap: Tap<Task>,
-): readonly Database<Task>[] {
+): readonly ServerDatabase<Task>[] {
   const redisDatabases: RedisDatabase<Task>[] = [];
-  const databases = Object.entries(world).map(([name, settings]): Database<Task> => {
-    const endpoint = endpointOf(name, settings);
+  const databases = Object.entries(world).map(([name, settings]): ServerDatabase<Task> => {
+    const endpoint = parseEndpoint(name, settings);
     if (settings.kind === 'postgres')
       return new PostgresDatabase(name, endpoint, tap, settings.reset);
     const database = new RedisDatabase(name, endpoint, tap, redisDatabases);
@@ -58,11 +59,11 @@ function databasesOf<Task extends Actor>(
         `${database.endpoint.label} is the same database as ${first?.name}. List it in the world only once.`,
       );
   }
-  return databases.sort((one, other) => (locationOf(one) < locationOf(other) ? -1 : 1));
+  return databases.sort((a, b) => (locationOf(a) < locationOf(b) ? -1 : 1));
 }
 
 /** The implementation of `openServers`. No server is written to before all have been accepted. */
-export async function open<Task extends Actor>(
+export async function open<Task extends TaskIdentity>(
   world: Readonly<Record<string, ServerSettings>>,
   scheduler: Scheduler<Task>,
   limit?: WaitLimit,
@@ -79,17 +80,19 @@ export async function open<Task extends Actor>(
     hasChanged: false,
     hasUnseenRequest: false,
   };
-  const databases = databasesOf(world, tap);
+  const databases = createDatabases(world, tap);
   const finish = await awaitEarlierChecks();
   watchSockets();
-  const network = new Network(databases, tap);
-  let cancelLastWords = (): void => undefined;
+  const network = new SocketTap(databases, tap);
+  let cancelExitHook = (): void => undefined;
   const servers = new TappedServers(databases, network, tap, async () => {
-    cancelLastWords();
+    cancelExitHook();
     network.close();
     const closings = await Promise.allSettled(databases.map((database) => database.close()));
     finish();
-    const errors = closings.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []));
+    const errors = closings.flatMap((closing) =>
+      closing.status === 'rejected' ? [closing.reason] : [],
+    );
     // Each message may name the only copy of some data.
     if (errors.length > 1) throw new ModelError(errors.map(({ message }) => message).join('\n'));
     if (errors.length > 0) throw errors[0];
@@ -106,7 +109,7 @@ export async function open<Task extends Actor>(
     }
     for (const database of databases) await database.requireDisposable(signal);
     if (databases.length > 0)
-      cancelLastWords = beforeExit(() => interrupt(servers, databases, limit?.stuckOn));
+      cancelExitHook = beforeExit(() => interrupt(servers, databases, limit?.stuckOn));
     for (const database of databases) await database.save();
     return servers;
   } catch (error) {
@@ -115,14 +118,14 @@ export async function open<Task extends Actor>(
   }
 }
 
-function interrupt<Task extends Actor>(
+function interrupt<Task extends TaskIdentity>(
   servers: TappedServers<Task>,
-  databases: readonly Database<Task>[],
+  databases: readonly ServerDatabase<Task>[],
   awaited: string | undefined,
 ): void {
   if (awaited) process.stderr.write(`The check was still waiting for ${awaited}.\n`);
   servers.interruption = new DeadlinePassed();
   for (const connection of servers.connections)
-    if (connection.flight || connection.holdsLocks) connection.channel.mute();
+    if (connection.inFlight || connection.holdsLocks) connection.channel.closeSilently();
   for (const database of databases) database.restoreBeforeExit();
 }

@@ -18,7 +18,10 @@ export function notePassword(password: string | undefined, publicText: string): 
 }
 
 export const withoutPasswords = (text: string): string =>
-  [...known.values(), IN_URL, IN_SETTING].reduce((rest, found) => rest.replace(found, '…'), text);
+  [...known.values(), IN_URL, IN_SETTING].reduce(
+    (rest, pattern) => rest.replace(pattern, '…'),
+    text,
+  );
 
 /** Hides the passwords in all strings of JSON data. */
 export const dataWithoutPasswords = <Data extends object>(data: Data): Data =>
@@ -28,8 +31,9 @@ export const dataWithoutPasswords = <Data extends object>(data: Data): Data =>
 
 /** A rejection may quote an error of the code, which test runners also print as its cause. */
 export function rethrowWithoutPasswords(error: unknown): never {
-  for (const one of error instanceof ModelError ? [error, Object(error.cause)] : [])
+  for (const quoted of error instanceof ModelError ? [error, Object(error.cause)] : [])
     for (const field of ['message', 'stack'])
-      if (typeof one[field] === 'string') Reflect.set(one, field, withoutPasswords(one[field]));
+      if (typeof quoted[field] === 'string')
+        Reflect.set(quoted, field, withoutPasswords(quoted[field]));
   throw error;
 }

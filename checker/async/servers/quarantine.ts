@@ -10,12 +10,12 @@ import { isAccepted } from './own-servers.ts';
 import { addressOfSocket, type Interceptor } from './sockets.ts';
 
 /** The quarantine status of one check. */
-export interface Fence {
+export interface QuarantineStatus {
   isQuarantined: boolean;
 }
 
 interface Origin {
-  readonly fence: Fence;
+  readonly status: QuarantineStatus;
   readonly name: string;
 }
 
@@ -24,45 +24,48 @@ const { AsyncLocalStorage } = process.getBuiltinModule('node:async_hooks');
 const state = shared('holds.quarantine', () => ({
   origins: new AsyncLocalStorage<Origin>(),
   /** Sockets that led to the world of a check. Their events keep its context, even when they serve later code. */
-  cleared: new WeakSet<Socket>(),
+  exempt: new WeakSet<Socket>(),
   isNeeded: false,
 }));
 
-const CUT_OFF: Origin = { fence: { isQuarantined: true }, name: 'a client' };
+const CUT_OFF: Origin = { status: { isQuarantined: true }, name: 'a client' };
 
-export const runWithin = <Result>(fence: Fence, name: string, code: () => Result): Result =>
-  state.origins.run({ fence, name }, code);
+export const runConfined = <Result>(
+  status: QuarantineStatus,
+  name: string,
+  code: () => Result,
+): Result => state.origins.run({ status, name }, code);
 
 /** The name under which `runConfined` started the running code. */
 export const confinedName = (): string | undefined => state.origins.getStore()?.name;
 
-export const clear = (socket: Socket): void => void state.cleared.add(socket);
+export const exemptFromQuarantine = (socket: Socket): void => void state.exempt.add(socket);
 
 /**
  * Destroys a socket, and quarantines whatever its client does in response.
- * @param isOfTask whether the client's timers stay virtual. Otherwise a later check must not mistake its retries for a task's.
+ * @param belongsToTask whether the client's timers stay virtual. Otherwise a later check must not mistake its retries for a task's.
  */
-export function cutOff(socket: Socket, isOfTask = false): void {
+export function cutOff(socket: Socket, belongsToTask = false): void {
   const { emit } = socket;
   state.isNeeded = true;
   socket.emit = (...args: readonly unknown[]) => {
     const run = () => Reflect.apply(emit, socket, args);
-    return state.origins.run(CUT_OFF, isOfTask ? run : () => runAs(HOLDS, run));
+    return state.origins.run(CUT_OFF, belongsToTask ? run : () => runAs(HOLDS, run));
   };
   const message = 'Holds refused this connection, because a check used a server outside its world.';
   socket.on('error', () => undefined).destroy(new Error(message));
 }
 
 function blocks(socket: Socket): boolean {
-  if (!state.origins.getStore()?.fence.isQuarantined) return false;
-  if (state.cleared.has(socket) || isAccepted(socket) || !addressOfSocket(socket)) return false;
+  if (!state.origins.getStore()?.status.isQuarantined) return false;
+  if (state.exempt.has(socket) || isAccepted(socket) || !addressOfSocket(socket)) return false;
   cutOff(socket);
   return true;
 }
 
 export const quarantine: Interceptor = {
   connect(socket) {
-    state.cleared.delete(socket);
+    state.exempt.delete(socket);
     return blocks(socket);
   },
   write: blocks,
@@ -72,9 +75,12 @@ export const quarantine: Interceptor = {
  * Ends a check, and returns the interceptor that must follow it. Contexts slow down every promise, so they are tracked only from the
  * first rejection on.
  */
-export function leave(fence: Fence, hasRefused: boolean): Interceptor | undefined {
-  fence.isQuarantined = hasRefused;
-  state.isNeeded ||= hasRefused;
+export function endConfinement(
+  status: QuarantineStatus,
+  hasRejected: boolean,
+): Interceptor | undefined {
+  status.isQuarantined = hasRejected;
+  state.isNeeded ||= hasRejected;
   if (state.isNeeded) return quarantine;
   state.origins.disable();
   return undefined;

@@ -15,7 +15,9 @@ export interface DivertedReads {
  * private symbol.
  */
 function onReadOf(socket: Socket) {
-  const key = Object.getOwnPropertySymbols(socket).find((one) => one.description === 'kBufferCb');
+  const key = Object.getOwnPropertySymbols(socket).find(
+    (symbol) => symbol.description === 'kBufferCb',
+  );
   const callback: unknown = key && Reflect.get(socket, key);
   return key && typeof callback === 'function' ? { key, callback } : undefined;
 }

@@ -35,7 +35,7 @@ export const sockets = shared('holds.sockets', () => ({
 }));
 
 const SCRIPT = /^\*\d+\r\n\$\d\r\n(eval|eval_ro|script)\r\n/i;
-const MOST_SCRIPTS = 500;
+const MAX_SCRIPTS = 500;
 
 const LOOPBACK = ['127.0.0.1', '::1', '[::1]', '::ffff:127.0.0.1', '::', '0.0.0.0', ''];
 
@@ -70,8 +70,12 @@ function noteConnect(socket: Socket, address: string): void {
 
 function noteWrite(socket: Socket): void {
   const record = sockets.records.get(socket) ?? { address: undefined, writes: 0 };
-  const news = { writes: record.writes + 1, readBeforeWrite: socket.bytesRead, isLeftOver: false };
-  sockets.records.set(socket, Object.assign(record, news));
+  const update = {
+    writes: record.writes + 1,
+    readBeforeWrite: socket.bytesRead,
+    isLeftOver: false,
+  };
+  sockets.records.set(socket, Object.assign(record, update));
 }
 
 /** Copies the data, because clients reuse their buffers. */
@@ -98,7 +102,7 @@ export function watchSockets(): void {
     if (!sockets.interceptor?.write(this, () => bytesOf(data, rest[0]))) {
       noteWrite(this);
       if (SCRIPT.test(String(data?.slice?.(0, 20))))
-        sockets.scripts = [...sockets.scripts.slice(-MOST_SCRIPTS), bytesOf(data, rest[0])];
+        sockets.scripts = [...sockets.scripts.slice(-MAX_SCRIPTS), bytesOf(data, rest[0])];
       return Reflect.apply(write, this, [data, ...rest]);
     }
     const callback = rest.at(-1);

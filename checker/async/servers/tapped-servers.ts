@@ -5,13 +5,13 @@ import type { Finding } from '../../language/findings/finding.ts';
 import { clipped } from '../tasks/step-text.ts';
 import type { ServerClock } from './clock.ts';
 import type { Tap, TappedConnection } from './connection.ts';
-import type { Actor, Connection, Servers } from './contract.ts';
+import type { ServerConnection, Servers, TaskIdentity } from './contract.ts';
 import { controlSockets } from './control-socket.ts';
-import { onCycles } from './cycles.ts';
-import type { Database } from './database.ts';
-import type { Network } from './network.ts';
-import { lastingSubscription } from './sessions/findings.ts';
-import type { Waits } from './waiting.ts';
+import { nodesOnCycles } from './cycles.ts';
+import type { ServerDatabase } from './database.ts';
+import type { SocketTap } from './network.ts';
+import { lastingSubscriptionWarning } from './sessions/findings.ts';
+import type { InterruptibleWaits } from './waiting.ts';
 
 /** How many requests of a crashed task fail before the rest are left waiting. */
 const ERRORS_AFTER_CRASH = 20;
@@ -20,22 +20,22 @@ const ERRORS_AFTER_CRASH = 20;
 const RESPONSE_SECONDS = 30;
 
 /** The servers of one check, once their data has been saved. */
-export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
+export class TappedServers<Task extends TaskIdentity> implements Servers<Task>, InterruptibleWaits {
   /** Whether an execution has begun since the data was last restored. */
   isDirty = false;
   /** Set once a signal has made Holds restore the data. No execution may follow. */
   interruption: Error | undefined;
   readonly close: () => Promise<void>;
-  readonly #databases: readonly Database<Task>[];
-  readonly #network: Network<Task>;
+  readonly #databases: readonly ServerDatabase<Task>[];
+  readonly #network: SocketTap<Task>;
   readonly #tap: Tap<Task>;
-  #hasThrownRefusal = false;
+  #hasThrownRejection = false;
   #cutoff: ModelError | undefined;
 
   /** @param disconnect removes the tap, and closes Holds's own connections */
   constructor(
-    databases: readonly Database<Task>[],
-    network: Network<Task>,
+    databases: readonly ServerDatabase<Task>[],
+    network: SocketTap<Task>,
     tap: Tap<Task>,
     disconnect: () => Promise<void>,
   ) {
@@ -61,15 +61,15 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     return [...this.#network.connections.values()].some(({ channel }) => !channel.isOpen);
   }
 
-  get refusal(): ModelError | undefined {
-    return this.#network.refusal ?? this.#tap.confinement.refusal ?? this.#cutoff;
+  get rejection(): ModelError | undefined {
+    return this.#network.rejection ?? this.#tap.confinement.rejection ?? this.#cutoff;
   }
 
   get awaited(): string {
     const { running } = this.#tap.confinement;
     if (running !== undefined) return `${running} to return`;
-    const slow = this.#unanswered().find(({ flight }) => !flight?.isBlocked);
-    const request = slow?.flight?.request;
+    const slow = this.#awaitingResponse().find(({ inFlight }) => !inFlight?.isBlocked);
+    const request = slow?.inFlight?.request;
     if (slow && request)
       return `${slow.server} to respond to "${clipped(request.text, 110)}". That request is slow or waits for a lock of another program, or the server has stopped`;
     const server =
@@ -81,14 +81,14 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
 
   stopExecution(error: ModelError): void {
     this.#cutoff = error;
-    for (const control of controlSockets) control.hurry();
+    for (const control of controlSockets) control.shortenTimeout();
   }
 
   abandonWaits(error: ModelError): void {
     this.interruption = error;
     this.#tap.confinement.abandon();
-    for (const { flight, channel } of this.#network.connections.values())
-      if (flight || channel.isInjecting) channel.mute();
+    for (const { inFlight, channel } of this.#network.connections.values())
+      if (inFlight || channel.isInjecting) channel.closeSilently();
   }
 
   get clock(): ServerClock {
@@ -113,7 +113,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     this.#tap.isHolding = false;
     for (const connection of this.connections) {
       connection.messages.length = 0;
-      connection.flow();
+      connection.passThrough();
     }
   }
 
@@ -133,8 +133,10 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
       if (this.#tap.hasChanged || this.#hasClosing) await this.#awaitResponses();
       hasSent = this.#tap.hasUnseenRequest = false;
       for (const connection of this.connections) {
-        if (!connection.flight && connection.queue.length === 0) continue;
-        const action = await connection.pass().catch((error) => this.#noteRefusal(error));
+        if (!connection.inFlight && connection.queue.length === 0) continue;
+        const action = await connection
+          .advanceUnscheduled()
+          .catch((error) => this.#noteRejection(error));
         hasSent ||= action !== undefined;
         hasDelivered ||= action === 'delivered';
       }
@@ -142,8 +144,11 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     return hasDelivered;
   }
 
-  deadlocked(): readonly Connection<Task>[] {
-    return onCycles<Connection<Task>>(this.connections, ({ pending }) => pending?.blockers ?? []);
+  deadlocked(): readonly ServerConnection<Task>[] {
+    return nodesOnCycles<ServerConnection<Task>>(
+      this.connections,
+      ({ pending }) => pending?.blockers ?? [],
+    );
   }
 
   async crash(task: Task): Promise<void> {
@@ -173,7 +178,9 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
   }
 
   async view(): Promise<Record<string, unknown>> {
-    const views = this.#databases.map(async (one) => [one.name, await one.view()] as const);
+    const views = this.#databases.map(
+      async (database) => [database.name, await database.view()] as const,
+    );
     return Object.fromEntries(await Promise.all(views));
   }
 
@@ -183,21 +190,22 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
   async restore(): Promise<void> {
     this.#tap.isHolding = true;
     for (const connection of this.connections) {
-      const requests = [connection.flight?.request, ...connection.queue];
-      if (requests.some((request) => request?.task !== undefined)) connection.channel.mute();
+      const requests = [connection.inFlight?.request, ...connection.queue];
+      if (requests.some((request) => request?.task !== undefined))
+        connection.channel.closeSilently();
     }
     try {
       this.#network.closeLeftOvers();
       for (const connection of this.#network.connections.values())
         if (!connection.channel.isOpen) await connection.abort();
       await this.#removeClosed();
-      const idle = this.connections.filter(({ flight }) => !flight);
+      const idle = this.connections.filter(({ inFlight }) => !inFlight);
       for (const connection of idle) await connection.rollBack();
       await Promise.all(idle.map((connection) => connection.resetSession()));
     } finally {
       this.release();
-      this.#network.refusal = undefined;
-      this.#hasThrownRefusal = false;
+      this.#network.rejection = undefined;
+      this.#hasThrownRejection = false;
       this.clock.elapsed = 0;
       await this.#restoreData();
     }
@@ -209,7 +217,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     this.#tap.sessionChanges.hasNew = false;
     for (const connection of this.connections)
       for (const channel of connection.addedChannels)
-        connection.warn(lastingSubscription(connection.server, channel));
+        connection.warn(lastingSubscriptionWarning(connection.server, channel));
   }
 
   /** One server that fails must not keep the others from being restored. */
@@ -221,19 +229,20 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     this.isDirty = false;
   }
 
-  #noteRefusal(error: unknown): undefined {
+  #noteRejection(error: unknown): undefined {
     if (!(error instanceof ModelError)) throw error;
-    this.#network.refuseTask(error);
+    this.#network.rejectTask(error);
     this.#throwIfStopped();
     return undefined;
   }
 
   #throwIfStopped(): void {
-    const failure = this.interruption ?? this.#databases.find((one) => one.failure)?.failure;
+    const failure =
+      this.interruption ?? this.#databases.find((database) => database.failure)?.failure;
     if (failure) throw failure;
-    if (this.refusal === undefined || this.#hasThrownRefusal) return;
-    this.#hasThrownRefusal = true;
-    throw this.refusal;
+    if (this.rejection === undefined || this.#hasThrownRejection) return;
+    this.#hasThrownRejection = true;
+    throw this.rejection;
   }
 
   /** Forgets the connections that have closed, once their locks are free and their clients have been notified. */
@@ -251,7 +260,7 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     if (this.#hasClosing) await this.#removeClosed();
     if (!this.#tap.hasChanged) return;
     const end = performance.now() + 1000 * RESPONSE_SECONDS;
-    for (let open = this.#unanswered(); open.length > 0; open = this.#unanswered()) {
+    for (let open = this.#awaitingResponse(); open.length > 0; open = this.#awaitingResponse()) {
       if (performance.now() > end) throw timeoutError(open);
       this.#throwIfStopped();
       if (await this.#areAllBlocked(open)) break;
@@ -259,33 +268,33 @@ export class TappedServers<Task extends Actor> implements Servers<Task>, Waits {
     }
     for (const database of this.#databases) await database.findDeadlines();
     for (const connection of this.connections)
-      if (!connection.flight || connection.flight.response) await connection.flushMessages();
+      if (!connection.inFlight || connection.inFlight.response) await connection.flushMessages();
     this.#tap.hasChanged = false;
   }
 
   /** A blocking command that was sent between executions is none of the check's business. */
-  #unanswered(): readonly TappedConnection<Task>[] {
+  #awaitingResponse(): readonly TappedConnection<Task>[] {
     return this.connections.filter(
-      ({ flight }) =>
-        flight && !flight.response && (flight.request.task || !flight.request.timeout),
+      ({ inFlight }) =>
+        inFlight && !inFlight.response && (inFlight.request.task || !inFlight.request.timeout),
     );
   }
 
   async #areAllBlocked(open: readonly TappedConnection<Task>[]): Promise<boolean> {
-    const isBlocked = ({ flight }: TappedConnection<Task>) => flight?.isBlocked === true;
-    const mayBlock = ({ flight, holdsLocks }: TappedConnection<Task>) =>
-      flight && !flight.response ? flight.request.timeout !== undefined : holdsLocks;
+    const isBlocked = ({ inFlight }: TappedConnection<Task>) => inFlight?.isBlocked === true;
+    const mayBlock = ({ inFlight, holdsLocks }: TappedConnection<Task>) =>
+      inFlight && !inFlight.response ? inFlight.request.timeout !== undefined : holdsLocks;
     // Most responses come sooner than the server could say whether they are blocked.
-    const patience = open.length > 1 || this.connections.some(mayBlock) ? 1 : 20;
-    if (!open.every(isBlocked) && (await this.#tap.activity.within(patience))) return false;
+    const waitMilliseconds = open.length > 1 || this.connections.some(mayBlock) ? 1 : 20;
+    if (!open.every(isBlocked) && (await this.#tap.activity.within(waitMilliseconds))) return false;
     await Promise.all(this.#databases.map((database) => database.findBlocked()));
     return open.every(isBlocked);
   }
 }
 
-function timeoutError(open: readonly TappedConnection<Actor>[]): ModelError {
-  const slow = open.find(({ flight }) => !flight?.isBlocked) ?? open[0];
+function timeoutError(open: readonly TappedConnection<TaskIdentity>[]): ModelError {
+  const slow = open.find(({ inFlight }) => !inFlight?.isBlocked) ?? open[0];
   return new ModelError(
-    `${slow?.server} did not respond within ${RESPONSE_SECONDS} seconds to "${slow?.flight?.request.text}". The request is slow, or waits for a lock of another program. Make sure that nothing else uses the database.`,
+    `${slow?.server} did not respond within ${RESPONSE_SECONDS} seconds to "${slow?.inFlight?.request.text}". The request is slow, or waits for a lock of another program. Make sure that nothing else uses the database.`,
   );
 }

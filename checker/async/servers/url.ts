@@ -34,7 +34,7 @@ const KINDS = {
 };
 
 /** Returns undefined if the URL is malformed. An `@` after the host shows that a password has spilled into other parts. */
-function partsOf(text: string) {
+function parseUrl(text: string) {
   try {
     // The URL of a Unix socket may have a user but no host, which `URL` rejects.
     const url = new URL(text.replace('@/', '@localhost/'));
@@ -62,19 +62,19 @@ const asksForTls = ({ protocol, searchParams }: URL): boolean =>
   );
 
 /** @throws ModelError if the URL is missing, is malformed or asks for TLS. The message never quotes it, since it may hold a password. */
-export function endpointOf(name: string, { kind, url }: ServerSettings): Endpoint {
-  const { product, schemes, port: usualPort, example } = KINDS[kind];
+export function parseEndpoint(name: string, { kind, url }: ServerSettings): Endpoint {
+  const { product, schemes, port: defaultPort, example } = KINDS[kind];
   if (url === undefined || url === '')
     throw new ModelError(
       `${name}: the URL passed to ${kind}() is ${url === '' ? 'empty' : 'undefined'}. If it comes from an environment variable, set that to a server for tests, such as ${example}.`,
     );
-  const parts = typeof url === 'string' ? partsOf(url) : undefined;
+  const parts = typeof url === 'string' ? parseUrl(url) : undefined;
   if (parts === undefined || !schemes.includes(parts.url.protocol) || Number.isNaN(parts.port))
     throw new ModelError(
       `${name}: the URL passed to ${kind}() is not valid. Write it like ${example}, and percent-encode special characters in the password.`,
     );
   const { host, user, password } = parts;
-  const port = parts.port || usualPort;
+  const port = parts.port || defaultPort;
   const database = parts.database || (kind === 'redis' ? '0' : '');
   const path = host.startsWith('/') ? `${host.replace(/\/$/, '')}/.s.PGSQL.${port}` : undefined;
   const address = path ?? addressOf(host, port);

@@ -67,7 +67,7 @@ const [STALLED, STALLED_WHEN_DUE] = [60, 2];
 const GRACE = 10;
 
 /** The waits of a check, and the means to end them. */
-export interface Waits {
+export interface InterruptibleWaits {
   /** A description that completes "waiting for …". */
   readonly awaited: string;
   /** Makes the present execution throw, so that it unwinds and the data is restored as usual. */
@@ -80,7 +80,7 @@ export interface Waits {
 export class WaitLimit {
   /** Why and where the check was cut off. Without a cause, it had stalled. */
   expiry: { readonly cause: Cutoff | undefined; readonly awaited: string } | undefined;
-  waits: Waits | undefined;
+  waits: InterruptibleWaits | undefined;
   /** Changes with every step. */
   progress = (): unknown => undefined;
   readonly #controller = new AbortController();
@@ -88,9 +88,9 @@ export class WaitLimit {
   readonly signal: AbortSignal = this.#controller.signal;
   readonly #timer: NodeJS.Timeout;
   #turn: string | undefined;
-  #seen: unknown;
-  #stalled = 0;
-  #late = 0;
+  #lastProgress: unknown;
+  #stalledSeconds = 0;
+  #overdueSeconds = 0;
 
   constructor(seconds = Infinity, interruption?: AbortSignal) {
     const end = performance.now() + 1000 * seconds;
@@ -103,7 +103,7 @@ export class WaitLimit {
 
   /** What the check is waiting for, if it has not taken a step lately. */
   get stuckOn(): string | undefined {
-    return this.#stalled >= STALLED_WHEN_DUE ? this.#awaited : undefined;
+    return this.#stalledSeconds >= STALLED_WHEN_DUE ? this.#awaited : undefined;
   }
 
   get #awaited(): string {
@@ -119,17 +119,19 @@ export class WaitLimit {
       this.signal.addEventListener('abort', () => reject(this.signal.reason));
     });
     this.#turn = undefined;
-    this.#stalled = 0;
+    this.#stalledSeconds = 0;
   }
 
   #tick(cause: Cutoff | undefined): void {
     const progress = this.progress();
-    this.#stalled = progress === this.#seen ? this.#stalled + TICK / 1000 : 0;
-    this.#seen = progress;
-    if (cause || this.expiry) this.#late += TICK / 1000;
-    const isStuck = cause ? this.stuckOn : this.#turn === undefined && this.#stalled >= STALLED;
-    if (this.#late < GRACE && (this.expiry || !isStuck)) return;
-    this.#late = 0;
+    this.#stalledSeconds = progress === this.#lastProgress ? this.#stalledSeconds + TICK / 1000 : 0;
+    this.#lastProgress = progress;
+    if (cause || this.expiry) this.#overdueSeconds += TICK / 1000;
+    const isStuck = cause
+      ? this.stuckOn
+      : this.#turn === undefined && this.#stalledSeconds >= STALLED;
+    if (this.#overdueSeconds < GRACE && (this.expiry || !isStuck)) return;
+    this.#overdueSeconds = 0;
     if (this.expiry === undefined) this.#expire(cause);
     else this.waits?.abandonWaits(this.signal.reason);
   }

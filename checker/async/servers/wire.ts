@@ -1,9 +1,9 @@
 /** The protocol-independent types of a tapped database connection: requests, responses, and the codec that frames them. */
 
-import type { Actor, Request, Response } from './contract.ts';
+import type { Response, ServerRequest, TaskIdentity } from './contract.ts';
 
 /** The bytes that a client sends before it waits for the server. */
-export interface WireRequest extends Omit<Request, 'task'> {
+export interface WireRequest extends Omit<ServerRequest, 'task'> {
   readonly bytes: Buffer;
   /** Only a `step` is scheduled. The others touch no data and pass by themselves, and a `setting` appears in traces. */
   readonly kind: 'step' | 'setting' | 'housekeeping';
@@ -11,8 +11,8 @@ export interface WireRequest extends Omit<Request, 'task'> {
   readonly forbidden?: string | undefined;
 }
 
-export type Queued<Task extends Actor, Wire extends WireRequest> = Wire &
-  Request<Task> & {
+export type Queued<Task extends TaskIdentity, Wire extends WireRequest> = Wire &
+  ServerRequest<Task> & {
     /** The name of the task or other confined code that has written it. */
     readonly subject?: string | undefined;
   };

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { withoutPasswords } from '../../../checker/async/servers/passwords.ts';
-import { endpointOf } from '../../../checker/async/servers/url.ts';
+import { parseEndpoint } from '../../../checker/async/servers/url.ts';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../checker/index.ts';
 
@@ -20,7 +20,7 @@ test.each([
 
 test("a server's password is hidden by itself too, unless it is an everyday word", () => {
   for (const password of ['k9%2B(x', 'test', 'postgres'])
-    endpointOf('db', { kind: 'postgres', url: `postgres://app:${password}@db.test/app_test` });
+    parseEndpoint('db', { kind: 'postgres', url: `postgres://app:${password}@db.test/app_test` });
   expect(withoutPasswords('{"password":"k9+(x"} test postgres')).toBe(
     '{"password":"…"} test postgres',
   );

@@ -5,7 +5,7 @@ import {
   message,
   queryMessage,
 } from '../../../checker/async/servers/postgres/messages.ts';
-import { sqlOf } from '../../../checker/async/servers/postgres/sql.ts';
+import { analyzeSql } from '../../../checker/async/servers/postgres/sql.ts';
 import { RedisCodec } from '../../../checker/async/servers/redis/codec.ts';
 import { encode } from '../../../checker/async/servers/redis/resp.ts';
 import { SessionChanges } from '../../../checker/async/servers/sessions/changes.ts';
@@ -61,20 +61,20 @@ test.each([
     { text: expect.stringContaining("(password '…')") },
   ],
 ])('%s is classified by its keywords', (sql, expected) => {
-  expect(sqlOf(sql)).toMatchObject(expected);
+  expect(analyzeSql(sql)).toMatchObject(expected);
 });
 
 test('long lists of columns are abbreviated, but a call of a function is not', () => {
   const columns = Array.from('abcdef', (letter) => `"t"."column_${letter}"`).join(', ');
   const call = `SELECT add_job(${'1, '.repeat(20)}1)`;
   const sql = `SELECT ${columns} FROM "public"."t"; INSERT INTO t (${columns}) TABLE u RETURNING ${columns}`;
-  expect(sqlOf(sql).text).toBe('SELECT … FROM t; INSERT INTO t (…) TABLE u RETURNING …');
-  expect(sqlOf(call).text).toBe(call);
+  expect(analyzeSql(sql).text).toBe('SELECT … FROM t; INSERT INTO t (…) TABLE u RETURNING …');
+  expect(analyzeSql(call).text).toBe(call);
 });
 
 test('the shape of a statement has no constants and no names of savepoints', () => {
   const shapeOf = (value: string, n: number) =>
-    sqlOf(`ROLLBACK TO SAVEPOINT s${n}; UPDATE t2 SET a = '${value}', b = ${n}`).shape;
+    analyzeSql(`ROLLBACK TO SAVEPOINT s${n}; UPDATE t2 SET a = '${value}', b = ${n}`).shape;
   expect(shapeOf("it''s", 1)).toBe(shapeOf('other', 25));
   expect(shapeOf('a', 1)).toContain('t2');
 });

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { postgres } from '../../../checker/async/servers/server.ts';
-import { endpointOf } from '../../../checker/async/servers/url.ts';
+import { parseEndpoint } from '../../../checker/async/servers/url.ts';
 
 test.each([
   ['postgres://me:hush@127.0.0.1/app_test', 'localhost:5432/app_test'],
@@ -9,7 +9,7 @@ test.each([
   ['postgres://me:hush@/app_test?host=/run/pg', '/run/pg/.s.PGSQL.5432/app_test'],
   ['postgres://me:h%75sh@%2Frun%2Fpg:7/app_test', '/run/pg/.s.PGSQL.7/app_test'],
 ])('%s is taken apart', (url, location) => {
-  expect(endpointOf('db', { kind: 'postgres', url })).toMatchObject({
+  expect(parseEndpoint('db', { kind: 'postgres', url })).toMatchObject({
     label: `db (PostgreSQL at ${location})`,
     password: 'hush',
   });
@@ -27,7 +27,7 @@ test.each([
   ['postgres', 'postgres://me:hush@localhost/app_test?sslmode=require', 'TLS'],
   ['redis', 'rediss://:hush@localhost', 'TLS'],
 ] as const)('%s(%j) is rejected without its password', (kind, url, reason) => {
-  const parse = () => endpointOf('db', { kind, url });
+  const parse = () => parseEndpoint('db', { kind, url });
   expect(parse).toThrow(reason);
   expect(parse).not.toThrow('hush');
 });

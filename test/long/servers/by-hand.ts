@@ -1,11 +1,15 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate } from 'node:timers/promises';
-import type { Actor, Connection, Servers } from '../../../checker/async/servers/contract.ts';
+import type {
+  ServerConnection,
+  Servers,
+  TaskIdentity,
+} from '../../../checker/async/servers/contract.ts';
 import { openServers, type Server } from '../../../checker/async/servers/server.ts';
 
 export type World = Readonly<Record<string, Server>>;
 
-interface Task extends Actor {
+interface Task extends TaskIdentity {
   /** What it returned, or the code or message of its error. */
   outcome?: unknown;
 }
@@ -78,8 +82,8 @@ export class ByHand {
   }
 
   /** The connection on which the task has a request to send, or a pending one. */
-  connectionOf(task: Task): Promise<Connection<Task>> {
-    const isOfTask = ({ next, pending }: Connection<Task>) =>
+  connectionOf(task: Task): Promise<ServerConnection<Task>> {
+    const isOfTask = ({ next, pending }: ServerConnection<Task>) =>
       (pending?.request ?? next)?.task === task;
     return this.until(() => this.servers.connections.find(isOfTask));
   }

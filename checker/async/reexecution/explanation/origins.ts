@@ -2,7 +2,7 @@ import { formatLocation, type SourceLocation } from '../../../language/findings/
 import { userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
 import { builtIn } from '../../runtime/shared.ts';
-import type { Origin } from '../../servers/contract.ts';
+import type { RequestOrigin } from '../../servers/contract.ts';
 import type { Line } from '../step-log.ts';
 import { Task } from '../task.ts';
 
@@ -34,7 +34,7 @@ export class Origins {
   }
 
   /** Is called while a client writes. If that callback was scheduled before the query, as in postgres.js, the code that ran last counts. */
-  ofRequest(): Origin {
+  ofRequest(): RequestOrigin {
     const [own, recent] = [this.#capture(), this.#recent];
     this.#recent = [];
     return () => {

@@ -92,11 +92,11 @@ export class Moment {
     );
     const hasEnded = () => {
       if (outcome === undefined) fireTimer();
-      return outcome !== undefined || servers.refusal !== undefined;
+      return outcome !== undefined || servers.rejection !== undefined;
     };
     await Promise.race([done, turn().then(() => comesTrue(hasEnded, AT_END_PATIENCE))]);
     if (outcome !== undefined) return outcome.evidence();
-    if (servers.refusal) throw servers.refusal;
+    if (servers.rejection) throw servers.rejection;
     throw new ModelError(
       `atEnd "${name}" has not returned for ${AT_END_PATIENCE / 1000} seconds. Look for a promise that never settles, or a connection that a task has not released.`,
     );

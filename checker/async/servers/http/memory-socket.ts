@@ -5,27 +5,27 @@ import type { Duplex } from 'node:stream';
  * HTTP clients expect of a socket.
  */
 export function memorySockets() {
-  const endFacing = (other: () => Duplex): Duplex =>
+  const createEnd = (peer: () => Duplex): Duplex =>
     new (process.getBuiltinModule('node:stream').Duplex)({
       read() {},
       write(chunk, _, done) {
-        other().push(chunk);
+        peer().push(chunk);
         done();
       },
       final(done) {
-        other().push(null);
+        peer().push(null);
         done();
       },
-    }).once('close', () => other().push(null));
-  const server = endFacing(() => client);
-  const stream = endFacing(() => server);
+    }).once('close', () => peer().push(null));
+  const server = createEnd(() => client);
+  const stream = createEnd(() => server);
   let timer: NodeJS.Timeout | undefined;
-  const same = (): Duplex => stream;
+  const returnSelf = (): Duplex => stream;
   const client = Object.assign(stream, {
-    setKeepAlive: same,
-    setNoDelay: same,
-    ref: same,
-    unref: same,
+    setKeepAlive: returnSelf,
+    setNoDelay: returnSelf,
+    ref: returnSelf,
+    unref: returnSelf,
     /** Uses a virtual timer, unlike a real socket. */
     setTimeout(milliseconds: number, listener?: () => void): Duplex {
       clearTimeout(timer);

@@ -1,6 +1,6 @@
 /** Password authentication (cleartext, MD5 and SCRAM-SHA-256) for Holds's own PostgreSQL client. */
 
-import { type Message, message } from './messages.ts';
+import { message, type PostgresMessage } from './messages.ts';
 
 const CLEARTEXT = 3;
 const MD5 = 5;
@@ -31,7 +31,7 @@ export class Authenticator {
   }
 
   /** @param body of an authentication request, whose method is one of `SUPPORTED_METHODS` */
-  respond(body: Buffer): Message {
+  respond(body: Buffer): PostgresMessage {
     const data = body.subarray(4);
     switch (body.readInt32BE(0)) {
       case MD5: {
@@ -60,7 +60,7 @@ export class Authenticator {
     const hmac = (key: Buffer, text: string) => createHmac('sha256', key).update(text).digest();
     const attributes = challenge.split(',');
     const attribute = (name: string) =>
-      attributes.find((one) => one.startsWith(`${name}=`))?.slice(2) ?? '';
+      attributes.find((entry) => entry.startsWith(`${name}=`))?.slice(2) ?? '';
     const salt = Buffer.from(attribute('s'), 'base64');
     const password = saslPrep(this.#password);
     const salted = pbkdf2Sync(password, salt, Number(attribute('i')), 32, 'sha256');

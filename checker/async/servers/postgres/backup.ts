@@ -6,19 +6,19 @@
 import { ModelError } from '../../../language/errors.ts';
 import { type BackupFile, removeBackupFile, writeBackupFile } from '../backup-file.ts';
 import type { Endpoint } from '../url.ts';
-import { sequencesOf, tablesOf } from './catalog.ts';
+import { querySequences, queryTables } from './catalog.ts';
 import { type PostgresClient, StatementError } from './client.ts';
 import { queryMessage } from './messages.ts';
-import { type Part, saveSequence, saveTable } from './parts.ts';
+import { type SavedRelation, saveSequence, saveTable } from './parts.ts';
 import { literal } from './sql.ts';
 
 /** A table or sequence with its checksum at the start of the check. */
-type Saved = Part & { readonly original: string | undefined };
+type Saved = SavedRelation & { readonly original: string | undefined };
 
 const arrayOf = (queries: readonly string[]) =>
   `ARRAY[${queries.map((query) => `(${query})`)}]::text[]`;
 
-const vacuum = (tables: readonly Part[]) =>
+const vacuum = (tables: readonly SavedRelation[]) =>
   tables.length > 0
     ? [`VACUUM (INDEX_CLEANUP ON, PROCESS_TOAST false) ${tables.map(({ id }) => id)}`]
     : [];
@@ -41,18 +41,18 @@ export class Backup {
 
   /** @throws ModelError if the data could not be restored exactly. The database is then unchanged. */
   static async of(client: PostgresClient, endpoint: Endpoint): Promise<Backup> {
-    const stored = (await tablesOf(client)).filter(({ hasStorage }) => hasStorage);
-    const sequences = await sequencesOf(client);
+    const stored = (await queryTables(client)).filter(({ hasStorage }) => hasStorage);
+    const sequences = await querySequences(client);
     const saving = [
       ...stored.map((table) => saveTable(client, table, stored)),
       ...sequences.map((sequence) => saveSequence(client, sequence)),
     ];
-    const withChecksum = async (part: Part) => ({
+    const withChecksum = async (part: SavedRelation) => ({
       ...part,
       original: await client.run(part.checksum),
     });
     const parts = await Promise.all((await Promise.all(saving)).map(withChecksum));
-    await rehearse(client, endpoint, parts);
+    await tryRestoration(client, endpoint, parts);
     const probes = arrayOf(parts.map(({ probe }) => probe));
     // Autovacuum may change the statistics of a table that no task writes to.
     await client.run(`PREPARE holds_probe AS SELECT to_json(array(
@@ -62,7 +62,7 @@ export class Backup {
     const confirmation = String(await client.run(digest));
     const dump = [await client.run(DUMP_SETTINGS), ...parts.map(({ dump }) => dump), ''];
     const file = writeBackupFile(endpoint, dump.join(';\n'), 'sql', 'psql YOUR_URL -f');
-    const lastRequest = queryMessage(`${lastScript(parts)}; COMMIT; ${digest}`).bytes;
+    const lastRequest = queryMessage(`${emergencyRestoreScript(parts)}; COMMIT; ${digest}`).bytes;
     client.control.sendOnDeath(lastRequest, { ...file, confirmation });
     return new Backup(client, parts, file);
   }
@@ -88,7 +88,7 @@ export class Backup {
 
   /** Does not wait for the server. The watchdog stays, to see whether it has worked. */
   restoreBeforeExit(): void {
-    this.#client.run(lastScript(this.#parts)).catch(() => undefined);
+    this.#client.run(emergencyRestoreScript(this.#parts)).catch(() => undefined);
   }
 
   /** Refills each relation that differs from the original, and describes those that still do. If there are none, it deletes the file. */
@@ -110,7 +110,11 @@ export class Backup {
 }
 
 /** Empties and refills everything in a transaction that is rolled back. */
-async function rehearse(client: PostgresClient, { label }: Endpoint, parts: readonly Saved[]) {
+async function tryRestoration(
+  client: PostgresClient,
+  { label }: Endpoint,
+  parts: readonly Saved[],
+) {
   const rejection = (reason: string) =>
     new ModelError(
       `${label}: Holds restores tables by deleting their rows and inserting them again, but in a trial, ${reason}. The database is unchanged. Correct those rows or the constraint, or say how to reset the database: postgres(url, { reset }).`,
@@ -132,7 +136,7 @@ async function rehearse(client: PostgresClient, { label }: Endpoint, parts: read
  * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait for the statements that a
  * dead process has left running.
  */
-function lastScript(parts: readonly Part[]): string {
+function emergencyRestoreScript(parts: readonly SavedRelation[]): string {
   const locks = parts.flatMap(({ id, empty }) =>
     empty ? `LOCK ONLY ${id} IN EXCLUSIVE MODE` : [],
   );

@@ -2,7 +2,7 @@
 
 import type { PostgresClient } from './client.ts';
 
-export interface Table {
+export interface PostgresTable {
   /** The name as SQL needs it, with quotes, and with the schema if that is not in the search path. */
   readonly id: string;
   /** False for a partitioned table, whose rows are in its partitions. */
@@ -60,21 +60,23 @@ export const RELATIONS_CHECKSUM = `SELECT sum(oid::bigint + relnatts) FROM pg_cl
 export const checksumQuery = (id: string, columns: string): string =>
   `SELECT count(*) || ':' || coalesce(sum(hashtextextended(ROW(${columns})::text COLLATE "C", 0)), 0) FROM ONLY ${id}`;
 
-export const tablesOf = (client: PostgresClient) => client.rows<Table>(TABLES);
+export const queryTables = (client: PostgresClient) => client.rows<PostgresTable>(TABLES);
 
 /** Properties see the rows of a partition in its parent. */
-export const visibleTablesOf = async (client: PostgresClient): Promise<readonly Table[]> =>
-  (await tablesOf(client)).filter(({ isPartition }) => !isPartition);
+export const queryVisibleTables = async (
+  client: PostgresClient,
+): Promise<readonly PostgresTable[]> =>
+  (await queryTables(client)).filter(({ isPartition }) => !isPartition);
 
-export const sequencesOf = (client: PostgresClient) =>
+export const querySequences = (client: PostgresClient) =>
   client.rows<Sequence>(
     `SELECT ${NAME_AND_OWNER} FROM ${RELATIONS} AND c.relkind = 'S' ORDER BY 1`,
   );
 
-export async function writingFunctionsOf(client: PostgresClient): Promise<ReadonlySet<string>> {
+export async function queryWritingFunctions(client: PostgresClient): Promise<ReadonlySet<string>> {
   const rows = await client.rows<{ readonly name: string }>(WRITING_FUNCTIONS);
   return new Set(rows.map(({ name }) => name));
 }
 
 /** The name under which properties see a table. */
-export const nameOf = ({ id }: Table): string => id.replaceAll('"', '');
+export const nameOf = ({ id }: PostgresTable): string => id.replaceAll('"', '');

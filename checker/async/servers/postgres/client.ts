@@ -6,10 +6,10 @@ import type { Endpoint } from '../url.ts';
 import { Authenticator, SUPPORTED_METHODS } from './authentication.ts';
 import {
   bytesOf,
-  errorIn,
+  findServerError,
   firstValue,
-  type Message,
   MessageReader,
+  type PostgresMessage,
   queryMessage,
   startupMessage,
 } from './messages.ts';
@@ -47,12 +47,12 @@ export class StatementError extends ModelError {
 }
 
 /** Groups messages into replies. A reply ends where the server waits for the client, or gives up during the login. */
-function replyDecoder(): (bytes: Buffer) => readonly (readonly Message[])[] {
+function replyDecoder(): (bytes: Buffer) => readonly (readonly PostgresMessage[])[] {
   const reader = new MessageReader();
-  const reply: Message[] = [];
+  const reply: PostgresMessage[] = [];
   let isFirst = true;
   let isLoggedIn = false;
-  const isLast = ({ type, body }: Message) =>
+  const isLast = ({ type, body }: PostgresMessage) =>
     type === 'Z' ||
     (type === 'E' && !isLoggedIn) ||
     (type === 'R' && ![0, 12].includes(body.readInt32BE(0)));
@@ -70,7 +70,7 @@ function replyDecoder(): (bytes: Buffer) => readonly (readonly Message[])[] {
 
 /** It supports only simple queries. */
 export class PostgresClient {
-  readonly control: ControlSocket<readonly Message[]>;
+  readonly control: ControlSocket<readonly PostgresMessage[]>;
   readonly #endpoint: Endpoint;
 
   constructor(endpoint: Endpoint) {
@@ -95,7 +95,7 @@ export class PostgresClient {
       if (last?.type === 'Z') return this.control.establish();
       if (last?.type !== 'R')
         throw new ModelError(
-          `${label}: the server rejected the connection: ${errorIn(reply)?.text}. Check the user, the password and the database in the URL, and that the server accepts connections without TLS.`,
+          `${label}: the server rejected the connection: ${findServerError(reply)?.text}. Check the user, the password and the database in the URL, and that the server accepts connections without TLS.`,
         );
       if (password === undefined || !SUPPORTED_METHODS.includes(last.body.readInt32BE(0)))
         throw new ModelError(
@@ -108,7 +108,7 @@ export class PostgresClient {
   /** Sends the queries at once, each as a transaction of its own. Resolves to the first value of the last one's first row. */
   async run(...queries: readonly string[]): Promise<string | undefined> {
     const replies = await this.control.exchange(bytesOf(queries.map(queryMessage)), queries.length);
-    const error = errorIn(replies.flat());
+    const error = findServerError(replies.flat());
     if (error === undefined) return firstValue(replies.at(-1) ?? []);
     throw new StatementError(this.#endpoint, error.text);
   }

@@ -4,9 +4,9 @@
  */
 
 import type { Codec, CodecListener, WireRequest } from '../wire.ts';
-import { formatCell, notificationOf, responseOf } from './describe.ts';
-import { bytesOf, cellsOf, type Message, MessageReader, twoStrings } from './messages.ts';
-import { type Sql, sqlOf } from './sql.ts';
+import { formatCell, toNotification, toWireResponse } from './describe.ts';
+import { bytesOf, cellsOf, MessageReader, type PostgresMessage, twoStrings } from './messages.ts';
+import { analyzeSql, type Sql } from './sql.ts';
 
 export interface PostgresRequest extends WireRequest {
   /** The types of its messages. */
@@ -54,8 +54,8 @@ export class PostgresCodec implements Codec<PostgresRequest> {
   readonly #fromClient = new MessageReader();
   readonly #fromServer = new MessageReader();
   readonly #onSent: (sql: Sql) => void;
-  readonly #request: Message[] = [];
-  readonly #response: Message[] = [];
+  readonly #request: PostgresMessage[] = [];
+  readonly #response: PostgresMessage[] = [];
   #expected: string[] = [];
   #awaitsStartup: boolean;
   /** Whether a simple query has begun a COPY, which needs no Sync after its data. */
@@ -82,12 +82,12 @@ export class PostgresCodec implements Codec<PostgresRequest> {
     });
   }
 
-  requestOf(messages: readonly Message[]): PostgresRequest {
+  requestOf(messages: readonly PostgresMessage[]): PostgresRequest {
     const executed = this.#statementsIn(messages);
-    const source = executed.map((one) => one.source).join('\n;');
-    const sql = sqlOf(source);
+    const source = executed.map((statement) => statement.source).join('\n;');
+    const sql = analyzeSql(source);
     const texts = executed.map(({ source, values }) =>
-      sqlOf(source).text.replace(/\$(\d+)/g, (whole, number) => values[number - 1] ?? whole),
+      analyzeSql(source).text.replace(/\$(\d+)/g, (whole, number) => values[number - 1] ?? whole),
     );
     const { shape, kind, forbidden } = sql;
     const types = messages.map(({ type }) => type).join('');
@@ -104,9 +104,10 @@ export class PostgresCodec implements Codec<PostgresRequest> {
 
   readResponses(bytes: Buffer, listener: CodecListener): void {
     for (const message of this.#fromServer.read(bytes)) {
-      if (message.type === 'A') listener.onMessage(notificationOf(message));
+      if (message.type === 'A') listener.onMessage(toNotification(message));
       else if (this.#expected.length === 0) listener.onOther(message.bytes);
-      else if (this.#completes(message)) listener.onResponse(responseOf(this.#response.splice(0)));
+      else if (this.#completes(message))
+        listener.onResponse(toWireResponse(this.#response.splice(0)));
     }
   }
 
@@ -118,27 +119,29 @@ export class PostgresCodec implements Codec<PostgresRequest> {
   }
 
   /** The statements that a request runs, or else the one that it prepares. */
-  #statementsIn(messages: readonly Message[]) {
+  #statementsIn(messages: readonly PostgresMessage[]) {
     const executed: { readonly source: string; readonly values: readonly string[] }[] = [];
-    let other: string | undefined;
+    let fallback: string | undefined;
     for (const { type, body } of messages) {
-      if (type === 'Q') other = body.toString('utf8', 0, body.length - 1);
-      if (type === 'E') other ??= 'fetch';
+      if (type === 'Q') fallback = body.toString('utf8', 0, body.length - 1);
+      if (type === 'E') fallback ??= 'fetch';
       if (type !== 'P' && type !== 'B') continue;
       const [first, second, offset] = twoStrings(body);
       if (type === 'P') {
         this.statements.set(first, second);
-        other = second;
+        fallback = second;
       } else {
         const source = this.statements.get(second) ?? `execute ${second}`;
         executed.push({ source, values: parametersOf(body, offset).map(formatCell) });
       }
     }
-    return executed.length > 0 || other === undefined ? executed : [{ source: other, values: [] }];
+    return executed.length > 0 || fallback === undefined
+      ? executed
+      : [{ source: fallback, values: [] }];
   }
 
   /** Adds a message to the response, and returns whether it is the last. */
-  #completes(message: Message): boolean {
+  #completes(message: PostgresMessage): boolean {
     const { type, body } = message;
     this.#response.push(message);
     if (type === 'K') this.pid = body.readInt32BE(0);

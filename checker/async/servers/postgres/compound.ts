@@ -7,9 +7,9 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { clipped } from '../../tasks/step-text.ts';
 import type { WireResponse } from '../wire.ts';
 import type { PostgresRequest } from './codec.ts';
-import { messagesIn } from './messages.ts';
-import { sqlOf } from './sql.ts';
-import { DEFERRABLE, type Uses } from './uses.ts';
+import { parseMessages } from './messages.ts';
+import { analyzeSql } from './sql.ts';
+import { DEFERRABLE, type StatementDependencies } from './uses.ts';
 
 /**
  * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.
@@ -25,8 +25,8 @@ export function splitOffCommit({ types, bytes, shape }: PostgresRequest, isInTra
   const [, begin, rest] = /^((?:begin|start)\b[^;]*; )?(.+); (?:commit|end)$/.exec(shape) ?? [];
   if (types !== 'Q' || rest === undefined || !(begin || isInTransaction)) return undefined;
   const head = bytes.toString('utf8', 5, bytes.length - 1).replace(/;\s*(commit|end)[\s;]*$/i, '');
-  const body = sqlOf(rest);
-  return body.fitsInTransaction && sqlOf(head).shape !== shape ? { head, body } : undefined;
+  const body = analyzeSql(rest);
+  return body.fitsInTransaction && analyzeSql(head).shape !== shape ? { head, body } : undefined;
 }
 
 /** The command tags of statements whose order relative to other sessions does not matter. */
@@ -37,10 +37,10 @@ const INERT =
  * The warning about a request whose response shows that it was more than one step.
  * @param canDeferCommit whether a `COMMIT` at its end is explored as a step of its own
  */
-export function compoundRequest(
+export function compoundRequestWarning(
   { text, shape, sql }: PostgresRequest,
   response: WireResponse,
-  uses: Uses,
+  uses: StatementDependencies,
   canDeferCommit: () => boolean,
 ): Finding | undefined {
   if (sql.writes && uses.sourceOf(sql).includes(DEFERRABLE))
@@ -53,7 +53,7 @@ export function compoundRequest(
     };
   const callsFunction = uses.callsCompoundFunction(sql);
   if (!callsFunction && !/;|^(call|do) /.test(shape)) return undefined;
-  const tags = messagesIn(response.bytes).flatMap(({ type, body }) =>
+  const tags = parseMessages(response.bytes).flatMap(({ type, body }) =>
     type === 'C' ? body.toString('utf8', 0, body.length - 1) : type === 'E' ? 'ERROR' : [],
   );
   const steps = tags.filter((tag) => !INERT.test(tag));

@@ -6,32 +6,32 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { type Tap, TappedConnection } from '../connection.ts';
-import type { Actor } from '../contract.ts';
-import { inheritedSetting } from '../sessions/findings.ts';
+import type { TaskIdentity } from '../contract.ts';
+import { inheritedSettingWarning } from '../sessions/findings.ts';
 import type { Endpoint } from '../url.ts';
 import type { WireResponse } from '../wire.ts';
 import { PostgresCodec, type PostgresRequest } from './codec.ts';
-import { compoundRequest, isRoutineWithoutCommit, splitOffCommit } from './compound.ts';
-import { responseOf } from './describe.ts';
+import { compoundRequestWarning, isRoutineWithoutCommit, splitOffCommit } from './compound.ts';
+import { toWireResponse } from './describe.ts';
 import {
-  errorIn,
   errorMessage,
+  findServerError,
   firstValue,
-  type Message,
   message,
-  messagesIn,
+  type PostgresMessage,
+  parseMessages,
   queryMessage,
 } from './messages.ts';
 import { PostgresSession } from './session.ts';
 import type { Sql } from './sql.ts';
 import { SessionTimeouts, type Timeout } from './timeouts.ts';
-import type { Uses } from './uses.ts';
+import type { StatementDependencies } from './uses.ts';
 
 /** The services that a database provides to its connections, mainly control over their server processes. */
 export interface Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly uses: Uses;
+  readonly uses: StatementDependencies;
   mayWrite(sql: Sql): boolean;
   noteSchemaChange(): void;
   cancel(pid: number): Promise<unknown>;
@@ -65,13 +65,13 @@ interface Session {
 /** A statement that Holds has wrapped in a transaction of which the client knows nothing. */
 interface Deferral {
   /** The statement's response, which the client gets together with that of the commit. */
-  withheld?: readonly Message[];
+  withheld?: readonly PostgresMessage[];
   commit?: PostgresRequest;
   /** Whether the transaction is the client's own instead, and Holds has only split off its `COMMIT`. */
   readonly isSplit?: boolean;
 }
 
-export class PostgresConnection<Task extends Actor> extends TappedConnection<
+export class PostgresConnection<Task extends TaskIdentity> extends TappedConnection<
   Task,
   PostgresRequest
 > {
@@ -126,19 +126,19 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   }
 
   get timeout(): Timeout | undefined {
-    return this.flight?.isBlocked ? this.timeouts.running : undefined;
+    return this.inFlight?.isBlocked ? this.timeouts.running : undefined;
   }
 
   /** Ends the wait of the request in flight with the error of its timeout. */
   async expire(): Promise<void> {
-    const { flight, timeout } = this;
-    if (flight === undefined || timeout === undefined) return;
+    const { inFlight, timeout } = this;
+    if (inFlight === undefined || timeout === undefined) return;
     if (timeout.name === undefined)
       throw new ModelError(
-        `${flight.request.task?.name} waits for a lock in "${flight.request.text}", whose lock_timeout or statement_timeout cannot follow virtual time, because the same request sets the timeout, catches its error or calls pg_sleep. Send the SET as a request of its own, and catch the error in the client.`,
+        `${inFlight.request.task?.name} waits for a lock in "${inFlight.request.text}", whose lock_timeout or statement_timeout cannot follow virtual time, because the same request sets the timeout, catches its error or calls pg_sleep. Send the SET as a request of its own, and catch the error in the client.`,
       );
     await this.timeOut();
-    flight.response = this.errorFor(flight.request, timeout.name);
+    inFlight.response = this.errorFor(inFlight.request, timeout.name);
   }
 
   override abortAsVictim(): Promise<void> {
@@ -150,7 +150,7 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
     const isOwn = ({ bytes, shape }: WireResponse) => bytes.includes(MARK) || shape === '25P02';
     const response = await this.channel.inject(this.#query(SESSION), isOwn);
     const session: Session | null = JSON.parse(
-      (response && firstValue(messagesIn(response.bytes))) ?? 'null',
+      (response && firstValue(parseMessages(response.bytes))) ?? 'null',
     );
     if (session?.database !== this.#backends.endpoint.database) return false;
     if (this.isInTransaction)
@@ -189,19 +189,19 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   override deliver(): void {
     const deferral = this.#deferral;
-    const { flight } = this;
-    if (deferral?.withheld === undefined || deferral.commit || !flight?.response) {
+    const { inFlight } = this;
+    if (deferral?.withheld === undefined || deferral.commit || !inFlight?.response) {
       if (deferral?.commit) this.#deferral = undefined;
       super.deliver();
       return;
     }
     const kind = this.codec.status === 'T' ? 'step' : 'housekeeping';
     deferral.commit = { ...this.#query('COMMIT'), text: 'the write is committed', kind };
-    this.flight = undefined;
-    this.queue.unshift({ ...deferral.commit, task: flight.request.task });
+    this.inFlight = undefined;
+    this.queue.unshift({ ...deferral.commit, task: inFlight.request.task });
   }
 
-  protected trespassOf(): undefined {}
+  protected outsideAccessOf(): undefined {}
 
   protected mayCommit({ sql }: PostgresRequest): boolean {
     return this.#backends.mayWrite(sql) && !(this.isInTransaction && sql.fitsInTransaction);
@@ -218,7 +218,7 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
     const inherited = this.queue[0]?.task !== this.user && this.#session.lastingSet;
-    if (inherited) this.warn(inheritedSetting(this.server, inherited));
+    if (inherited) this.warn(inheritedSettingWarning(this.server, inherited));
     const source = this.#backends.uses.sourceOf(request.sql);
     if (this.#mayChangeSession(request.sql))
       await this.#session.noteSettingsIn(`${request.text} ${source}`, this.#isIdle);
@@ -242,13 +242,13 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   protected override translate(response: WireResponse): WireResponse {
     if (response.shape === TOO_MANY_CONNECTIONS)
-      this.tap.confinement.refuse(
+      this.tap.confinement.reject(
         `${this.server} has too many clients, and rejects another connection. Close the clients that a task creates, or raise max_connections.`,
       );
-    const { request } = this.flight ?? {};
+    const { request } = this.inFlight ?? {};
     const finding =
       request?.task &&
-      compoundRequest(
+      compoundRequestWarning(
         request,
         response,
         this.#backends.uses,
@@ -260,14 +260,14 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
       this.#deferral = undefined;
     const deferral = this.#deferral;
     if (deferral === undefined) return response;
-    const messages = messagesIn(response.bytes);
+    const messages = parseMessages(response.bytes);
     if (deferral.withheld) {
-      const own = messages.filter(({ type }) => deferral.isSplit || type !== 'C');
-      return { ...response, bytes: responseOf([...deferral.withheld, ...own]).bytes };
+      const relevant = messages.filter(({ type }) => deferral.isSplit || type !== 'C');
+      return { ...response, bytes: toWireResponse([...deferral.withheld, ...relevant]).bytes };
     }
     if (messages.at(-1)?.type !== 'Z') return response;
     const beforeStatus = messages.slice(0, -1);
-    if (this.codec.isHalfway) return responseOf([...beforeStatus, message('Z', 'I')]);
+    if (this.codec.isHalfway) return toWireResponse([...beforeStatus, message('Z', 'I')]);
     deferral.withheld = beforeStatus;
     if (this.codec.status !== 'T') return response;
     return { ...response, text: [response.text, 'not yet committed'].filter(Boolean).join(', ') };
@@ -292,13 +292,13 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
   protected errorFor({ types }: PostgresRequest, cause: keyof typeof ERRORS): WireResponse {
     const [code, text] = ERRORS[cause];
     const status = cause === 'crash' ? 'I' : this.codec.status;
-    const actual = messagesIn(this.flight?.response?.bytes ?? Buffer.alloc(0));
+    const actual = parseMessages(this.inFlight?.response?.bytes ?? Buffer.alloc(0));
     // Clients cache a statement once the server has confirmed it, and the server now has it.
     const confirmations = actual.filter(({ type }) => type === '1');
     const ready = /[QS]/.test(types) ? [message('Z', status)] : [];
     const error = [...confirmations, errorMessage(code, text)];
     if (this.#deferral?.withheld && !this.#deferral.commit) this.#deferral.withheld = error;
-    return responseOf([...error, ...ready]);
+    return toWireResponse([...error, ...ready]);
   }
 
   #noteSent({ mayChangeSchema }: Sql): void {
@@ -311,8 +311,8 @@ export class PostgresConnection<Task extends Actor> extends TappedConnection<
 
   async #run(sql: string, attempts = 20): Promise<string | undefined> {
     const response = await this.channel.inject(this.#query(sql));
-    const messages = response ? messagesIn(response.bytes) : [];
-    const error = errorIn(messages);
+    const messages = response ? parseMessages(response.bytes) : [];
+    const error = findServerError(messages);
     if (error === undefined) return firstValue(messages);
     // The session may have a short statement_timeout.
     if (error.code === ERRORS.statement_timeout[0] && attempts > 1)

@@ -2,46 +2,46 @@ import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { withAdvice } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
-import type { Actor } from '../contract.ts';
-import type { Database } from '../database.ts';
+import type { TaskIdentity } from '../contract.ts';
+import type { ServerDatabase } from '../database.ts';
 import { withoutPasswords } from '../passwords.ts';
 import type { Endpoint } from '../url.ts';
 import { poll } from '../waiting.ts';
 import { Backup } from './backup.ts';
 import {
+  type PostgresTable,
+  querySequences,
+  queryVisibleTables,
+  queryWritingFunctions,
   RELATIONS_CHECKSUM,
-  sequencesOf,
-  type Table,
-  visibleTablesOf,
-  writingFunctionsOf,
 } from './catalog.ts';
 import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
-import { footprintOf } from './footprint.ts';
+import { queryFootprint } from './footprint.ts';
 import * as guards from './guards.ts';
 import { watchUnsaved } from './inventory.ts';
-import { awaitedLock, lockWaits, PREPARE_WAITS } from './lock-waits.ts';
+import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
-import { Uses } from './uses.ts';
+import { StatementDependencies } from './uses.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
 
 /** The maximum number of changed objects that an error lists. */
-const MOST_NAMED = 8;
+const MAX_LISTED_OBJECTS = 8;
 
 /**
  * A real PostgreSQL database in the world of a check. Holds guards and saves it, restores it between executions, and queries it for lock
  * waits.
  */
-export class PostgresDatabase<Task extends Actor> implements Database<Task>, Backends {
+export class PostgresDatabase<Task extends TaskIdentity> implements ServerDatabase<Task>, Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly uses = new Uses();
+  readonly uses = new StatementDependencies();
   readonly #tap: Tap<Task>;
   readonly #reset: (() => unknown) | undefined;
   #connections: readonly PostgresConnection<Task>[] = [];
   #ownClient: PostgresClient | undefined;
-  #tables: readonly Table[] = [];
+  #tables: readonly PostgresTable[] = [];
   #writingFunctions: ReadonlySet<string> = new Set();
   #backup: Backup | undefined;
   #changedObjects: (isThorough: boolean) => Promise<readonly string[]> = async () => [];
@@ -96,8 +96,8 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
 
   async save(): Promise<void> {
     await this.#callReset();
-    this.#tables = await visibleTablesOf(this.#client);
-    this.#writingFunctions = await writingFunctionsOf(this.#client);
+    this.#tables = await queryVisibleTables(this.#client);
+    this.#writingFunctions = await queryWritingFunctions(this.#client);
     await this.uses.load(this.#client);
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
@@ -145,15 +145,15 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
 
   async findBlocked(): Promise<void> {
     const open = this.#open;
-    const asking = open.filter(({ flight }) => flight && !flight.response);
-    if (asking.length === 0) return;
-    const pids = asking.map(({ codec }) => codec.pid);
-    const waits = await lockWaits(this.#client, pids);
-    for (const { flight, codec } of asking) {
-      if (!flight || flight.response) continue;
+    const waiting = open.filter(({ inFlight }) => inFlight && !inFlight.response);
+    if (waiting.length === 0) return;
+    const pids = waiting.map(({ codec }) => codec.pid);
+    const waits = await queryLockWaits(this.#client, pids);
+    for (const { inFlight, codec } of waiting) {
+      if (!inFlight || inFlight.response) continue;
       // A wait for autovacuum, or for a connection that is closing, ends by itself.
-      flight.blockers = open.filter((other) => waits[codec.pid]?.includes(other.codec.pid));
-      flight.isBlocked = flight.blockers.length > 0;
+      inFlight.blockers = open.filter((other) => waits[codec.pid]?.includes(other.codec.pid));
+      inFlight.isBlocked = inFlight.blockers.length > 0;
     }
   }
 
@@ -162,8 +162,8 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
   }
 
   async findDeadlines(): Promise<void> {
-    for (const { flight, timeouts, codec } of this.#open)
-      if (flight?.isBlocked && timeouts.isLimited)
+    for (const { inFlight, timeouts, codec } of this.#open)
+      if (inFlight?.isBlocked && timeouts.isLimited)
         timeouts.noteWait(await awaitedLock(this.#client, codec.pid), this.#tap.clock.elapsed);
   }
 
@@ -171,7 +171,10 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     const { clock } = this.#tap;
     if (
       this.#open.some(
-        (one) => one.isInTransaction && !one.flight && one.timeouts.isIdleTooLong(clock.elapsed),
+        (connection) =>
+          connection.isInTransaction &&
+          !connection.inFlight &&
+          connection.timeouts.isIdleTooLong(clock.elapsed),
       )
     )
       clock.warn(
@@ -179,11 +182,13 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
         'To explore the end of the connection, add a scope with loss: 1.',
       );
     const due = this.#open.filter(({ timeout }) => timeout && timeout.due <= clock.elapsed);
-    await due.sort((one, other) => one.timeouts.turn - other.timeouts.turn)[0]?.expire();
+    await due
+      .sort((connection, b) => connection.timeouts.sendOrder - b.timeouts.sendOrder)[0]
+      ?.expire();
   }
 
   async advanceSequences(): Promise<void> {
-    const owned = (await sequencesOf(this.#client)).filter(({ isOwned }) => isOwned);
+    const owned = (await querySequences(this.#client)).filter(({ isOwned }) => isOwned);
     for (const { id } of owned) await this.#client.run(`SELECT nextval(${literal(id)})`);
   }
 
@@ -192,7 +197,7 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     return readView(this.#client, this.#tables, 'EXECUTE holds_view');
   }
 
-  footprintOf = (source: string) => footprintOf(this.#client, this.name, source);
+  footprintOf = (source: string) => queryFootprint(this.#client, this.name, source);
 
   /** With `reset`, tasks may create functions, so any that is called with its schema counts. */
   mayWrite({ writes, calls }: Sql): boolean {
@@ -251,9 +256,10 @@ export class PostgresDatabase<Task extends Actor> implements Database<Task>, Bac
     const changed = await this.#changedObjects(isThorough);
     this.#mayHaveOtherSchema = changed.length > 0;
     if (changed.length === 0) return;
-    const more = changed.length > MOST_NAMED ? ` and ${changed.length - MOST_NAMED} more` : '';
+    const more =
+      changed.length > MAX_LISTED_OBJECTS ? ` and ${changed.length - MAX_LISTED_OBJECTS} more` : '';
     throw new ModelError(
-      `${this.endpoint.label}: the code has changed the schema, or data outside ordinary tables, which Holds cannot undo: ${changed.slice(0, MOST_NAMED).join(', ')}${more}. Run migrations before the check, or say how to reset the database: postgres(url, { reset }).`,
+      `${this.endpoint.label}: the code has changed the schema, or data outside ordinary tables, which Holds cannot undo: ${changed.slice(0, MAX_LISTED_OBJECTS).join(', ')}${more}. Run migrations before the check, or say how to reset the database: postgres(url, { reset }).`,
     );
   }
 }

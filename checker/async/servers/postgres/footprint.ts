@@ -2,9 +2,9 @@
  * Asks PostgreSQL which tables a statement reads and writes, so that a counterexample can point out the statements that affect a property.
  */
 
-import type { Footprint } from '../contract.ts';
+import type { StatementFootprint } from '../contract.ts';
 import type { PostgresClient } from './client.ts';
-import { columnsIn } from './describe.ts';
+import { columnNames } from './describe.ts';
 import { bytesOf, firstValue, message, queryMessage } from './messages.ts';
 
 /** Built-in relations have lower ids. */
@@ -15,11 +15,11 @@ const LOCKS = `SELECT json_agg(ARRAY[replace(relation::regclass::text, '"', ''),
  * Lets the server parse a statement without running it, which locks the tables that it reads and writes. The footprint is empty if that
  * fails, as it does for several statements, a temporary table, or one that a task has locked.
  */
-export async function footprintOf(
+export async function queryFootprint(
   { control }: PostgresClient,
   server: string,
   source: string,
-): Promise<Footprint> {
+): Promise<StatementFootprint> {
   const request = bytesOf([
     queryMessage("BEGIN; SET LOCAL lock_timeout = '10ms'"),
     message('P', `\0${source}\0\0\0`),
@@ -34,5 +34,5 @@ export async function footprintOf(
     modes.flatMap(([table, mode]) =>
       (mode === 'RowExclusiveLock') === isWritten ? `${server}.${table}` : [],
     );
-  return { reads: tables(false), writes: tables(true), columns: columnsIn(description) };
+  return { reads: tables(false), writes: tables(true), columns: columnNames(description) };
 }

@@ -1,10 +1,10 @@
 /** The safety checks that a PostgreSQL database must pass before Holds may rewrite it. Nothing here writes to it. */
 
 import { ModelError } from '../../../language/errors.ts';
-import { MOST_ROWS, TURN_SECONDS } from '../database.ts';
+import { MAX_ROWS, TURN_SECONDS } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { poll } from '../waiting.ts';
-import { sequencesOf, tablesOf } from './catalog.ts';
+import { querySequences, queryTables } from './catalog.ts';
 import { APPLICATION_NAME, type PostgresClient, StatementError } from './client.ts';
 
 const OLDEST_VERSION = 14;
@@ -84,7 +84,7 @@ export async function requireRights(client: PostgresClient, { label }: Endpoint)
   await client.run('SET session_replication_role = replica').catch((error) => {
     throw error instanceof StatementError ? lacking('may not set session_replication_role') : error;
   });
-  const relations = [...(await tablesOf(client)), ...(await sequencesOf(client))];
+  const relations = [...(await queryTables(client)), ...(await querySequences(client))];
   const foreign = relations.find(({ isOwned }) => !isOwned);
   if (foreign) throw lacking(`does not own ${foreign.id}`);
   if ((await client.run(`SELECT has_database_privilege(current_database(), 'TEMP')`)) !== 't')
@@ -92,12 +92,12 @@ export async function requireRights(client: PostgresClient, { label }: Endpoint)
 }
 
 export async function requireFewRows(client: PostgresClient, { label }: Endpoint): Promise<void> {
-  const counts = (await tablesOf(client))
+  const counts = (await queryTables(client))
     .filter(({ hasStorage }) => hasStorage)
-    .map(({ id }) => `((SELECT count(*) FROM (SELECT FROM ONLY ${id} LIMIT ${MOST_ROWS + 1}) t))`);
+    .map(({ id }) => `((SELECT count(*) FROM (SELECT FROM ONLY ${id} LIMIT ${MAX_ROWS + 1}) t))`);
   const rows = await client.run(`SELECT sum(n) FROM (VALUES ${['(0)', ...counts]}) counts (n)`);
-  if (Number(rows) <= MOST_ROWS) return;
+  if (Number(rows) <= MAX_ROWS) return;
   throw new ModelError(
-    `${label}: the database has more than ${MOST_ROWS.toLocaleString('en')} rows, so its data may matter to someone. Use a database with only the rows that the test needs.`,
+    `${label}: the database has more than ${MAX_ROWS.toLocaleString('en')} rows, so its data may matter to someone. Use a database with only the rows that the test needs.`,
   );
 }

@@ -34,11 +34,11 @@ const PHYSICAL = `'{relfilenode, reltoastrelid, relpages, reltuples, relallvisib
   relhasrules, relhastriggers, relhassubclass, indcheckxmin, atthasmissing, attmissingval}'::text[]`;
 
 /** Built-in objects have ids below 16384, and so has the schema `public`. */
-const definitionsIn = ([catalog, [kind, id]]: readonly [string, readonly [string, string]]) =>
+const definitionsQuery = ([catalog, [kind, id]]: readonly [string, readonly [string, string]]) =>
   `SELECT ${kind}::regclass, ${id}, (to_jsonb(entry) - ${PHYSICAL})::text FROM ${catalog} entry WHERE ${id} >= 16384 OR ${id} = 2200`;
 
 /** Changes with nearly every definition, at a fraction of the cost. Each restoration writes to `pg_class`, so there only names count. */
-const versionsIn = ([catalog, [, id]]: readonly [string, readonly [string, string]]) =>
+const versionsQuery = ([catalog, [, id]]: readonly [string, readonly [string, string]]) =>
   `(SELECT sum(${catalog === 'pg_class' ? 'hashtext(oid || relname)' : 'xmin::text::bigint'}) FROM ${catalog} WHERE ${id} >= 16384)`;
 
 /** Returns a function that names the objects that have changed since this call. Unless it is thorough, it may miss some. */
@@ -49,7 +49,7 @@ export async function watchUnsaved(client: PostgresClient) {
   async function inventory(): Promise<Inventory> {
     const relations = await client.rows<Record<'oid' | 'id', string>>(UNSAVED_RELATIONS);
     const parts = [
-      ...definitions.map(definitionsIn),
+      ...definitions.map(definitionsQuery),
       ...relations.map(
         ({ oid, id }) => `SELECT 'pg_class', ${oid}, (${checksumQuery(id, `${id}.*`)})`,
       ),
@@ -60,16 +60,16 @@ export async function watchUnsaved(client: PostgresClient) {
         pg_identify_object(class, id, 0) WHERE identity !~ '(^| )pg_(temp|toast)'`);
   }
   const before = await inventory();
-  await client.run(`PREPARE holds_versions AS SELECT ARRAY[${definitions.map(versionsIn)}]`);
-  let harmless: string | undefined;
+  await client.run(`PREPARE holds_versions AS SELECT ARRAY[${definitions.map(versionsQuery)}]`);
+  let unchangedVersions: string | undefined;
   return async (isThorough: boolean): Promise<readonly string[]> => {
     const versions = await client.run('EXECUTE holds_versions');
-    if (!isThorough && versions === harmless) return [];
+    if (!isThorough && versions === unchangedVersions) return [];
     const after = await inventory();
     const changed = Object.keys({ ...before, ...after }).filter(
-      (one) => before[one] !== after[one],
+      (object) => before[object] !== after[object],
     );
-    if (changed.length === 0) harmless = versions;
+    if (changed.length === 0) unchangedVersions = versions;
     return changed;
   };
 }

@@ -1,10 +1,10 @@
 /** Asks PostgreSQL which connections wait for which others' locks, so that the search knows when a statement is blocked or deadlocked. */
 
-import { onCycles } from '../cycles.ts';
+import { nodesOnCycles } from '../cycles.ts';
 import type { PostgresClient } from './client.ts';
 
 /** For each process id, those that it waits for. */
-export type Waits = Readonly<Record<number, readonly number[]>>;
+export type WaitForGraph = Readonly<Record<number, readonly number[]>>;
 
 export const PREPARE_WAITS = `PREPARE holds_waits (int[]) AS
   SELECT json_object_agg(pid, pg_blocking_pids(pid) || pg_safe_snapshot_blocking_pids(pid)) FROM unnest($1) pid`;
@@ -34,15 +34,18 @@ const WAITS_FOR_HOLDERS = `WITH locks AS MATERIALIZED (TABLE pg_locks)
 export const awaitedLock = (client: PostgresClient, pid: number): Promise<string | undefined> =>
   client.run(`SELECT ${tagOf('pg_locks')} FROM pg_locks WHERE pid = ${pid} AND NOT granted`);
 
-const hasCycle = (pids: readonly number[], waits: Waits): boolean =>
-  onCycles(pids, (pid) => waits[pid] ?? []).length > 0;
+const hasCycle = (pids: readonly number[], waits: WaitForGraph): boolean =>
+  nodesOnCycles(pids, (pid) => waits[pid] ?? []).length > 0;
 
 /**
  * The processes that these processes wait for. A cycle through a lock's queue is not a deadlock, because the server reorders the queue
  * after `deadlock_timeout`. Until then, no process counts as waiting.
  */
-export async function lockWaits(client: PostgresClient, pids: readonly number[]): Promise<Waits> {
-  const waits = await client.json<Waits>(`EXECUTE holds_waits ('{${pids}}')`);
+export async function queryLockWaits(
+  client: PostgresClient,
+  pids: readonly number[],
+): Promise<WaitForGraph> {
+  const waits = await client.json<WaitForGraph>(`EXECUTE holds_waits ('{${pids}}')`);
   if (!hasCycle(pids, waits)) return waits;
-  return hasCycle(pids, await client.json<Waits>(WAITS_FOR_HOLDERS)) ? waits : {};
+  return hasCycle(pids, await client.json<WaitForGraph>(WAITS_FOR_HOLDERS)) ? waits : {};
 }

@@ -1,6 +1,6 @@
 /** Encodes and decodes the messages of PostgreSQL's wire protocol, version 3, for Holds's own client and for tapped connections. */
 
-export interface Message {
+export interface PostgresMessage {
   /** One character, such as `Q` for a query. */
   readonly type: string;
   readonly body: Buffer;
@@ -15,9 +15,9 @@ const HEADER = 5;
 export class MessageReader {
   #rest: Buffer = Buffer.alloc(0);
 
-  read(bytes: Buffer): readonly Message[] {
+  read(bytes: Buffer): readonly PostgresMessage[] {
     let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
-    const messages: Message[] = [];
+    const messages: PostgresMessage[] = [];
     while (rest.length >= HEADER && rest.length > rest.readUInt32BE(1)) {
       const end = Math.max(HEADER, rest.readUInt32BE(1) + 1);
       const type = rest.toString('latin1', 0, 1);
@@ -35,20 +35,21 @@ export class MessageReader {
   }
 }
 
-export const messagesIn = (bytes: Buffer): readonly Message[] => new MessageReader().read(bytes);
+export const parseMessages = (bytes: Buffer): readonly PostgresMessage[] =>
+  new MessageReader().read(bytes);
 
-export const bytesOf = (messages: readonly Message[]): Buffer =>
+export const bytesOf = (messages: readonly PostgresMessage[]): Buffer =>
   Buffer.concat(messages.map(({ bytes }) => bytes));
 
-export function message(type: string, body: string | Buffer = ''): Message {
+export function message(type: string, body: string | Buffer = ''): PostgresMessage {
   const bytes = Buffer.concat([Buffer.from(`${type}\0\0\0\0`), Buffer.from(body)]);
   bytes.writeUInt32BE(bytes.length - 1, 1);
   return { type, body: bytes.subarray(HEADER), bytes };
 }
 
-export const queryMessage = (sql: string): Message => message('Q', `${sql}\0`);
+export const queryMessage = (sql: string): PostgresMessage => message('Q', `${sql}\0`);
 
-export const errorMessage = (code: string, text: string): Message =>
+export const errorMessage = (code: string, text: string): PostgresMessage =>
   message('E', `SERROR\0VERROR\0C${code}\0M${text}\0\0`);
 
 /** The first message of a connection, which has no type. */
@@ -80,7 +81,7 @@ export function cellsOf(body: Buffer): readonly (Buffer | null)[] {
 }
 
 /** The first value of the first row, as a string. */
-export function firstValue(messages: readonly Message[]): string | undefined {
+export function firstValue(messages: readonly PostgresMessage[]): string | undefined {
   const row = messages.find(({ type }) => type === 'D');
   return row && cellsOf(row.body)[0]?.toString();
 }
@@ -98,10 +99,11 @@ export interface ServerError {
   readonly text: string;
 }
 
-export function errorIn(messages: readonly Message[]): ServerError | undefined {
+export function findServerError(messages: readonly PostgresMessage[]): ServerError | undefined {
   const error = messages.find(({ type }) => type === 'E');
   if (error === undefined) return undefined;
   const fields = error.body.toString().split('\0');
-  const field = (letter: string) => fields.find((one) => one.startsWith(letter))?.slice(1) ?? '';
+  const field = (letter: string) =>
+    fields.find((entry) => entry.startsWith(letter))?.slice(1) ?? '';
   return { code: field('C'), text: field('M') };
 }

@@ -1,10 +1,10 @@
 /** Builds the SQL with which `Backup` saves, compares and restores one PostgreSQL table or sequence between executions. */
 
-import { checksumQuery, type Sequence, type Table } from './catalog.ts';
+import { checksumQuery, type PostgresTable, type Sequence } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
 import { literal } from './sql.ts';
 
-export interface Part {
+export interface SavedRelation {
   readonly id: string;
   /** A cheap query whose result changes whenever the relation does. */
   readonly probe: string;
@@ -37,9 +37,9 @@ const statisticsOf = (id: string) => `SELECT string_agg(concat(
 /** Copies the rows to a temporary table. */
 export async function saveTable(
   client: PostgresClient,
-  table: Table,
-  all: readonly Table[],
-): Promise<Part> {
+  table: PostgresTable,
+  all: readonly PostgresTable[],
+): Promise<SavedRelation> {
   const { id, columns, alwaysEnabled, referrers, estimatedRows } = table;
   const copy = `pg_temp.holds_copy_${all.indexOf(table)}`;
   const statistics = await client.run(statisticsOf(`${literal(id)}::regclass`));
@@ -51,7 +51,7 @@ export async function saveTable(
     `CREATE TABLE ${copy} AS SELECT ${columns} FROM ONLY ${id}; ${EXACT_TEXT};
     SELECT to_json(array(SELECT array_to_string(ARRAY[${cells}]::text[], ', ') FROM ${copy}))`,
   );
-  const quietly = (...statements: readonly string[]) =>
+  const withoutTriggers = (...statements: readonly string[]) =>
     [
       ...alwaysEnabled.map(({ name }) => `ALTER TABLE ONLY ${id} DISABLE ${name}`),
       ...statements,
@@ -63,15 +63,21 @@ export async function saveTable(
     id,
     probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) FROM ONLY ${id}`,
     checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
-    empty: quietly(remove),
-    refill: quietly(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
+    empty: withoutTriggers(remove),
+    refill: withoutTriggers(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
     truncates: isTruncated ? referrers : [],
     needsRecount: !statistics && estimatedRows > 0,
-    dump: quietly(remove, ...rows.map((row) => `${insert} ${row ? `VALUES (${row})` : 'SELECT'}`)),
+    dump: withoutTriggers(
+      remove,
+      ...rows.map((row) => `${insert} ${row ? `VALUES (${row})` : 'SELECT'}`),
+    ),
   };
 }
 
-export async function saveSequence(client: PostgresClient, { id }: Sequence): Promise<Part> {
+export async function saveSequence(
+  client: PostgresClient,
+  { id }: Sequence,
+): Promise<SavedRelation> {
   const probe = `SELECT last_value || ', ' || is_called FROM ${id}`;
   const refill = `SELECT setval(${literal(id)}, ${await client.run(probe)})`;
   return { id, probe, checksum: probe, refill, dump: refill };

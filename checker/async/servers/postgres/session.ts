@@ -84,7 +84,7 @@ export class PostgresSession {
       value === this.#state.get(key) &&
       value !== this.#initial.get(key);
     return this.#history
-      .flatMap((one) => (isLasting(one) ? one.causes : []))
+      .flatMap((change) => (isLasting(change) ? change.causes : []))
       .find(this.#changes.isRepeated);
   }
 
@@ -95,7 +95,7 @@ export class PostgresSession {
 
   /** Takes the parts that Holds has not seen so far as initial ones. */
   async adopt(): Promise<void> {
-    const state = await this.#ask();
+    const state = await this.#queryState();
     for (const [key, value] of state) if (!this.#state.has(key)) this.#initial.set(key, value);
     this.#state = state;
     this.#isReused = true;
@@ -116,7 +116,7 @@ export class PostgresSession {
   }
 
   async update(): Promise<void> {
-    const state = await this.#ask();
+    const state = await this.#queryState();
     const causes = this.#causes.splice(0);
     for (const key of differences(this.#state, state))
       if (key.startsWith(UNLISTEN) && !state.has(key) && !this.#initial.has(key)) this.#forget(key);
@@ -127,18 +127,18 @@ export class PostgresSession {
   /** Returns to the initial state, plus the changes that the code makes only once. */
   async reset(): Promise<void> {
     if (this.isStale) await this.update();
-    const isKept = ({ causes }: Change) =>
+    const isPermanent = ({ causes }: Change) =>
       causes.length > 0 && !causes.some((cause) => this.#changes.mustUndo(cause));
-    this.#history = this.#history.filter(isKept);
-    const goal = new Map(this.#initial);
+    this.#history = this.#history.filter(isPermanent);
+    const target = new Map(this.#initial);
     for (const { key, value } of this.#history)
-      if (value === undefined) goal.delete(key);
-      else goal.set(key, value);
+      if (value === undefined) target.delete(key);
+      else target.set(key, value);
     // A trigger can take a lock during any statement.
-    const keys = new Set([...differences(this.#state, goal), ...(this.#isUsed ? [UNLOCK] : [])]);
-    const statements = Array.from(keys, (key) => goal.get(key) ?? key);
+    const keys = new Set([...differences(this.#state, target), ...(this.#isUsed ? [UNLOCK] : [])]);
+    const statements = Array.from(keys, (key) => target.get(key) ?? key);
     if (statements.length > 0) await this.#run(statements.join('; '));
-    this.#state = goal;
+    this.#state = target;
     this.#isUsed = false;
     this.#isReused = true;
   }
@@ -149,10 +149,10 @@ export class PostgresSession {
     this.#history = this.#history.filter((change) => change.key !== key);
   }
 
-  async #ask(): Promise<State> {
+  async #queryState(): Promise<State> {
     return new Map(JSON.parse((await this.#run(stateQuery(this.#customSettings))) ?? '[]'));
   }
 }
 
-const differences = (one: State, other: State): readonly string[] =>
-  [...new Set([...one.keys(), ...other.keys()])].filter((key) => one.get(key) !== other.get(key));
+const differences = (a: State, b: State): readonly string[] =>
+  [...new Set([...a.keys(), ...b.keys()])].filter((key) => a.get(key) !== b.get(key));

@@ -65,7 +65,7 @@ function tokenize(sql: string): { readonly text: string; readonly statements: re
     }
   }
   const statements = tokens.join(' ').split(/ ?; ?/);
-  return { text: text.trim(), statements: statements.filter((one) => one !== '') };
+  return { text: text.trim(), statements: statements.filter((statement) => statement !== '') };
 }
 
 /** Omits the noise that query builders add: the default schema and long lists of columns. */
@@ -77,25 +77,25 @@ const abbreviate = (text: string): string =>
     .replace(/\b(insert into \S+) \([^()]{40,}\)/gi, '$1 (…)');
 
 function kindOf(statements: readonly string[]): Sql['kind'] {
-  if (statements.every((one) => HOUSEKEEPING.test(one))) return 'housekeeping';
-  return statements.every((one) => SETTING.test(one)) ? 'setting' : 'step';
+  if (statements.every((statement) => HOUSEKEEPING.test(statement))) return 'housekeeping';
+  return statements.every((statement) => SETTING.test(statement)) ? 'setting' : 'step';
 }
 
 function analyze(sql: string): Sql {
   const { text, statements } = tokenize(sql);
-  const some = (pattern: RegExp) => statements.some((one) => pattern.test(one));
+  const some = (pattern: RegExp) => statements.some((statement) => pattern.test(statement));
   const shape = statements.join('; ');
   const calls = [...shape.matchAll(/((?:\S+ \. )?\S+) \(/g)].map(([, name = '']) =>
     name.replace(/[" ]/g, ''),
   );
-  const [forbidden] = statements.flatMap((one) => FORBIDDEN.exec(one)?.[0] ?? []);
+  const [forbidden] = statements.flatMap((statement) => FORBIDDEN.exec(statement)?.[0] ?? []);
   return {
     text: abbreviate(text),
     shape,
     kind: kindOf(statements),
     forbidden: forbidden?.toUpperCase(),
     fitsInTransaction: !some(NEEDS_AUTOCOMMIT),
-    writes: some(WRITING) || !statements.every((one) => READING.test(one)),
+    writes: some(WRITING) || !statements.every((statement) => READING.test(statement)),
     calls,
     mayChangeSchema: some(SCHEMA),
     listens: some(/^listen /),
@@ -103,12 +103,12 @@ function analyze(sql: string): Sql {
   };
 }
 
-const MOST_CACHED = 2000;
+const MAX_CACHED = 2000;
 const cache = new Map<string, Sql>();
 
 /** Every execution repeats the same statements, so the results are cached. */
-export function sqlOf(sql: string): Sql {
-  if (cache.size > MOST_CACHED) cache.clear();
+export function analyzeSql(sql: string): Sql {
+  if (cache.size > MAX_CACHED) cache.clear();
   const analyzed = cache.get(sql) ?? analyze(sql);
   cache.set(sql, analyzed);
   return analyzed;

@@ -4,7 +4,7 @@
  */
 
 import type { WireResponse } from '../wire.ts';
-import { cellsOf, messagesIn } from './messages.ts';
+import { cellsOf, parseMessages } from './messages.ts';
 
 export const SHIFT = 2 ** 30;
 const NAMES = ['lock_timeout', 'statement_timeout', 'idle_in_transaction_session_timeout'] as const;
@@ -29,14 +29,14 @@ let statements = 0;
 
 export class SessionTimeouts {
   /** Orders the statements by when they were sent, which unlike the order of a pool's connections is repeatable. */
-  turn = 0;
+  sendOrder = 0;
   /** The timeout of the statement that is waiting, if any. */
   running: Timeout | undefined;
   readonly #run: (sql: string) => Promise<WireResponse | undefined>;
   /** In milliseconds, where 0 means none. */
   #values: Partial<Record<(typeof NAMES)[number], number>> = {};
   /** A session that has no timeouts and never mentions them is queried only once. */
-  #mustAsk = true;
+  #mustQuery = true;
   #mayChange = false;
   #isShifted = false;
   #source = '';
@@ -60,14 +60,14 @@ export class SessionTimeouts {
   }
 
   noteSent(source: string, time: number): void {
-    this.turn = ++statements;
+    this.sendOrder = ++statements;
     this.#mayChange ||= MAY_SET.test(source);
     [this.#source, this.#sentAt, this.#lock, this.running] = [source, time, undefined, undefined];
   }
 
   /** Prepares the session for a statement. */
   async prepare(source: string, isInTransaction: boolean): Promise<void> {
-    if (!this.#mustAsk && !this.#mayChange) return;
+    if (!this.#mustQuery && !this.#mayChange) return;
     const isReal = NAMES_TIMEOUT.test(source) || NEEDS_REAL.test(source);
     await this.#shiftBy(isReal ? 0 : SHIFT, isInTransaction);
   }
@@ -86,9 +86,9 @@ export class SessionTimeouts {
       const wait = this.#values[name] || Infinity;
       return { name, wait, due: start + wait };
     };
-    const ofLock = timeout('lock_timeout', lock === undefined ? Infinity : time);
-    const ofStatement = timeout('statement_timeout', this.#sentAt);
-    const first = ofLock.due < ofStatement.due ? ofLock : ofStatement;
+    const lockTimeout = timeout('lock_timeout', lock === undefined ? Infinity : time);
+    const statementTimeout = timeout('statement_timeout', this.#sentAt);
+    const first = lockTimeout.due < statementTimeout.due ? lockTimeout : statementTimeout;
     if (NAMES_TIMEOUT.test(this.#source))
       this.running = { name: undefined, wait: 1, due: time + 1 };
     else this.running = NEEDS_REAL.test(this.#source) ? { ...first, name: undefined } : first;
@@ -97,16 +97,18 @@ export class SessionTimeouts {
   /** Unlike SELECT, SHOW and SET do not make a transaction take its snapshot. */
   async #shiftBy(shift: number, isInTransaction: boolean): Promise<void> {
     const response = await this.#run(NAMES.map((name) => `SHOW ${name}`).join(';'));
-    const rows = messagesIn(response?.bytes ?? Buffer.alloc(0)).filter(({ type }) => type === 'D');
+    const rows = parseMessages(response?.bytes ?? Buffer.alloc(0)).filter(
+      ({ type }) => type === 'D',
+    );
     const changes = NAMES.flatMap((name, index) => {
       const text = String(rows[index] ? cellsOf(rows[index].body)[0] : 0);
-      const present = Number.parseInt(text, 10) * (UNITS[text.replace(/\d+/, '')] ?? 1);
-      const value = present % SHIFT;
+      const current = Number.parseInt(text, 10) * (UNITS[text.replace(/\d+/, '')] ?? 1);
+      const value = current % SHIFT;
       this.#values[name] = value;
-      if (value === 0 || present === value + shift) return [];
+      if (value === 0 || current === value + shift) return [];
       return `SET ${isInTransaction ? 'LOCAL' : ''} ${name} = ${value + shift}`;
     });
-    this.#mustAsk = Object.values(this.#values).some(Boolean);
+    this.#mustQuery = Object.values(this.#values).some(Boolean);
     this.#isShifted ||= changes.length > 0;
     if (changes.length > 0) await this.#run(changes.join(';'));
   }

@@ -34,21 +34,24 @@ const RANDOM = /\b(random(_normal)? ?\(|tablesample\b)/;
 const REMEDY = 'Pass the time from the code as a parameter, such as new Date().';
 
 /** Most timestamps from defaults and triggers are only stored, so a shorter lag is not reported. */
-const LAG_OF_STAMPS = 1000;
+const TIMESTAMP_TOLERANCE = 1000;
 
 /** A write, and another statement before or after it. A false match causes only a warning. */
 const WRITE = /\b(insert|update|delete|merge)\b/;
 const TWO_STATEMENTS =
   /\b(insert|update|delete|merge|select|perform)\b[^;]*;.*\b(insert|update|delete|merge|select|perform)\b/s;
 
-export class Uses {
+export class StatementDependencies {
   #definitions = new Map<string, readonly Definition[]>();
   readonly #sources = new WeakMap<Sql, string>();
 
   async load(client: PostgresClient): Promise<void> {
     this.#definitions = new Map();
-    for (const one of await client.rows<Definition>(DEFINITIONS))
-      this.#definitions.set(one.name, [...(this.#definitions.get(one.name) ?? []), one]);
+    for (const definition of await client.rows<Definition>(DEFINITIONS))
+      this.#definitions.set(definition.name, [
+        ...(this.#definitions.get(definition.name) ?? []),
+        definition,
+      ]);
   }
 
   /** The statement in lower case, followed by the definitions that it may run. */
@@ -70,7 +73,11 @@ export class Uses {
     const source = this.sourceOf(sql);
     if (RANDOM.test(source)) clock.noteRandom('random() in PostgreSQL');
     if (CLOCK.test(source)) clock.noteReading('now() in PostgreSQL', REMEDY);
-    else if (sql.writes && clock.elapsed >= LAG_OF_STAMPS && CLOCK.test(this.#expand(sql, true)))
+    else if (
+      sql.writes &&
+      clock.elapsed >= TIMESTAMP_TOLERANCE &&
+      CLOCK.test(this.#expand(sql, true))
+    )
       clock.noteReading(
         'now() in a default or a trigger',
         `${REMEDY} If the timestamp is only stored, accept this warning.`,
@@ -81,8 +88,8 @@ export class Uses {
     const sources = new Set([`${shape} ${text}`.toLowerCase()]);
     for (const source of sources)
       for (const name of source.match(/[\p{L}\w$]+/gu) ?? [])
-        for (const one of this.#definitions.get(name) ?? [])
-          if (isWriting || !one.isOnWrite) sources.add(one.source);
+        for (const definition of this.#definitions.get(name) ?? [])
+          if (isWriting || !definition.isOnWrite) sources.add(definition.source);
     return [...sources].join('\n');
   }
 }

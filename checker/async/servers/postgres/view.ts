@@ -3,13 +3,13 @@
 import { ModelError } from '../../../language/errors.ts';
 import { parseExactJson } from '../../../language/exact-json.ts';
 import { withDetails } from '../views.ts';
-import { nameOf, type Table, visibleTablesOf } from './catalog.ts';
+import { nameOf, type PostgresTable, queryVisibleTables } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
 
 type View = Record<string, unknown>;
 
 /** A query for the committed rows of these tables, each sorted by its primary key. */
-export function viewQuery(tables: readonly Table[]): string {
+export function viewQuery(tables: readonly PostgresTable[]): string {
   const parts = tables.map(({ id, primaryKey }) => {
     const order = primaryKey.length > 0 ? primaryKey.join() : 'holds_row::text';
     return `(SELECT coalesce(json_agg(holds_row ORDER BY ${order}), '[]') FROM ${id} holds_row)`;
@@ -32,7 +32,7 @@ const suitsProperties = (token: string) =>
 
 export async function readView(
   client: PostgresClient,
-  tables: readonly Table[],
+  tables: readonly PostgresTable[],
   query = viewQuery(tables),
 ): Promise<View> {
   const text = String(await client.run(query));
@@ -51,10 +51,10 @@ const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks
 /** Reads whatever tables exist now. Reading one that a task has locked would wait forever, so it becomes an error to access it. */
 export async function readChangingView(client: PostgresClient, server: string): Promise<View> {
   const [tables, locks] = await Promise.all([
-    visibleTablesOf(client),
+    queryVisibleTables(client),
     client.rows<{ readonly id: string }>(EXCLUSIVELY_LOCKED),
   ]);
-  const isLocked = (table: Table) => locks.some(({ id }) => id === table.id);
+  const isLocked = (table: PostgresTable) => locks.some(({ id }) => id === table.id);
   const view = await readView(
     client,
     tables.filter((table) => !isLocked(table)),

@@ -5,10 +5,10 @@
 
 import type { SessionChanges } from '../sessions/changes.ts';
 import type { Codec, CodecListener, WireResponse } from '../wire.ts';
-import { type RedisRequest, requestOf } from './commands.ts';
-import { ErrorReply, type Frame, FrameReader, formatValue, itemsOf, stringOf } from './resp.ts';
+import { type RedisRequest, toRedisRequest } from './commands.ts';
+import { ErrorReply, FrameReader, formatValue, itemsOf, type RespFrame, stringOf } from './resp.ts';
 
-export function responseOf({ value, bytes }: Frame): WireResponse {
+export function toWireResponse({ value, bytes }: RespFrame): WireResponse {
   if (value instanceof ErrorReply) return { bytes, text: formatValue(value), shape: 'error' };
   const shape = Array.isArray(value) ? `${value.length} values` : 'value';
   return { bytes, text: `→ ${formatValue(value)}`, shape: value === null ? 'null' : shape };
@@ -49,7 +49,7 @@ export class RedisCodec implements Codec<RedisRequest> {
   readRequests(bytes: Buffer): readonly RedisRequest[] {
     return this.#fromClient.read(bytes).map((frame) => {
       const command = itemsOf(frame.value).filter((part) => Buffer.isBuffer(part));
-      return this.#withinTransaction(requestOf(command, frame.bytes));
+      return this.#withinTransaction(toRedisRequest(command, frame.bytes));
     });
   }
 
@@ -81,7 +81,7 @@ export class RedisCodec implements Codec<RedisRequest> {
     };
   }
 
-  #noteConfirmation({ value }: Frame, isPush: boolean): void {
+  #noteConfirmation({ value }: RespFrame, isPush: boolean): void {
     const [kind, channel, count] = itemsOf(value);
     const [, prefix, negation] = /^([ps]?)(un)?subscribe$/.exec(stringOf(kind)) ?? [];
     if (prefix === undefined || !Buffer.isBuffer(channel)) return;
@@ -111,13 +111,13 @@ export class RedisCodec implements Codec<RedisRequest> {
     return { ...nonBlocking, kind: 'housekeeping', forbidden };
   }
 
-  #addReply({ value, bytes }: Frame, listener: CodecListener): void {
+  #addReply({ value, bytes }: RespFrame, listener: CodecListener): void {
     const hasFailed = value instanceof ErrorReply;
     this.#response.push(bytes);
     this.#missingReplies = hasFailed ? 0 : this.#missingReplies - 1;
     if (this.#missingReplies > 0) return;
     if (this.#sent && (!hasFailed || this.#sent.name === 'EXEC')) this.#noteEffect(this.#sent);
-    listener.onResponse(responseOf({ value, bytes: Buffer.concat(this.#response.splice(0)) }));
+    listener.onResponse(toWireResponse({ value, bytes: Buffer.concat(this.#response.splice(0)) }));
   }
 
   #noteEffect({ name, args }: RedisRequest): void {

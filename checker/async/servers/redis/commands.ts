@@ -46,14 +46,16 @@ function timeoutIndex(name: string, args: readonly Buffer[]): number {
   if (TIMEOUT_LAST.includes(name)) return args.length - 1;
   if (name === 'BLMPOP' || name === 'BZMPOP') return 0;
   if (name !== 'XREAD' && name !== 'XREADGROUP') return -1;
-  const words = args.map(upperCase);
-  const block = words.indexOf('BLOCK');
-  return block >= 0 && block < words.indexOf('STREAMS') ? block + 1 : -1;
+  const tokens = args.map(upperCase);
+  const block = tokens.indexOf('BLOCK');
+  return block >= 0 && block < tokens.indexOf('STREAMS') ? block + 1 : -1;
 }
 
 function forbiddenName(name: string, args: readonly Buffer[]): string | undefined {
   if (name === 'COPY' && args.slice(2).map(upperCase).includes('DB')) return 'COPY … DB';
-  return FORBIDDEN.find((one) => one === name || one === `${name} ${upperCase(args[0])}`);
+  return FORBIDDEN.find(
+    (forbidden) => forbidden === name || forbidden === `${name} ${upperCase(args[0])}`,
+  );
 }
 
 const formatArgs = (args: readonly Buffer[]) => args.map((arg) => printable(arg.toString()));
@@ -71,7 +73,7 @@ function describe(name: string, args: readonly Buffer[]): Pick<WireRequest, 'tex
   return { text: [shape, ...formatArgs(rest)].join(' '), shape };
 }
 
-export function requestOf(command: Command, bytes = encode(command)): RedisRequest {
+export function toRedisRequest(command: Command, bytes = encode(command)): RedisRequest {
   const [first, ...args] = command.map((part) =>
     typeof part === 'string' ? Buffer.from(part) : part,
   );
@@ -90,5 +92,5 @@ export function requestOf(command: Command, bytes = encode(command)): RedisReque
 
 /** A blocking command that waits forever, so that the virtual clock can end its wait. */
 export function withoutTimeout({ name, args }: RedisRequest): RedisRequest {
-  return requestOf([name, ...args.with(timeoutIndex(name, args), Buffer.from('0'))]);
+  return toRedisRequest([name, ...args.with(timeoutIndex(name, args), Buffer.from('0'))]);
 }

@@ -5,13 +5,13 @@
 
 import type { Socket } from 'node:net';
 import { type Tap, TappedConnection } from '../connection.ts';
-import type { Actor } from '../contract.ts';
+import type { TaskIdentity } from '../contract.ts';
 import type { WireResponse } from '../wire.ts';
-import { RedisCodec, responseOf } from './codec.ts';
-import { mayLeaveDatabase, type RedisRequest, requestOf, withoutTimeout } from './commands.ts';
+import { RedisCodec, toWireResponse } from './codec.ts';
+import { mayLeaveDatabase, type RedisRequest, toRedisRequest, withoutTimeout } from './commands.ts';
 import { MARK } from './keys.ts';
 import { type Command, ErrorReply } from './resp.ts';
-import { inVirtualTime, isOpaque } from './translation.ts';
+import { isOpaque, translateToVirtualTime } from './translation.ts';
 
 /** The services that a server provides to its connections. A client can switch between the server's databases. */
 export interface RedisServer {
@@ -29,7 +29,10 @@ export interface RedisServer {
 
 const CRASHED = 'ERR the task has crashed';
 
-export class RedisConnection<Task extends Actor> extends TappedConnection<Task, RedisRequest> {
+export class RedisConnection<Task extends TaskIdentity> extends TappedConnection<
+  Task,
+  RedisRequest
+> {
   /** Redis has no locks, and runs a transaction in one piece. */
   readonly isInTransaction = false;
   readonly holdsLocks = false;
@@ -72,7 +75,7 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   /** In version 2 of the protocol, a subscriber may not ask, and the error names the commands that it may send. */
   async adopt(): Promise<boolean> {
     const isOwn = ({ text }: WireResponse) => /\bid=\d+ addr=|^✗.*client/i.test(text);
-    const response = await this.channel.inject(requestOf(['CLIENT', 'INFO']), isOwn);
+    const response = await this.channel.inject(toRedisRequest(['CLIENT', 'INFO']), isOwn);
     const text = response?.text ?? '';
     this.#codec.isSubscriber = /SUBSCRIBE|\b[ps]?sub=[1-9]/.test(text);
     this.#codec.database = /\bdb=(\d+)/.exec(text)?.[1] ?? 'unknown';
@@ -99,7 +102,7 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
 
   /** A client that has unsubscribed would take an earlier message for the reply to its next command. */
   override deliver(): void {
-    const { request, response } = this.flight ?? {};
+    const { request, response } = this.inFlight ?? {};
     if (response && request?.name.endsWith('UNSUBSCRIBE'))
       for (const message of this.messages.splice(0)) this.tell(message, request.task);
     super.deliver();
@@ -115,7 +118,7 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   }
 
   /** Channels belong to no database. */
-  protected trespassOf(request: RedisRequest): string | undefined {
+  protected outsideAccessOf(request: RedisRequest): string | undefined {
     const { address } = this.#server;
     const databaseWithData = this.#server.databaseWithData();
     const { kind, name } = request;
@@ -147,13 +150,13 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
     // The client may use the hash of its own script after the check. It learns of a syntax error from the translated one.
     if (/^EVAL(_RO)?$/.test(request.name))
       this.#server.call(['SCRIPT', 'LOAD', ...request.args.slice(0, 1)]).catch(() => undefined);
-    return inVirtualTime(request, clock);
+    return translateToVirtualTime(request, clock);
   }
 
   /** Translates a queued transaction for the present time. DISCARD ends a WATCH, so a transaction that is doomed stays as it is. */
   async #queueAgain(): Promise<void> {
-    const own = this.id && (await this.#server.call(['CLIENT', 'LIST', 'ID', this.id]));
-    if (/ flags=\w*d/.test(String(own))) return;
+    const clientInfo = this.id && (await this.#server.call(['CLIENT', 'LIST', 'ID', this.id]));
+    if (/ flags=\w*d/.test(String(clientInfo))) return;
     await this.#inject('DISCARD');
     for (const request of this.#transaction.requests)
       await this.channel.inject(this.rewrite(request));
@@ -169,10 +172,13 @@ export class RedisConnection<Task extends Actor> extends TappedConnection<Task, 
   }
 
   protected errorFor(): WireResponse {
-    return responseOf({ value: new ErrorReply(CRASHED), bytes: Buffer.from(`-${CRASHED}\r\n`) });
+    return toWireResponse({
+      value: new ErrorReply(CRASHED),
+      bytes: Buffer.from(`-${CRASHED}\r\n`),
+    });
   }
 
   #inject(...command: Command): Promise<WireResponse | undefined> {
-    return this.channel.inject(requestOf(command));
+    return this.channel.inject(toRedisRequest(command));
   }
 }

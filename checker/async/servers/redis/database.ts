@@ -2,8 +2,8 @@ import type { Socket } from 'node:net';
 import type { ModelError } from '../../../language/errors.ts';
 import { type BackupFile, removeBackupFile, withAdvice, writeBackupFile } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
-import type { Actor } from '../contract.ts';
-import type { Database } from '../database.ts';
+import type { TaskIdentity } from '../contract.ts';
+import type { ServerDatabase } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { RedisClient } from './client.ts';
 import { RedisConnection, type RedisServer } from './connection.ts';
@@ -18,7 +18,7 @@ import { readKeys } from './view.ts';
  * One numbered database of a real Redis server in the world of a check. Holds guards and saves it, restores it between executions, and
  * expires its keys in virtual time.
  */
-export class RedisDatabase<Task extends Actor> implements Database<Task> {
+export class RedisDatabase<Task extends TaskIdentity> implements ServerDatabase<Task> {
   readonly name: string;
   readonly endpoint: Endpoint;
   nextDeadline = Infinity;
@@ -65,7 +65,7 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   }
 
   /** Whether a client may be notified that a key expires. Otherwise the exact moment does not matter. */
-  get #isExpiryHeard(): boolean {
+  get #isExpiryObserved(): boolean {
     return this.#publishesExpiry && this.#open.some(({ isSubscriber }) => isSubscriber);
   }
 
@@ -152,13 +152,15 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   }
 
   async findBlocked(): Promise<void> {
-    const blocking = this.#open.filter(({ flight }) => flight?.request.timeout && !flight.response);
+    const blocking = this.#open.filter(
+      ({ inFlight }) => inFlight?.request.timeout && !inFlight.response,
+    );
     const ids = blocking.flatMap(({ id }) => id ?? []);
     if (ids.length === 0) return;
     const clients = stringOf(await this.#client.call(['CLIENT', 'LIST', 'ID', ...ids]));
     const blocked = [...clients.matchAll(/^id=(\d+) .* flags=\w*b/gm)].map(([, id]) => id);
-    for (const { flight, id } of blocking)
-      if (flight && !flight.response) flight.isBlocked = blocked.includes(id);
+    for (const { inFlight, id } of blocking)
+      if (inFlight && !inFlight.response) inFlight.isBlocked = blocked.includes(id);
   }
 
   get isVirtual(): boolean {
@@ -174,11 +176,11 @@ export class RedisDatabase<Task extends Actor> implements Database<Task> {
   async findDeadlines(): Promise<void> {
     if (this.#isThawed && (await this.#lifetimes.freeze())) this.#tap.clock.warn(...UNSEEN_SCRIPT);
     this.#isThawed = false;
-    this.nextDeadline = this.#isExpiryHeard ? await this.#lifetimes.next() : Infinity;
+    this.nextDeadline = this.#isExpiryObserved ? await this.#lifetimes.next() : Infinity;
   }
 
   async passTime(milliseconds: number): Promise<void> {
-    await this.#lifetimes.expire(this.#isExpiryHeard);
+    await this.#lifetimes.expire(this.#isExpiryObserved);
     await agePendingEntries(this.#client, milliseconds);
   }
 

@@ -1,7 +1,7 @@
 /** The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. */
 
 import { ModelError } from '../../../language/errors.ts';
-import { MOST_ROWS, TURN_SECONDS } from '../database.ts';
+import { MAX_ROWS, TURN_SECONDS } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { poll } from '../waiting.ts';
 import type { RedisClient } from './client.ts';
@@ -37,9 +37,9 @@ export async function requireNoData(client: RedisClient, { label }: Endpoint): P
     throw new ModelError(
       `${label}: Holds empties the database thousands of times, so it accepts only one that is empty or has the key ${MARK}, and this one has ${size === 1 ? '1 other key' : `${size} other keys`}. Use another database number. If the keys are seeds of your test, run SET ${MARK} 1.`,
     );
-  if (size > MOST_ROWS)
+  if (size > MAX_ROWS)
     throw new ModelError(
-      `${label}: the database has more than ${MOST_ROWS.toLocaleString('en')} keys, so its data may matter to someone. Use a database with only the keys that the test needs.`,
+      `${label}: the database has more than ${MAX_ROWS.toLocaleString('en')} keys, so its data may matter to someone. Use a database with only the keys that the test needs.`,
     );
 }
 
@@ -48,8 +48,10 @@ const HAS_MARK = `redis.call('SELECT', ARGV[1]) return redis.call('EXISTS', '${M
 
 /** Returns a database of the server that has keys, lacks the mark, and is not claimed by this check or another. */
 export async function databaseWithData(client: RedisClient): Promise<string | undefined> {
-  const look = [['MULTI'], ['INFO', 'keyspace'], ['CLIENT', 'LIST'], ['EXEC']];
-  const [keyspace = '', clients = ''] = itemsOf((await client.pipeline(look)).at(-1)).map(stringOf);
+  const queries = [['MULTI'], ['INFO', 'keyspace'], ['CLIENT', 'LIST'], ['EXEC']];
+  const [keyspace = '', clients = ''] = itemsOf((await client.pipeline(queries)).at(-1)).map(
+    stringOf,
+  );
   for (const [, database = ''] of keyspace.matchAll(/^db(\d+):/gm)) {
     if (clients.includes(` name=${claimOn(database)} `)) continue;
     if (stringOf(await client.call(['EVAL', HAS_MARK, '0', database])) === '0') return database;

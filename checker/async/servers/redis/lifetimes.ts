@@ -86,7 +86,7 @@ const LIST = `${EXPIRY} local all = {} for _, key in ipairs(redis.call('KEYS', '
 interface Lifetime {
   readonly date: number;
   /** The real milliseconds until that date. */
-  readonly left: number;
+  readonly remaining: number;
   readonly key: Buffer;
   readonly field: Buffer | undefined;
 }
@@ -108,14 +108,18 @@ export class Lifetimes {
 
   /** Turns real lifetimes into virtual ones, and returns whether there were any. */
   freeze(): Promise<boolean> {
-    return this.#change((one) =>
-      one.date >= EPOCH ? undefined : commandOn(one, 'PEXPIREAT', this.#now + one.left),
+    return this.#change((lifetime) =>
+      lifetime.date >= EPOCH
+        ? undefined
+        : commandOn(lifetime, 'PEXPIREAT', this.#now + lifetime.remaining),
     );
   }
 
   /** Turns virtual lifetimes into real ones, for a script that cannot be translated. */
   thaw(): Promise<boolean> {
-    return this.#change((one) => commandOn(one, 'PEXPIRE', Math.ceil(one.date - this.#now)));
+    return this.#change((lifetime) =>
+      commandOn(lifetime, 'PEXPIRE', Math.ceil(lifetime.date - this.#now)),
+    );
   }
 
   /** The virtual time of the next expiry, or Infinity. */
@@ -127,10 +131,12 @@ export class Lifetimes {
   /** @param isAnnounced whether to let the server itself expire each one, which takes a millisecond but publishes the right event */
   async expire(isAnnounced: boolean): Promise<void> {
     await this.freeze();
-    for (const one of await this.#list()) {
-      if (one.date > this.#now) return;
-      await this.#client.call(commandOn(one, 'PEXPIRE', Number(isAnnounced)));
-      const exists = one.field ? ['HEXISTS', one.key, one.field] : ['EXISTS', one.key];
+    for (const lifetime of await this.#list()) {
+      if (lifetime.date > this.#now) return;
+      await this.#client.call(commandOn(lifetime, 'PEXPIRE', Number(isAnnounced)));
+      const exists = lifetime.field
+        ? ['HEXISTS', lifetime.key, lifetime.field]
+        : ['EXISTS', lifetime.key];
       const isGone = async () => stringOf(await this.#client.call(exists)) === '0';
       await poll(isGone, { seconds: 10, interval: 1 });
     }
@@ -141,7 +147,9 @@ export class Lifetimes {
   }
 
   async #change(commandFor: (lifetime: Lifetime) => Command | undefined): Promise<boolean> {
-    const commands = (await this.#list()).map(commandFor).filter((one) => one !== undefined);
+    const commands = (await this.#list())
+      .map(commandFor)
+      .filter((command) => command !== undefined);
     if (commands.length > 0) await this.#client.pipeline(commands);
     return commands.length > 0;
   }
@@ -149,9 +157,11 @@ export class Lifetimes {
   async #list(): Promise<readonly Lifetime[]> {
     return itemsOf(await this.#client.call(['EVAL', LIST, '0']))
       .map((item): Lifetime => {
-        const [date, left, key = Buffer.alloc(0), field] = itemsOf(item).filter(Buffer.isBuffer);
-        return { date: Number(stringOf(date)), left: Number(stringOf(left)), key, field };
+        const [date, remaining, key = Buffer.alloc(0), field] = itemsOf(item).filter(
+          Buffer.isBuffer,
+        );
+        return { date: Number(stringOf(date)), remaining: Number(stringOf(remaining)), key, field };
       })
-      .sort((one, other) => one.date - other.date || one.key.compare(other.key));
+      .sort((a, b) => a.date - b.date || a.key.compare(b.key));
   }
 }

@@ -13,7 +13,7 @@ export class ErrorReply {
 /** Numbers and simple strings are bytes, too. A map is a list of its keys and values. */
 export type Value = Buffer | null | ErrorReply | readonly Value[];
 
-export interface Frame {
+export interface RespFrame {
   readonly value: Value;
   readonly bytes: Buffer;
 }
@@ -65,9 +65,9 @@ function parse(bytes: Buffer, start: number): Parsed {
 export class FrameReader {
   #rest: Buffer = Buffer.alloc(0);
 
-  read(bytes: Buffer): readonly Frame[] {
+  read(bytes: Buffer): readonly RespFrame[] {
     let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
-    const frames: Frame[] = [];
+    const frames: RespFrame[] = [];
     for (let next = parse(rest, 0); next; next = parse(rest, 0)) {
       frames.push({ value: next.value, bytes: rest.subarray(0, next.end) });
       rest = rest.subarray(next.end);

@@ -5,7 +5,7 @@
 
 import type { ServerClock } from '../clock.ts';
 import { sockets } from '../sockets.ts';
-import { hashOf, type RedisRequest, requestOf } from './commands.ts';
+import { hashOf, type RedisRequest, toRedisRequest } from './commands.ts';
 import { PRELUDE } from './lifetimes.ts';
 import { encode, FrameReader, itemsOf } from './resp.ts';
 
@@ -31,8 +31,10 @@ function sourceOf({ name, args: [first, second] }: RedisRequest): Buffer | undef
 
 /** Learns the scripts that clients have sent before the check. */
 export function learnEarlierScripts(): void {
-  for (const { value } of sockets.scripts.splice(0).flatMap((one) => new FrameReader().read(one)))
-    sourceOf(requestOf(itemsOf(value).filter(Buffer.isBuffer)));
+  for (const { value } of sockets.scripts
+    .splice(0)
+    .flatMap((bytes) => new FrameReader().read(bytes)))
+    sourceOf(toRedisRequest(itemsOf(value).filter(Buffer.isBuffer)));
 }
 
 /** Whether a request runs Lua code whose source Holds has not seen, and which the server does not reveal. */
@@ -40,7 +42,7 @@ export const isOpaque = (request: RedisRequest): boolean =>
   /^(FCALL|EVALSHA)/.test(request.name) && sourceOf(request) === undefined;
 
 /** Returns the request to send in place of this one, and notes what it uses that Holds cannot control. */
-export function inVirtualTime(request: RedisRequest, clock: ServerClock): RedisRequest {
+export function translateToVirtualTime(request: RedisRequest, clock: ServerClock): RedisRequest {
   const { name, args, text } = request;
   const source = sourceOf(request)?.toString('latin1');
   const [random] = RANDOM.exec(source ?? name) ?? [];

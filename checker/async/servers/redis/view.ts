@@ -19,7 +19,7 @@ const SEQUENCE =
 const REPLACEMENT = '\ufffd';
 
 /** Different bytes give different strings: a byte that is not UTF-8 becomes U+FFFD and its two hexadecimal digits. */
-function textOf(value: Value | undefined): string {
+function decodeLosslessly(value: Value | undefined): string {
   const text = stringOf(value);
   if (!text.includes(REPLACEMENT) || !Buffer.isBuffer(value)) return text;
   return value.toString('latin1').replace(SEQUENCE, (sequence) => {
@@ -30,11 +30,11 @@ function textOf(value: Value | undefined): string {
 }
 
 const sortedObject = <Item>(entries: readonly (readonly [string, Item])[]) =>
-  Object.fromEntries(entries.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+  Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
 const pairsOf = (value: Value | undefined) =>
-  itemsOf(value).flatMap((item, at, all) =>
-    at % 2 === 0 ? [[textOf(item), textOf(all[at + 1])] as const] : [],
+  itemsOf(value).flatMap((item, index, all) =>
+    index % 2 === 0 ? [[decodeLosslessly(item), decodeLosslessly(all[index + 1])] as const] : [],
   );
 
 const rowsOf = (value: Value | undefined) => itemsOf(value).map(itemsOf);
@@ -47,15 +47,15 @@ interface Contents {
 
 function streamOf(value: Value | undefined, groupRows: Value | undefined): Contents {
   const entries = rowsOf(value).map(([id, fields]) => ({
-    id: textOf(id),
+    id: decodeLosslessly(id),
     fields: sortedObject(pairsOf(fields)),
   }));
   const groups = rowsOf(groupRows).map(([group, lastDelivered, pending]) => ({
-    group: textOf(group),
-    lastDelivered: textOf(lastDelivered),
+    group: decodeLosslessly(group),
+    lastDelivered: decodeLosslessly(lastDelivered),
     pending: rowsOf(pending).map(([id, consumer]) => ({
-      id: textOf(id),
-      consumer: textOf(consumer),
+      id: decodeLosslessly(id),
+      consumer: decodeLosslessly(consumer),
     })),
   }));
   // Rows are compared in any order and without generated ids, so only the position keeps the order of a stream.
@@ -66,9 +66,9 @@ function streamOf(value: Value | undefined, groupRows: Value | undefined): Conte
 function contentsOf(type: string, value: Value | undefined, groups: Value | undefined): Contents {
   if (type === 'stream') return streamOf(value, groups);
   if (type === 'hash') return { plain: sortedObject(pairsOf(value)) };
-  if (type === 'list') return { plain: itemsOf(value).map(textOf) };
-  if (type === 'set') return { plain: itemsOf(value).map(textOf).sort() };
-  if (type !== 'zset') return { plain: textOf(value) };
+  if (type === 'list') return { plain: itemsOf(value).map(decodeLosslessly) };
+  if (type === 'set') return { plain: itemsOf(value).map(decodeLosslessly).sort() };
+  if (type !== 'zset') return { plain: decodeLosslessly(value) };
   const scores = pairsOf(value).map(([member, score]) => ({
     member,
     score: Number(score.replace('inf', 'Infinity')),
@@ -79,10 +79,10 @@ function contentsOf(type: string, value: Value | undefined, groups: Value | unde
 export async function readKeys(client: RedisClient): Promise<Keys> {
   const all = rowsOf(await client.call(['EVAL', READ, '0'])).map(
     ([key, kind, timeToLive, value, groups]) => {
-      const type = textOf(kind);
+      const type = decodeLosslessly(kind);
       const { plain, details, exact } = contentsOf(type, value, groups);
-      const expires = textOf(timeToLive) !== '-1';
-      return { key: textOf(key), plain, exact, details: { ...details, type, expires } };
+      const expires = decodeLosslessly(timeToLive) !== '-1';
+      return { key: decodeLosslessly(key), plain, exact, details: { ...details, type, expires } };
     },
   );
   return withDetails(sortedObject(all.map(({ key, plain }) => [key, plain])), {

@@ -2,9 +2,9 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { clipped } from '../../tasks/step-text.ts';
-import type { Request } from '../contract.ts';
+import type { ServerRequest } from '../contract.ts';
 
-export const lastingSubscription = (server: string, channel: string): Finding => ({
+export const lastingSubscriptionWarning = (server: string, channel: string): Finding => ({
   code: 'subscription-outlives-execution',
   subject: channel,
   seen: `A task subscribed to ${channel} on ${server}, but its client did not subscribe again when the task was repeated.`,
@@ -12,7 +12,7 @@ export const lastingSubscription = (server: string, channel: string): Finding =>
   remedy: 'Unsubscribe at the end of the task, or subscribe before the check.',
 });
 
-export const inheritedSetting = (server: string, statement: string): Finding => ({
+export const inheritedSettingWarning = (server: string, statement: string): Finding => ({
   code: 'inherited-setting',
   subject: server,
   seen: `A task got a connection to ${server} on which another task's "${clipped(statement, 80)}" was still in effect.`,
@@ -22,7 +22,7 @@ export const inheritedSetting = (server: string, statement: string): Finding => 
 });
 
 /** @param how what the task did, as the start of a predicate that the request completes */
-export const abandonedRequest = ({ task, text }: Request, how: string): Finding => ({
+export const abandonedRequestWarning = ({ task, text }: ServerRequest, how: string): Finding => ({
   code: 'abandoned-request',
   subject: task?.name ?? '',
   seen: `Task ${task?.name} ${how} "${clipped(text, 80)}".`,
