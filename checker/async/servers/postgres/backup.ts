@@ -9,7 +9,7 @@ import type { Endpoint } from '../url.ts';
 import { querySequences, queryTables } from './catalog.ts';
 import { type PostgresClient, StatementError } from './client.ts';
 import { queryMessage } from './messages.ts';
-import { type SavedRelation, saveSequence, saveTable } from './parts.ts';
+import { type SavedRelation, saveSequence, saveTable } from './saved-relations.ts';
 import { literal } from './sql.ts';
 
 /** A table or sequence with its checksum at the start of the check. */

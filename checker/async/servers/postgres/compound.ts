@@ -9,7 +9,7 @@ import type { WireResponse } from '../wire.ts';
 import type { PostgresRequest } from './codec.ts';
 import { parseMessages } from './messages.ts';
 import { analyzeSql } from './sql.ts';
-import { DEFERRABLE, type StatementDependencies } from './uses.ts';
+import { DEFERRABLE, type StatementDependencies } from './statement-dependencies.ts';
 
 /**
  * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.

@@ -24,8 +24,8 @@ import {
 } from './messages.ts';
 import { PostgresSession } from './session.ts';
 import type { Sql } from './sql.ts';
+import type { StatementDependencies } from './statement-dependencies.ts';
 import { SessionTimeouts, type Timeout } from './timeouts.ts';
-import type { StatementDependencies } from './uses.ts';
 
 /** The services that a database provides to its connections, mainly control over their server processes. */
 export interface Backends {

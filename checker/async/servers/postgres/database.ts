@@ -23,7 +23,7 @@ import { watchUnsaved } from './inventory.ts';
 import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
-import { StatementDependencies } from './uses.ts';
+import { StatementDependencies } from './statement-dependencies.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
 
 /** The maximum number of changed objects that an error lists. */
