@@ -93,8 +93,8 @@ function startChild(program, isServer) {
   if (!isServer) console.clear();
   const child = fork(fileURLToPath(new URL('child.mjs', import.meta.url)), { stdio: 'inherit' });
   child.send(program);
-  child.on('message', ({ answer }) => {
-    if (isServer && answer !== undefined) restartArgs = ['--port', answer, '--restarted'];
+  child.on('message', ({ response }) => {
+    if (isServer && response !== undefined) restartArgs = ['--port', response, '--restarted'];
   });
   child.once('exit', (code) => {
     if (running !== child) return;

@@ -80,7 +80,7 @@ export function doesNothing(branch) {
 export const isConstant = (branch) =>
   doesNothing(branch) || soleValueOf(branch)?.type === 'Literal';
 
-/** Whether a branch is a default for a missing value, like the right side of `??`. Compilers obligation many that never run. */
+/** Whether a branch is a default for a missing value, like the right side of `??`. Type checkers require many that never run. */
 export function isDefault(branch, condition, needs, syntax) {
   if (!isConstant(branch) && soleValueOf(branch)?.type !== 'Identifier') return false;
   const { type, operator, left, right } = condition;

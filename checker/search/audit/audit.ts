@@ -54,10 +54,10 @@ export function auditSearch(
   const { spec, properties } = configuration;
   const { decisions } = exploration;
   const unrefuted = properties.filter(
-    ({ kind }, at) => decisions[at]?.kind === 'nothing' && !isLiveness(kind),
+    ({ kind }, index) => decisions[index]?.kind === 'nothing' && !isLiveness(kind),
   );
   const isPass = properties.every(
-    ({ kind }, at) => isWitness(kind) || decisions[at]?.kind !== 'found',
+    ({ kind }, index) => isWitness(kind) || decisions[index]?.kind !== 'found',
   );
   return runAttributed(`${spec}: a function of the model or a property`, () => {
     const system = transitionSystemOf(configuration);
@@ -124,7 +124,7 @@ function walkRandomly(graph: AuditedGraph, budget: number, length: number): void
   // A walk through known states does no work, so the number of walks is limited too.
   for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
     let choices: readonly AuditNode[] = graph.initial;
-    for (let at = 0; at < length && choices.length > 0 && canContinue(); at++) {
+    for (let step = 0; step < length && choices.length > 0 && canContinue(); step++) {
       const fresh = choices.filter(({ next }) => next === undefined);
       const candidates = fresh.length > 0 ? fresh : choices;
       choices = graph.expand(candidates[random(candidates.length)]!, SLACK * budget) ?? [];
@@ -152,8 +152,8 @@ function corrected(
   return {
     ...exploration,
     complete: false,
-    decisions: exploration.decisions.map((decision, at) => {
-      if (properties[at] === cause) return { kind: 'found', path };
+    decisions: exploration.decisions.map((decision, index) => {
+      if (properties[index] === cause) return { kind: 'found', path };
       return decision.kind === 'found' ? decision : { kind: 'undecided' };
     }),
     ...(cause instanceof Error && { failure: { path, error: cause } }),
@@ -165,8 +165,8 @@ export const markMissed = (
   corrected: readonly PropertyResult[],
   original: readonly PropertyResult[],
 ): readonly PropertyResult[] =>
-  corrected.map((result, at) =>
-    result.status === 'violated' && original[at]?.status !== 'violated'
+  corrected.map((result, index) =>
+    result.status === 'violated' && original[index]?.status !== 'violated'
       ? { ...result, foundByAudit: true }
       : result,
   );

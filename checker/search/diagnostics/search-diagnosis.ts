@@ -10,7 +10,7 @@ import { CoverageRecorder } from './coverage/recorder.ts';
 import { type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
 import { type Examination, examine } from './examine.ts';
 import { watchVariables } from './hidden-state/changed-variables.ts';
-import { watchHiddenState } from './hidden-state/watch.ts';
+import { nameChangedVariables, watchHiddenState } from './hidden-state/watch.ts';
 import { findDiscardedResults } from './model/discarded-results.ts';
 import { findMisspeltWrites } from './model/misspelt-writes.ts';
 import { sampleOf } from './model/sample.ts';
@@ -26,8 +26,7 @@ export class SearchDiagnosis {
   readonly #watch: SearchWatch;
   readonly #recorder = CoverageRecorder.create();
   readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
-  /** The user's functions that the model and its properties can reach. */
-  readonly #functions: readonly object[];
+  readonly #outerVariables: ReturnType<typeof watchVariables> | undefined;
 
   constructor(configuration: Configuration, { watchesHiddenState, round }: SearchOptions) {
     this.#watch = new SearchWatch(configuration);
@@ -41,7 +40,7 @@ export class SearchDiagnosis {
     this.#hiddenState =
       outerVariables &&
       watchHiddenState(configuration, outerVariables.changes, round !== undefined);
-    this.#functions = outerVariables?.functions ?? [];
+    this.#outerVariables = outerVariables;
   }
 
   /** The configuration for the engine, with its functions wrapped for observation. */
@@ -94,13 +93,17 @@ export class SearchDiagnosis {
   }
 
   /** Adds the location and the remedy to an error that ended the search. */
-  readonly explain = (error: unknown): unknown => this.#watch.roles.explain(error);
+  explain(error: unknown): unknown {
+    if (this.#outerVariables) nameChangedVariables(error, this.#outerVariables.changes);
+    return this.#watch.roles.explain(error);
+  }
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {
+    const functions = this.#outerVariables?.functions ?? [];
     // The actions of async code belong to the checker.
     const isAsync = this.configuration.model.actions.some(({ checksItself }) => checksItself);
-    if (isAsync || this.#functions.length === 0) return [];
-    const sample = sampleOf(this.configuration, this.#functions, states);
+    if (isAsync || functions.length === 0) return [];
+    const sample = sampleOf(this.configuration, functions, states);
     return [...findDiscardedResults(sample), ...findMisspeltWrites(sample)];
   }
 }

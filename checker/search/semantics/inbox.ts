@@ -40,9 +40,9 @@ function isInFlight(
   { from, message }: Envelope,
 ): boolean {
   if (equalMessages === 'kept') return false;
-  const channel = inbox.filter((other) => other.from === from);
+  const channel = inbox.filter((queued) => queued.from === from);
   const compared = network === 'fifo' ? channel.slice(-1) : channel;
-  return compared.some((other) => canonicalKey(other.message) === canonicalKey(message));
+  return compared.some((queued) => canonicalKey(queued.message) === canonicalKey(message));
 }
 
 /** Whether the channel from the sender of a message has no room for it. */
@@ -51,7 +51,7 @@ export const isFull = (
   inbox: readonly Envelope[],
   { from }: Envelope,
 ): boolean =>
-  capacity !== Infinity && inbox.filter((other) => other.from === from).length >= capacity;
+  capacity !== Infinity && inbox.filter((queued) => queued.from === from).length >= capacity;
 
 /** Whether a message is lost in a crash of its sender or receiver. */
 export const isOverConnection = (

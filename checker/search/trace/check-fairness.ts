@@ -87,7 +87,10 @@ export function checkFairness(
 }
 
 /** The successors that differ from a state, including those that exceed a bound. */
-const changingSuccessors = ({ system }: ModelExecution, state: ModelState): readonly Successor[] =>
+export const changingSuccessors = (
+  { system }: ModelExecution,
+  state: ModelState,
+): readonly Successor[] =>
   system.successors(state).filter(({ target }) => system.key(target) !== system.key(state));
 
 /** Maps the keys of the transitions' fairness classes to their labels. */

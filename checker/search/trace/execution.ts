@@ -8,7 +8,7 @@ import { exceededBound, transitionSystemOf } from '../semantics/configured-syste
 import type { StateView } from '../semantics/state-view.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
-import { descriptionOf, transitionKey } from '../semantics/transition-text.ts';
+import { descriptionOf, laneOf, transitionKey } from '../semantics/transition-text.ts';
 import type { SearchPath } from './trace.ts';
 
 /** An execution of a model: an initial state, and the successor taken at each step. */
@@ -120,7 +120,7 @@ export function followTransitions(
         obstacle,
       };
     }
-    // One run is kept for each last state, so that their number does not grow with their length.
+    // One execution is kept for each last state, so that their number does not grow with their length.
     executions = applyExtensions(
       fitting.length === 1
         ? fitting
@@ -174,14 +174,11 @@ function explainObstacle(
 ): string {
   const bound = pruned && boundAfter(configuration, pruned);
   if (bound !== undefined) return `it would exceed the bound ${bound.label}=${bound.limit}`;
-  const process = 'process' in transition ? transition.process : undefined;
+  const process = laneOf(transition);
   const possible = execution.system
     .successors(lastStateOf(execution))
     .map((successor) => successor.transition)
-    .filter(
-      (candidate) =>
-        process === undefined || ('process' in candidate && candidate.process === process),
-    );
+    .filter((candidate) => process === undefined || laneOf(candidate) === process);
   const descriptions = [...new Set(possible.map(descriptionOf))];
   return `${process ?? 'the model'} can do ${descriptions.length === 0 ? 'nothing' : `only this: ${descriptions.join('; ')}`}`;
 }

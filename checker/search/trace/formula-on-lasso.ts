@@ -59,7 +59,7 @@ class FormulaEvaluator {
   #evaluate(subformula: Formula, position: number): boolean {
     switch (subformula.is) {
       case 'now':
-        return (this.#caseAt(subformula, position)?.verdict === true) === subformula.wanted;
+        return this.#atomHolds(subformula, position);
       case 'every step':
       case 'always':
         return this.#firstDecisive(subformula, position) === undefined;
@@ -133,9 +133,9 @@ class FormulaEvaluator {
   #decides(subformula: Temporal, position: number): boolean {
     switch (subformula.is) {
       case 'every step':
-        return this.#lasso.changes[position] === true && !this.#isStep(subformula, position);
+        return this.#lasso.changes[position] === true && !this.#atomHolds(subformula, position);
       case 'some step':
-        return this.#lasso.changes[position] === true && this.#isStep(subformula, position);
+        return this.#lasso.changes[position] === true && this.#atomHolds(subformula, position);
       case 'always':
         return !this.isTrue(subformula.of, position);
       case 'eventually':
@@ -143,7 +143,7 @@ class FormulaEvaluator {
     }
   }
 
-  #isStep(
+  #atomHolds(
     subformula: Extract<Formula, { readonly predicate: unknown }>,
     position: number,
   ): boolean {

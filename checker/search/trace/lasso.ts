@@ -6,7 +6,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { risingSpans, shiftRising } from '../../language/values/rising-spans.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
-import { checkFairness } from './check-fairness.ts';
+import { changingSuccessors, checkFairness } from './check-fairness.ts';
 import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
 import { explainFormulaViolation } from './formula-on-lasso.ts';
 import { explainLivenessViolation } from './liveness-on-lasso.ts';
@@ -79,15 +79,10 @@ export function confirmLasso(
   return {
     reason,
     fairness: [...checks.map(({ text }) => text), stalledTime].filter((text) => text !== ''),
-    ...(isStop && isStuck(execution, loopState) && { isStuck: true }),
+    ...(isStop && isDeadlock(changingSuccessors(execution, loopState)) && { isStuck: true }),
     ...(rises.size === 0 ? {} : { rises: Object.fromEntries(rises) }),
   };
 }
-
-const isStuck = ({ system }: ModelExecution, state: ModelState): boolean =>
-  isDeadlock(
-    system.successors(state).filter(({ target }) => system.key(target) !== system.key(state)),
-  );
 
 /** The families whose smallest rising number is higher in `after` than in `before`, and by how much. */
 function risesBetween(

@@ -3,6 +3,7 @@
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
 import type { MessageForm } from '../semantics/transition.ts';
+import { laneOf } from '../semantics/transition-text.ts';
 import type { LostMessage, Trace, TraceStep } from './trace.ts';
 
 /** The lifetime of one message, from its sending to its removal from the network. */
@@ -37,7 +38,7 @@ export function messageLifetimes(trace: Trace): readonly MessageLifetime[] {
     }
     const copies = removeOrDuplicate(byStart[step.sentAt ?? -1] ?? [], step, number);
     const sent = step.sent.map(({ to, message }) =>
-      createLifetime(senderOf(step), to, message, number, false),
+      createLifetime(laneOf(step.transition) ?? '', to, message, number, false),
     );
     byStart.push([...copies, ...sent]);
   }
@@ -139,6 +140,3 @@ export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sent
       ? [{ from: `${from}`, to: `${to}`, message: { ...message, kind: `${message['kind']}` } }]
       : [];
   });
-
-const senderOf = ({ transition }: TraceStep): string =>
-  'process' in transition ? transition.process : '';

@@ -25,7 +25,7 @@ export function describeLength(steps: number, loop: number | undefined): string 
 
 const formatStepCount = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 
-/** How an infinite execution continues after its last step; undefined for a finite run. */
+/** How an infinite execution continues after its last step; undefined for a finite one. */
 export function describeEnding({
   steps: { length },
   loop,

@@ -46,26 +46,28 @@ export function withScopes<Result>(
   action: (scopesOf: ScopesOf) => Result,
   sameScriptAs?: object,
 ): Result {
-  const session = new Session();
-  session.connect();
-  try {
+  return withSession((session) => {
     const program = sameScriptAs && inspect(session, sameScriptAs).script;
     return action((target) => {
       const { script = program, scopes } = inspect(session, target);
       return program === undefined || script === program ? scopes : [];
     });
-  } finally {
-    session.disconnect();
-  }
+  });
 }
 
 /** Where a function begins in its script, counted from 0; undefined if it is native, bound, or in another script than `neighbour`. */
 export function positionOf(target: object, neighbour: object): ScriptPosition | undefined {
+  return withSession((session) => {
+    const { script, position } = inspect(session, target);
+    return script === inspect(session, neighbour).script ? position : undefined;
+  });
+}
+
+function withSession<Result>(action: (session: Session) => Result): Result {
   const session = new Session();
   session.connect();
   try {
-    const { script, position } = inspect(session, target);
-    return script === inspect(session, neighbour).script ? position : undefined;
+    return action(session);
   } finally {
     session.disconnect();
   }
@@ -76,9 +78,7 @@ const scriptUrls = new Map<string, string>();
 
 /** The path or URL of the script that defines a function; empty if it has none. */
 export function scriptUrlOf(target: object): string {
-  const session = new Session();
-  session.connect();
-  try {
+  return withSession((session) => {
     const { script } = inspect(session, target);
     if (script === undefined) return '';
     if (!scriptUrls.has(script)) {
@@ -90,9 +90,7 @@ export function scriptUrlOf(target: object): string {
       session.post('Debugger.disable');
     }
     return scriptUrls.get(script) ?? '';
-  } finally {
-    session.disconnect();
-  }
+  });
 }
 
 interface ScriptPosition {

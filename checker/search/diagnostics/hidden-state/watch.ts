@@ -1,7 +1,15 @@
 /** The `hidden-state` warning: reports variables that a model changes outside its state, which can make a search miss violations. */
 
+import {
+  HIDDEN_STATE_REMEDY,
+  IMPURE_CALL_REMEDY,
+  IMPURE_OR_BUG,
+  ModelError,
+} from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
+import { LOST_STATE_REMEDY } from '../../../language/model/mutable/copy-guard.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { joinNames } from '../../../language/values/format.ts';
 import type { Exploration } from '../../engine/engine.ts';
 import type { Deadline } from '../../engine/limits/deadline.ts';
 import { functionLocation } from '../function-location.ts';
@@ -45,3 +53,20 @@ const hiddenStateFinding = ({ name, reader }: OuterVariable): Finding => ({
   why: 'If a result depends on it, the search can miss a violation.',
   remedy: 'Move it into the state. If it is a cache, remove it: Holds memoises every function.',
 });
+
+/** The lists of possible causes with which errors about an impure model end. */
+const GUESSES = [IMPURE_OR_BUG, IMPURE_CALL_REMEDY, HIDDEN_STATE_REMEDY, LOST_STATE_REMEDY];
+
+/** Replaces the possible causes in such an error with the variables that the model has changed, if there are any. */
+export function nameChangedVariables(
+  error: unknown,
+  changes: () => readonly OuterVariable[],
+): void {
+  if (!(error instanceof ModelError)) return;
+  const guess = GUESSES.find((ending) => error.message.endsWith(ending));
+  if (guess === undefined) return;
+  const names = [...new Set(changes().map(({ name }) => name))].filter((name) => name !== '');
+  if (names.length === 0) return;
+  const cause = `A model must be pure, but this one changes ${joinNames(names)}, outside its state. Move that data into the state, which for a mutable role means a field of its object. If it is a cache, remove it.`;
+  error.message = error.message.slice(0, -guess.length) + cause;
+}

@@ -1,4 +1,4 @@
-import { Asymmetry, ModelError, Mutation } from '../../../language/errors.ts';
+import { Asymmetry, IMPURE_OR_BUG, ModelError, Mutation } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
@@ -12,6 +12,9 @@ import {
 } from '../../../language/model/rejections.ts';
 import { checkDeadline } from '../../engine/limits/deadline.ts';
 import { runAttributed } from '../../engine/limits/running-call.ts';
+
+const MODULE_STATE_HINT =
+  'A model must be pure. Look for a module variable or a static field that a step changes, and move it into a field of an object that initial returns.';
 
 const INSERTION_ORDER_HINT =
   'A mutable role keeps the order of insertion, unless it has unordered: true.';
@@ -54,6 +57,9 @@ export function watchRoles(model: ModelInstance) {
         return mutable.every(([, role]) => definitionOf(role)?.unordered)
           ? error
           : withHint(INSERTION_ORDER_HINT);
+      // A step may have set the variable back, so that it cannot be named.
+      if (error instanceof ModelError && mutable.length > 0)
+        error.message = error.message.replace(IMPURE_OR_BUG, MODULE_STATE_HINT);
       if (last === undefined || !(error instanceof ModelError)) return error;
       const { name, fn, outcome } = last;
       if (outcome instanceof Promise)
