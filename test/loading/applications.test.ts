@@ -95,7 +95,7 @@ test('modules and packages load in the command as under a test runner', {
   expect(code).toBe(0);
 });
 
-test('decorator metadata without a compiler is rejected with the place of the setting', {
+test('decorator metadata without a compiler is rejected with the location of the setting', {
   timeout: 120_000,
 }, async () => {
   const project = projectOf({ 'alarm.ts': "import '../service/alarm.ts';" });

@@ -61,7 +61,7 @@ test('each module that cannot be loaded is reported with its error, and the othe
   `);
 });
 
-test('a spec is checked although another module is faulty', async () => {
+test('a spec is checked although another module is broken', async () => {
   const project = projectWith({ 'door.ts': door, 'syntax.ts': 'const two = ;' });
   const { code, out, err } = await started(['door'], 'check', {}, project);
   expect(code).toBe(0);
@@ -69,7 +69,7 @@ test('a spec is checked although another module is faulty', async () => {
   expect(err).toContain('specs/syntax.ts:1:13');
 });
 
-test('a file that begins something that fails later is named', async () => {
+test('a module whose asynchronous work fails later is named', async () => {
   const connects = "setTimeout(() => { throw new Error('no server'); }, 0);";
   const project = projectWith({ 'door.ts': door, 'users.ts': connects });
   const { code, err } = await started(['door'], 'check', {}, project);

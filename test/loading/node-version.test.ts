@@ -22,12 +22,12 @@ test.each([
     `${withoutChecksums}${versions({ node: '22.1.0' })}`,
     'Holds requires Node.js 20.15 or later, but not 21.0 to 22.1; this is 22.1.0.\n',
   ],
-])('an older Node.js, or Bun, is refused in one line', async (older, message) => {
+])('an older Node.js, or Bun, is rejected in one line', async (older, message) => {
   const { code, err } = await startedAfter(older);
   expect({ code, err }).toEqual({ code: 2, err: message });
 });
 
-test('Deno is told what is not noticed there', async () => {
+test('under Deno, a warning names the checks that are unavailable', async () => {
   const deno = versions({ node: process.versions.node, deno: '2.9.6' });
   const { err } = await startedAfter(deno);
   expect(err).toContain('Warning: In Deno, Holds does not notice');

@@ -17,7 +17,7 @@ const VALUES: Readonly<Record<string, (n: number) => unknown>> = {
   functions: (n) => () => n,
 };
 
-test.each(Object.keys(VALUES))('%s: explored or refused, never a crash', async (name) => {
+test.each(Object.keys(VALUES))('%s: explored or rejected, never a crash', async (name) => {
   const valueOf = VALUES[name];
   const counter = system({
     name: 'counter',

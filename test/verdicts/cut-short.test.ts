@@ -44,7 +44,7 @@ test.each([
   ['states', { limits: { states: 1000 } }],
   ['depth', { limits: { depth: 1000 } }],
 ] as const)(
-  'liveness is judged on the states of an endless search (%s)',
+  'liveness is checked on the states of an endless search (%s)',
   async (stopped, options) => {
     const result = await checkConfiguration(configure(countingSpec), searching('bfs', options));
     expect(result).toMatchObject({ outcome: 'violated', complete: false, stopped });
@@ -85,7 +85,7 @@ const program = (name: string, predicate: string): string =>
     name,
   );
 
-test('after a signal liveness is judged, and the report says what grows: 130', async () => {
+test('after a signal liveness is checked, and the report says what grows: 130', async () => {
   const endless = program('judged', 'return x < 6;');
   const { code, out } = await started(['counting'], endless, {}, folder, interruptAt(/begun/));
   expect(code).toBe(130);
@@ -95,7 +95,7 @@ test('after a signal liveness is judged, and the report says what grows: 130', a
   expect(out).toContain('Largest parts of the state');
 });
 
-test('a second signal ends the judgement, and the report follows: 130', async () => {
+test('a second signal cancels the liveness check, and the report follows: 130', async () => {
   const slow = "if (x === 0) console.log('judging'); for (let i = 0; i < 1e7; i++); return true;";
   // Two signals within half a second count as one.
   const interrupts = [interruptAt(/begun/), interruptAt(/judging/, 1000)];

@@ -14,7 +14,7 @@ import {
 import { run } from '../commands/cli/fake-io.ts';
 
 /** Every property would hold in a model without processes. */
-test('a count that is no number: refused, not HOLDS', async () => {
+test('a count that is not a number: rejected, not HOLDS', async () => {
   const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'server'>();
   const server = role<number>({ initial: () => 0, actions: { start: (at) => at < 1 && step(1) } });
   const cluster = protocol({
@@ -39,7 +39,7 @@ test('a count that is no number: refused, not HOLDS', async () => {
 });
 
 /** Two ids with the same text would be one value in a state, and a step from one to the other would be lost. */
-test('two ids with one name: refused, not HOLDS', async () => {
+test('two ids with one name: rejected, not HOLDS', async () => {
   const baton = system({
     name: 'baton',
     define: () =>
@@ -84,31 +84,34 @@ test.each(['fast', 'reference'])(
 );
 
 /** Without the compiler, nothing else finds the name of a process where its id belongs. */
-test.each(['fast', 'reference'])('the %s engine: what a property asks about', async (engine) => {
-  const { role, protocol } = vocabulary<{ readonly kind: 'none' }, 'server'>();
-  const server = role<number>({ initial: () => 0 });
-  const cluster = protocol({
-    name: 'cluster',
-    roles: () => ({ server: { count: 2, role: server } }),
-  });
-  const checked = (one: unknown) => {
-    const isDown = ({ isUp, isCut }: Record<'isUp' | 'isCut', (...ids: unknown[]) => boolean>) =>
-      !isUp(one) && !isCut(one, one);
-    const clusterSpec = spec(cluster, {
-      about: 'servers that crash',
-      properties: [invariant('it is down', (_, world) => isDown(Object(world)))],
-      faults: { crash: 1, partition: 1 },
+test.each(['fast', 'reference'])(
+  'the %s engine: the arguments that a property passes to the world',
+  async (engine) => {
+    const { role, protocol } = vocabulary<{ readonly kind: 'none' }, 'server'>();
+    const server = role<number>({ initial: () => 0 });
+    const cluster = protocol({
+      name: 'cluster',
+      roles: () => ({ server: { count: 2, role: server } }),
     });
-    return run(['check', 'cluster', '--engine', engine], [clusterSpec]);
-  };
-  expect(await checked(null)).toMatchObject({ code: 0 });
-  const { code, err } = await checked('server-1');
-  expect(code).toBe(2);
-  expect(err).toContain('called with "server-1", which is not a process of this protocol');
-});
+    const checked = (one: unknown) => {
+      const isDown = ({ isUp, isCut }: Record<'isUp' | 'isCut', (...ids: unknown[]) => boolean>) =>
+        !isUp(one) && !isCut(one, one);
+      const clusterSpec = spec(cluster, {
+        about: 'servers that crash',
+        properties: [invariant('it is down', (_, world) => isDown(Object(world)))],
+        faults: { crash: 1, partition: 1 },
+      });
+      return run(['check', 'cluster', '--engine', engine], [clusterSpec]);
+    };
+    expect(await checked(null)).toMatchObject({ code: 0 });
+    const { code, err } = await checked('server-1');
+    expect(code).toBe(2);
+    expect(err).toContain('called with "server-1", which is not a process of this protocol');
+  },
+);
 
 /** A crash would stop the timer that was meant. */
-test('a misspelt durable timer: refused, not HOLDS', async () => {
+test('a misspelt durable timer: rejected, not HOLDS', async () => {
   const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'server', string>();
   const server = role<number>({
     initial: () => 0,

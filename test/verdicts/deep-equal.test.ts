@@ -65,7 +65,7 @@ describe.each(['fast', 'reference'] as const)('engine %s', (engine) => {
     }
   });
 
-  test('it is refused for collections of Immutable.js, whose hidden fields depend on how they were built', async () => {
+  test('it is rejected for collections of Immutable.js, whose hidden fields depend on how they were built', async () => {
     const to = Map(List([0, 1, 2]).map((place) => [`place ${place}`, 1]));
     await expect(checked(isDeepStrictEqual, 'places', to)).rejects.toThrow(
       'property "there are not three ones" returned different results for the same input.',

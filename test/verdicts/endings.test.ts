@@ -78,7 +78,7 @@ test.each([
   expect(ended.err).toContain(said);
 });
 
-test('what a model prints goes to standard error, and the report stays JSON', async () => {
+test('the output of a model goes to standard error, and the report stays JSON', async () => {
   const printing = counting('printing', { action: "console.log('at', at)" });
   const { code, out, err } = await started(['counter', '--format', 'json'], printing);
   expect(code).toBe(0);

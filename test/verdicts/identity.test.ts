@@ -56,7 +56,7 @@ test('local states that are process ids are compared by identity', async () => {
   expect(await withOne(invariant('no two follow the same', noneTheSame))).toBe(2);
 });
 
-describe('a property that compares other local states by identity is refused', () => {
+describe('a property that compares other local states by identity is rejected', () => {
   const State = Record({ at: 'idle' });
   const BROKEN = State({ at: 'broken' });
   const machines = protocol({
@@ -95,7 +95,7 @@ describe('a property that compares other local states by identity is refused', (
   });
 });
 
-describe('a property that compares with a constant that never enters the state is refused', () => {
+describe('a property that compares with a constant that never enters the state is rejected', () => {
   const IDLE = { kind: 'idle' };
   const MODES = { idle: Object.freeze({ kind: 'idle' }) };
   const CONFIG = { modes: { idle: { kind: 'idle' } } };
@@ -193,7 +193,7 @@ describe('a function that looks for a new object, which is never found', () => {
     ['list.includes', ({ list }) => list.includes({ name: 'last' })],
     ['list.contains', ({ list }) => list.contains({ name: 'last' })],
     ['list.indexOf', ({ list }) => list.indexOf({ name: 'last' }) >= 0],
-  ])('is refused: %s', async (_, isSo) => {
+  ])('is rejected: %s', async (_, isSo) => {
     await expect(never(isSo)).rejects.toThrow(
       /^jobs: property "never": searches for a new object with \w+, which compares by identity/,
     );
@@ -247,31 +247,35 @@ describe('maps whose keys are processes', () => {
   test.each([
     ['would hold', (isSame: boolean, isCounted: boolean) => !isSame || !isCounted],
     ['would be violated', (isSame: boolean, isCounted: boolean) => isSame || !isCounted],
-  ])('a property of steps that compares them by identity, and %s, is refused', async (_, holds) => {
-    const counting = system({
-      name: 'counting',
-      define: () =>
-        behaviour(
-          { at: idle, n: 0 },
-          {
-            begin: forEach(
-              all,
-              ({ at }, one) => at.get(one) === 'idle' && { at: at.set(one, 'busy') },
-            ),
-            count: ({ n }) => n < 2 && { n: n + 1 },
-          },
-        ),
-    });
-    const property = stepInvariant<SubjectOf<typeof counting>>('it counts alone', (before, after) =>
-      holds(before.at === after.at, before.n !== after.n),
-    );
-    await expect(
-      stepsTo(spec(counting, { about: 'counting', properties: [property] })),
-    ).rejects.toThrow(/counting: property "it counts alone" returned different results.*===/s);
-  });
+  ])(
+    'a property of steps that compares them by identity, and %s, is rejected',
+    async (_, holds) => {
+      const counting = system({
+        name: 'counting',
+        define: () =>
+          behaviour(
+            { at: idle, n: 0 },
+            {
+              begin: forEach(
+                all,
+                ({ at }, one) => at.get(one) === 'idle' && { at: at.set(one, 'busy') },
+              ),
+              count: ({ n }) => n < 2 && { n: n + 1 },
+            },
+          ),
+      });
+      const property = stepInvariant<SubjectOf<typeof counting>>(
+        'it counts alone',
+        (before, after) => holds(before.at === after.at, before.n !== after.n),
+      );
+      await expect(
+        stepsTo(spec(counting, { about: 'counting', properties: [property] })),
+      ).rejects.toThrow(/counting: property "it counts alone" returned different results.*===/s);
+    },
+  );
 });
 
-test('a function that compares objects by identity in one late state is refused', async () => {
+test('a function that compares objects by identity in one late state is rejected', async () => {
   type Items = readonly { readonly at: number }[];
   const copying = system({
     name: 'copying',

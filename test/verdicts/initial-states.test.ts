@@ -61,7 +61,7 @@ async function refusal(...line: readonly string[]): Promise<string> {
   return fast.err;
 }
 
-test('an initial state beyond a bound is refused', async () => {
+test('an initial state that exceeds a bound is rejected', async () => {
   expect(await refusal('shelf')).toMatchInlineSnapshot(`
     "shelf: an initial state exceeds the bound most=2: {books 5}. Raise the bound with --set most=…, or change the initial state.
     "

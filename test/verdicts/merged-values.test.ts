@@ -154,7 +154,7 @@ test.each<[string, unknown, string]>([
   ],
   ['a mutable list', List([1]).asMutable(), 'is still mutable. Call asImmutable() first.'],
   ['a mutable record', Point().asMutable(), 'is still mutable. Call asImmutable() first.'],
-])('%s is refused by both engines', async (_, value, message) => {
+])('%s is rejected by both engines', async (_, value, message) => {
   for (const engine of ENGINES)
     await expect(
       checked(
@@ -181,7 +181,7 @@ test.each(ENGINES)('records of two classes with one name are two values: %s', as
   });
 });
 
-test('a class that each instance of a model creates anew counts as one class', async () => {
+test('a class that each instance of a model recreates counts as one class', async () => {
   const entries = spec(
     system({
       name: 'entries',

@@ -59,13 +59,13 @@ test.each<[string, unknown, string]>([
   }
 });
 
-test('an object that is no step is described', async () => {
+test('an object that is not a step is described', async () => {
   const model = protocolThat(() => ({ next: 1 }));
   expect(await saidOf(model, 'fast')).toContain('returned {"next":1}. Return step(');
   expect(await saidOf(model, 'reference')).toContain('returned an object with next. Return step(');
 });
 
-test('objects in a log are told apart as keys of a map and as members of a set', () => {
+test('objects in a log are distinguished as keys of a map and as members of a set', () => {
   const names = new globalThis.Map();
   const [one, two] = [api.value({ at: 1 }), api.value({ at: 2 })];
   expect(

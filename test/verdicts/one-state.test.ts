@@ -42,7 +42,7 @@ test.each<[string, (state: State) => boolean, string]>([
     ({ jobs }) => !jobs.includes({ at: 5003 }),
     'searches for a new object with includes',
   ],
-])('a property that %s, in one state of 9,000, is refused by its name', async (_, holds, why) => {
+])('a property that %s, in one state of 9,000, is rejected by its name', async (_, holds, why) => {
   const properties = [invariant<SubjectOf<typeof counter>>('one state', holds)];
   const checked = checkConfiguration(
     configure(spec(counter, { about: '', properties })),
@@ -52,7 +52,7 @@ test.each<[string, (state: State) => boolean, string]>([
   await expect(checked).rejects.toThrow(why);
 });
 
-test('the plain engine tests each of the first states, too', async () => {
+test('the direct engine tests each of the first states, too', async () => {
   const properties = [
     invariant<SubjectOf<typeof counter>>(
       'one state',

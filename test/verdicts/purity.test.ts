@@ -87,7 +87,7 @@ describe('a forbidden call is reported though the model catches the exception', 
   });
 });
 
-describe('an answer that changes after the search is reported', () => {
+describe('a result that changes after the search is reported', () => {
   /** A function that remembers only the last sum. */
   const lastSum = () => {
     let last = -1;
@@ -166,7 +166,7 @@ test('a state that an action stores for another action is reported', async () =>
   ).rejects.toThrow('keeper: action "use": reads a state that was passed to an earlier call');
 });
 
-test('a promise is neither an answer of a property nor the members of forEach', async () => {
+test('a promise is neither a valid result of a property nor the members of forEach', async () => {
   // Types forbid both, unless the data is of type any.
   const later = (async () => []) as never;
   const counter = (members: () => readonly number[]) =>

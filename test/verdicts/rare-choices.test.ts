@@ -47,7 +47,7 @@ const shiftsWith = (choice: (ready: Set<string>) => string | undefined) =>
   );
 
 test.each(['fast', 'plain', 'reference'] as const)(
-  'the %s engine refuses a choice by the order of a set, though only one state has it',
+  'the %s engine rejects a choice by the order of a set, though only one state has it',
   { timeout: 60_000 },
   async (engine) => {
     const shifts = shiftsWith((ready) => ready.find((one) => one !== 'one'));

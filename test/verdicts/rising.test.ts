@@ -55,7 +55,7 @@ const campaigns = (fails: (term: Term) => boolean) =>
 
 const known = Map<Term, string>([[Term.at(20), 'the last']]);
 
-describe('a function that depends on an absolute number is refused', () => {
+describe('a function that depends on an absolute number is rejected', () => {
   test.each<readonly [string, (term: Term) => boolean]>([
     ['compared with a certain one', (term) => term >= Term.at(7)],
     ['compared with one far above', (term) => term >= Term.at(5000)],
@@ -111,7 +111,7 @@ describe('a function that depends on an absolute number is refused', () => {
   test.each<readonly [string, (state: { readonly term: Term }) => boolean]>([
     ['a property', ({ term }) => term !== Term.at(50)],
     ['a property that prints', ({ term }) => String(term) !== '99'],
-  ])('%s of a plain system', async (_, holds) => {
+  ])('%s of a state-machine model', async (_, holds) => {
     const clock = system({
       name: 'clock',
       define: () => behaviour({ term: Term.first }, { tick: ({ term }) => ({ term: term.next }) }),

@@ -65,7 +65,7 @@ const checked = (property: Property<Subject>, clients: number) =>
     searching('bfs', { symmetry: true }),
   );
 
-describe('a property that is not symmetric is refused', () => {
+describe('a property that is not symmetric is rejected', () => {
   const lastFirst = invariant<Subject>(
     'the last is not served first, and the first last',
     ({ client }) => client.first() !== client.size || client.last() !== 1,
@@ -98,7 +98,7 @@ test('a symmetry is proven if there are few states times renamings, else only te
   });
 });
 
-test('an action of a plain system that is not symmetric is refused', async () => {
+test('an action of a state-machine model that is not symmetric is rejected', async () => {
   const all = processes('worker', 6);
   const done = (left: Map<ProcessId, number>) => left.count((one) => one > 0);
   const queue = system({

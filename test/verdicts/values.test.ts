@@ -26,13 +26,13 @@ const checked = (value: unknown, engine: 'fast' | 'reference' = 'fast') =>
 
 const debit = { kind: 'debit' };
 
-test('a set of plain objects is refused: has never finds an equal one', async () => {
+test('a set of plain objects is rejected: has never finds an equal one', async () => {
   await expect(checked(Set([debit]))).rejects.toThrowErrorMatchingInlineSnapshot(
     `[ModelError: holder: action "take": A state or message is a Set with a member that is, or contains, a plain object or array: {"kind":"debit"}. Immutable.js compares these by identity, so has never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
   );
 });
 
-test('a map with plain objects as keys is refused', async () => {
+test('a map with plain objects as keys is rejected', async () => {
   await expect(checked(Map([[debit, 1]]))).rejects.toThrowErrorMatchingInlineSnapshot(
     `[ModelError: holder: action "take": A state or message is a Map with a key that is, or contains, a plain object or array: {"kind":"debit"}. Immutable.js compares these by identity, so get never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
   );
@@ -43,7 +43,7 @@ test.each([
   ['a list of plain objects in a set', Set([List([debit])])],
   ['a record of a plain object in a set', Set([Record({ of: debit })()])],
   ['a map to plain objects in a set', Set([Map({ a: debit })])],
-])('%s is refused by both engines', async (_, value) => {
+])('%s is rejected by both engines', async (_, value) => {
   for (const engine of ['fast', 'reference'] as const)
     await expect(checked(value, engine)).rejects.toThrow('Wrap an object in value({ … })');
 });
@@ -69,7 +69,7 @@ test.each([
       yield { held: 1 };
     },
   ],
-])('an action that returns %s is refused', async (_, take) => {
+])('an action that returns %s is rejected', async (_, take) => {
   const strange = system({
     name: 'strange',
     // As in a file without type checks.
@@ -95,7 +95,7 @@ test('{ ...one } copies the fields of a value, also those that are named like me
   expect(() => value({ get: 1 })).toThrow('value: a field cannot be named get');
 });
 
-test('a Record that was spread is refused: none of its fields was copied', async () => {
+test('a Record that was spread is rejected: none of its fields was copied', async () => {
   const Vote = Record({ kind: 'vote' });
   await expect(checked({ ...Vote(), kind: 'no' })).rejects.toThrow('{ ...record.toObject() }');
 });

@@ -67,11 +67,11 @@ test.each<[string, (state: State) => unknown, (state: State) => boolean]>([
   ['the fields', ({ at }) => Object.values(at).join(), ({ at }) => at.since > 1 && at.owner !== ''],
   ['an array', ({ sums }) => [...sums].join(), ({ sums }) => sums.map((n) => n + 1).length === 2],
   ['the object', ({ at }) => at, ({ at }) => at.since > 1],
-])('a cache with the right key is none: %s', (_, keyOf, answer) => {
+])('a cache with a complete key is not reported: %s', (_, keyOf, answer) => {
   expect(readOf(remembering(keyOf, answer))).toBeUndefined();
 });
 
-test('a calculation that is done once is none', () => {
+test('a calculation that is done once is not reported', () => {
   let primes: readonly number[] | undefined;
   expect(
     readOf(({ at }) => {

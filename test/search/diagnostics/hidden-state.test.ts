@@ -180,7 +180,7 @@ writeFileSync(
 );
 
 test.each(Object.entries(HARMLESS))(
-  'what a model changes outside of its state is named, also if no answer shows it: %s',
+  'a variable that a model changes outside its state is named, even if no result depends on it: %s',
   { timeout: 60_000 },
   async (name, [variable, costOf]) => {
     const { code, out, err } = await started(
@@ -250,7 +250,7 @@ const OBJECTS: Readonly<Record<string, readonly [made: string, change: string]>>
   weak: ['new WeakMap<object, number>()', 'weak.set({}, at)'],
 };
 
-test('objects whose contents are in no field may be a memory, too, as may files', {
+test('objects without fields, and files, can also hold hidden state', {
   timeout: 60_000,
 }, async () => {
   const file = join(folder, 'memory.txt');
@@ -286,7 +286,7 @@ test('objects whose contents are in no field may be a memory, too, as may files'
   );
 });
 
-test('clocks and random numbers are refused in one rare state, also if a module has saved their functions', {
+test('clocks and random numbers are rejected in one rare state, also if a module has saved their functions', {
   timeout: 60_000,
 }, async () => {
   const specs = programOf(
@@ -319,7 +319,7 @@ test('clocks and random numbers are refused in one rare state, also if a module 
   ]);
 });
 
-test('a function whose memory has an effect only far from the initial states is reported', {
+test('a function whose hidden state matters only far from the initial states is reported', {
   timeout: 60_000,
 }, async () => {
   const program = programOf(
@@ -343,7 +343,7 @@ test('a function whose memory has an effect only far from the initial states is 
   );
 });
 
-test('a function that remembers its first caller is reported', { timeout: 60_000 }, async () => {
+test('a function that caches its first caller is reported', { timeout: 60_000 }, async () => {
   const program = programOf(
     `import { runHere } from '${resolve('checker/commands/cli/node.ts')}';
     import { invariant, spec, vocabulary } from '${resolve('checker/index.ts')}';
@@ -512,7 +512,7 @@ test.each(Object.entries(DEEP))(
   },
 );
 
-test('a condition of a liveness property that remembers is reported', async () => {
+test('a liveness condition with hidden state is reported', async () => {
   const seen = new Set<number>();
   const grid = system({
     name: 'grid',

@@ -67,7 +67,7 @@ describe.each(['fast', 'reference'] as const)('with the engine %s', (engine) => 
     ['!(a.log.length > 2)', '"length" of a List of Immutable.js'],
     ['!(a.log[0] > 2)', '"0" of a List of Immutable.js'],
     ['!(a.log.filter(() => true).length > 2)', '"length" of a List of Immutable.js'],
-  ])('%s of a plain system is refused', async (expression, message) => {
+  ])('%s of a state-machine model is rejected', async (expression, message) => {
     const property = untyped('invariant', 'p', reads(expression));
     await expect(checked(shelf, [property], engine)).rejects.toThrow(message);
   });
@@ -78,7 +78,7 @@ describe.each(['fast', 'reference'] as const)('with the engine %s', (engine) => 
       untyped('each', 'node', reads('!(a.queue.size > 2)')),
       '"size" of an array, which has no such field. Write length',
     ],
-  ])('%s of a protocol is refused', async (_, predicate, message) => {
+  ])('%s of a protocol is rejected', async (_, predicate, message) => {
     const property = untyped('invariant', 'p', predicate);
     await expect(checked(nodes, [property], engine)).rejects.toThrow(message);
   });
@@ -159,7 +159,7 @@ describe.each(['fast', 'reference'] as const)('names that do not exist, engine %
     ['a.guests.some((one) => { one === b.self; }) && null', 'a callback that returns nothing'],
     ["b.all('guest').size > 1 && null", '"size" of an array'],
     ['!(a.guests.count > 2) && null', 'reads count without calling it'],
-  ])('%s is refused', async (action, message) => {
+  ])('%s is rejected', async (action, message) => {
     await expect(checked(clerks(action), [], engine)).rejects.toThrow(message);
   });
 
@@ -179,7 +179,7 @@ describe.each(['fast', 'reference'] as const)('names that do not exist, engine %
 test.each([
   ['!(a.node > 2)', 'an instance of Map as a number'],
   ['!a.node.has({ name: 1 })', 'an object with name from a Map, which compares objects'],
-])('%s is refused', async (expression, message) => {
+])('%s is rejected', async (expression, message) => {
   const property = untyped('invariant', 'p', reads(expression));
   await expect(checked(nodes, [property])).rejects.toThrow(message);
 });
@@ -208,7 +208,7 @@ test('a misspelt field in an action, and in the trigger of a liveness property',
   expect(subjectsOf('unknown-field', await checked(shelf, [follows]))).toEqual(['cuont in p']);
 });
 
-test('a misspelt field in a note of the history', async () => {
+test('a misspelt field in an observer of the history', async () => {
   const observed = untyped('observe', nodes, {
     initial: 0,
     note: { node: reads("b.trem === 3 ? 'third' : undefined") },
@@ -219,7 +219,7 @@ test('a misspelt field in a note of the history', async () => {
   ]);
 });
 
-test('libraries and functions of the language may ask what a value is', async () => {
+test('libraries and built-in functions may test the type of a value', async () => {
   const ask = "JSON.stringify(a).length > 0 && !('then' in a) && a.log.concat(a.log).size < 9";
   const { outcome } = await checked(shelf, [untyped('invariant', 'p', reads(ask))]);
   expect(outcome).toBe('holds');

@@ -121,7 +121,7 @@ const untestedIn = async (of: Spec, engine: EngineName = 'fast') => {
   );
 };
 
-test('a property that was never tested is marked', async () => {
+test('a property that holds vacuously is marked', async () => {
   const untested = await untestedIn(houseSpec);
   expect(untested).toMatchInlineSnapshot(`
     [
@@ -300,7 +300,7 @@ const marketSpec = (restart: number): Spec =>
     ],
   });
 
-test('a property of facts that no run records is marked', async () => {
+test('a property of facts that no execution records is marked', async () => {
   expect(await untestedIn(marketSpec(0))).toEqual([
     'refunds are small: everything that it reads is the same in every state',
   ]);

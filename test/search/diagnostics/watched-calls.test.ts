@@ -144,7 +144,7 @@ test.each(ENGINES)('engine %s: onePer of facts that follow from their keys', asy
   ]);
 });
 
-test.each(ENGINES)('engine %s: a list may have twice what happened twice', async (engine) => {
+test.each(ENGINES)('engine %s: a list records a repeated event twice', async (engine) => {
   const listed = observe(workers, {
     initial: List<ProcessId>(),
     note: { worker: (_, at, self) => (at === 'ran' ? self : undefined) },
@@ -157,7 +157,7 @@ test.each(ENGINES)('engine %s: a list may have twice what happened twice', async
   expect((await checked(of, engine)).findings).toEqual([]);
 });
 
-test.each(ENGINES)('engine %s: steps that are made and not returned', async (engine) => {
+test.each(ENGINES)('engine %s: steps that are created but not returned', async (engine) => {
   const dropping = role<number>({
     initial: () => 0,
     initialTimers: { nap: 1 },
@@ -279,7 +279,7 @@ const choosing = role<number>({
   on: { late: (at) => step(at) },
 });
 
-test.each(ENGINES)('engine %s: a step or a message that is made for nothing', async (engine) => {
+test.each(ENGINES)('engine %s: a step or a message that is never used', async (engine) => {
   const unusedIn = async (tested: typeof ignoring) => {
     const roles = () => ({ worker: { count: 1, role: tested } });
     const of = spec(protocol({ name: 'ignoring', roles }), {
@@ -323,48 +323,51 @@ test('a step that only another scope needs', async () => {
   expect(unrefutedFindings([one!, two!])).toEqual([]);
 });
 
-test.each(ENGINES)("engine %s: what reads inFlight with ignored: 'kept'", async (engine) => {
-  const sender = role<number>({
-    initial: () => 0,
-    actions: { send: (at, { self }) => at < 2 && step(at + 1, send(self, { kind: 'late' })) },
-    on: { late: () => false },
-  });
-  const model = protocol({
-    name: 'sender',
-    roles: () => ({ worker: { count: 1, role: sender } }),
-  });
-  const isSettled = ({ inFlight }: { readonly inFlight: List<unknown> }) => inFlight.isEmpty();
-  const of = spec(model, {
-    about: '',
-    ignored: 'kept',
-    properties: [
-      invariant(
-        'by a helper, in one state',
-        ({ worker }, world) => worker.every((at) => at < 2) || !isSettled(world),
-      ),
-      invariant(
-        'for each',
-        each('worker', (at, { world }) => at < 2 || world.inFlight.size > 0),
-      ),
-      invariant(
-        'for each two',
-        eachPair('worker', (_, __, { world }) => world.inFlight.size > 0),
-      ),
-      reachable('a witness', (_, { inFlight }) => inFlight.size === 2),
-      invariant('of nothing in flight', ({ worker }, { isUp }) =>
-        worker.every((_, id) => isUp(id)),
-      ),
-    ],
-  });
-  expect(subjectsOf('kept-messages-in-property', await checked(of, engine))).toEqual([
-    'a witness',
-    'by a helper, in one state',
-    'for each',
-  ]);
-});
+test.each(ENGINES)(
+  "engine %s: a property that reads inFlight with ignored: 'kept'",
+  async (engine) => {
+    const sender = role<number>({
+      initial: () => 0,
+      actions: { send: (at, { self }) => at < 2 && step(at + 1, send(self, { kind: 'late' })) },
+      on: { late: () => false },
+    });
+    const model = protocol({
+      name: 'sender',
+      roles: () => ({ worker: { count: 1, role: sender } }),
+    });
+    const isSettled = ({ inFlight }: { readonly inFlight: List<unknown> }) => inFlight.isEmpty();
+    const of = spec(model, {
+      about: '',
+      ignored: 'kept',
+      properties: [
+        invariant(
+          'by a helper, in one state',
+          ({ worker }, world) => worker.every((at) => at < 2) || !isSettled(world),
+        ),
+        invariant(
+          'for each',
+          each('worker', (at, { world }) => at < 2 || world.inFlight.size > 0),
+        ),
+        invariant(
+          'for each two',
+          eachPair('worker', (_, __, { world }) => world.inFlight.size > 0),
+        ),
+        reachable('a witness', (_, { inFlight }) => inFlight.size === 2),
+        invariant('of nothing in flight', ({ worker }, { isUp }) =>
+          worker.every((_, id) => isUp(id)),
+        ),
+      ],
+    });
+    expect(subjectsOf('kept-messages-in-property', await checked(of, engine))).toEqual([
+      'a witness',
+      'by a helper, in one state',
+      'for each',
+    ]);
+  },
+);
 
 test.each(ENGINES)(
-  'engine %s: a witness names who reached it, unless a pair is all',
+  'engine %s: a witness names the processes that reached it, unless a pair is the whole role',
   async (engine) => {
     const three = protocol({
       name: 'three',

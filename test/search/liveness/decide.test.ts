@@ -127,7 +127,7 @@ function isViolation(problem: Problem, sorted: readonly Edge[], lasso: Lasso): b
 const LONGEST = { timeout: 120_000 };
 
 describe.each(OPERATORS)('%s', (operator) => {
-  test('is decided like by brute force', LONGEST, () => {
+  test('agrees with brute force', LONGEST, () => {
     const verdicts = new Set<string>();
     fc.assert(
       fc.property(problems(operator), (problem) => {

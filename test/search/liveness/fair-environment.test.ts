@@ -21,7 +21,7 @@ function needs(terms: readonly FairTerm[], specOf: (terms: readonly FairTerm[]) 
   });
 }
 
-describe('that an alarm goes off', () => {
+describe('that a timer fires', () => {
   const { role, protocol, step } = vocabulary<never, 'clock', 'alarm'>();
   const clock = protocol({
     name: 'clock',

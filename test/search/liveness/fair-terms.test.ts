@@ -89,7 +89,7 @@ test('a member that does not exist is not every member', () => {
   );
 });
 
-describe('fairness as in TLA+ of steps that are possible again and again', () => {
+describe('fairness as in TLA+ of steps that are enabled infinitely often', () => {
   /** Two doors are open in turn, and who goes through one is there. */
   const doors = system({
     name: 'doors',
@@ -232,7 +232,7 @@ describe('an action of two roles', () => {
     [action('retry', 'servers')],
     [environment('retry')],
     [oneOf('retry', 'restrt')],
-  ])('that does not exist is refused', async (term) => {
+  ])('that does not exist is rejected', async (term) => {
     await expect(resultOf(retries('client', term))).rejects.toThrow();
   });
 });

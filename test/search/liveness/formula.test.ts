@@ -21,7 +21,7 @@ import { checkConfiguration } from '../../../checker/search/check.ts';
 import { searching } from '../../reference/agreement.ts';
 import { compareFormulas } from './random-formulas.ts';
 
-test('random formulas are decided as by the judge', { timeout: 120_000 }, async () => {
+test('the verdicts of random formulas agree with the oracle', { timeout: 120_000 }, async () => {
   await compareFormulas(75);
 });
 
@@ -48,7 +48,7 @@ type Light = Parameters<Parameters<typeof formula<SubjectOf<typeof light>>>[1]>[
 const about = (build: (words: Light) => ReturnType<Light['always']>, ...fair: string[]) =>
   spec(light, { about: '', properties: [formula('it is so', build, { fairness: weak(...fair) })] });
 
-test('the run ends with the step that makes the formula false, if it may', async () => {
+test('the execution ends with the step that makes the formula false, if it may', async () => {
   const counting = about(({ always }) => always(({ turns }) => turns < 2));
   const { properties } = await checkConfiguration(configure(counting), searching('bfs'));
   expect(properties[0]?.path?.steps.length).toBe(2);
@@ -85,7 +85,7 @@ describe('the report says which part fails, and where', () => {
   });
 });
 
-test('formulas speak of the processes of a role', async () => {
+test('formulas can refer to the processes of a role', async () => {
   const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'node'>();
   const node = role<boolean>({
     initial: () => false,
@@ -110,7 +110,7 @@ test('formulas speak of the processes of a role', async () => {
   );
 });
 
-test('a formula is undecided if a run that a bound cuts could make it false', async () => {
+test('a formula is undecided if an execution that a bound prunes could make it false', async () => {
   const bounded = (build: (words: Light) => ReturnType<Light['always']>) =>
     spec(light, {
       about: '',
@@ -154,7 +154,7 @@ describe('many conditions, as fairness is written in TLA+', () => {
     return (await decided(spec(game, { about: '', properties: [ends] })))[0]?.split(':')[0];
   };
 
-  test('[]<>P: each has a turn again and again', async () => {
+  test('[]<>P: each has a turn infinitely often', async () => {
     expect(
       await endsIf(({ always, eventually }, one) => always(eventually(({ turn }) => turn === one))),
     ).toBe('violated');
@@ -194,7 +194,7 @@ describe('many conditions, as fairness is written in TLA+', () => {
   });
 });
 
-test('a formula that is too large is refused by name', async () => {
+test('a formula that is too large is rejected by name', async () => {
   const steps = Array.from({ length: 13 }, (_, turns) => turns);
   const large = about(({ or, always }) =>
     or(...steps.map((one) => always(({ turns }) => turns !== one))),
@@ -204,7 +204,7 @@ test('a formula that is too large is refused by name', async () => {
   );
 });
 
-test('a formula without its words is refused', () => {
+test('a formula that is not built from the temporal operators is rejected', () => {
   const wrong = (build: unknown) => () => configure(Reflect.apply(about, undefined, [build]));
   expect(wrong(() => true)).toThrowErrorMatchingInlineSnapshot(
     `[ModelError: light: property "it is so" cannot be built with these parameters: formula: result is true; it must be a function of the state, or created with always, eventually or another temporal operator.]`,
@@ -216,7 +216,7 @@ test('a formula without its words is refused', () => {
   );
 });
 
-test('with rising numbers a formula reads states, and refuses steps', async () => {
+test('with rising numbers a formula reads states, and rejects steps', async () => {
   type Term = Rising<'term'>;
   const Term = rising('term');
   const terms = system({

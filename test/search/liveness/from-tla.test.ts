@@ -106,7 +106,7 @@ const RUNS: Readonly<Record<string, readonly [readonly string[], readonly string
   ],
 };
 
-test('every temporal formula of the page has runs', () => {
+test('every temporal formula of the page has example executions', () => {
   expect(rowsOf('Temporal formulas').map(([tla]) => tla)).toEqual(Object.keys(RUNS));
 });
 

@@ -75,7 +75,7 @@ test.each([
   // A spent budget is no bound of the search: processes then really stay down.
   ['is fair and cannot happen', weak('deliver', 'restart'), 0, 'violated'],
 ] as const)(
-  'a crashed process may stay down for ever: restart %s',
+  'a crashed process may stay down forever: restart %s',
   async (_, fairness, restart, status) => {
     const up = alwaysEventually<ProtocolSubject<{ desk: 'calm' }, undefined>>(
       'everyone comes up again',
@@ -113,7 +113,7 @@ test('a leader of Raft within bounded terms is not decided', async () => {
   expect(result.properties[0]?.status).toBe('undecided');
 });
 
-describe('a written lasso', () => {
+describe('a saved lasso', () => {
   test('is printed step by step, with its cycle and its fairness', async () => {
     expect(traceToText(await lassoOf(patient, 'everyone is answered'))).toMatchInlineSnapshot(`
       "callers: 6 steps forever
@@ -174,7 +174,7 @@ describe('a written lasso', () => {
     expect(stop).not.toContain('loop_back');
   });
 
-  test('is refused if it does not close, is not fair, or cannot stop', async () => {
+  test('is rejected if it does not close, is not fair, or cannot stop', async () => {
     const trace = await lassoOf(patient, 'everyone is answered');
     const objection = (changed: Trace) => {
       const replayed = replayTrace(changed, patient);
@@ -198,7 +198,7 @@ describe('a written lasso', () => {
     `);
   });
 
-  test('is refused if a fair class is enabled on the cycle and never taken', async () => {
+  test('is rejected if a fair class is enabled on the cycle and never taken', async () => {
     // One caller repeats the cycle; the other never calls, though it always could.
     const trace = await lassoOf(
       {
@@ -213,7 +213,7 @@ describe('a written lasso', () => {
   });
 });
 
-test('a cycle of a plain system is drawn around the states that it repeats', async () => {
+test('a cycle of a state-machine model is drawn around the states that it repeats', async () => {
   const lights = system({
     name: 'lights',
     define: () =>
@@ -239,7 +239,7 @@ test('a cycle of a plain system is drawn around the states that it repeats', asy
   expect(drawn).toContain('loop_back_3');
 });
 
-test('a replay refuses a run that stops where a bound cuts a transition', async () => {
+test('a replay rejects an execution that stops where a bound prunes a transition', async () => {
   const up = system({
     name: 'up',
     define: () =>

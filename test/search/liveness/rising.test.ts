@@ -129,7 +129,7 @@ test('a message without a counter must be delivered, even if other counters rise
   expect(unfair).toMatchObject({ status: 'violated' });
 });
 
-test('a run that never delivers a message without a counter is not fair', async () => {
+test('an execution that never delivers a message without a counter is not fair', async () => {
   const unfair = configure(asking(pinged({ fairness: weak('go', 'rise', 'receive news') })));
   const [result] = (await checkConfiguration(unfair, searching('bfs'))).properties;
   if (result?.path === undefined || result.reason === undefined) throw new Error('no run');

@@ -134,7 +134,7 @@ describe('the classic traps', () => {
 const upward = ['up 0 1', 'up 1 2', 'up 2 3', 'up 3 4'];
 
 describe('under a bound', () => {
-  test('that cuts every run, properties are undecided', async () => {
+  test('that prunes every execution, properties are undecided', async () => {
     const counter = ways([0], upward);
     const never = { fairness: weak('up') };
     const is = (to: number) => (state: At) => state.at === to;
@@ -153,7 +153,7 @@ describe('under a bound', () => {
       ]);
   });
 
-  test('a property that becomes true before any transition is cut holds', async () => {
+  test('a property that becomes true before any transition is pruned holds', async () => {
     const counter = ways([0], upward);
     expect((await decided(counter, gets(1, weak('up')), 2)).status).toBe('holds');
     const answered = leadsTo<SystemSubject<At>>(
@@ -165,19 +165,19 @@ describe('under a bound', () => {
     expect((await decided(counter, answered, 2)).status).toBe('holds');
   });
 
-  test('a run cannot stop in a state with a cut transition, fair or not', async () => {
+  test('an execution cannot stop in a state with a pruned transition, fair or not', async () => {
     const counter = ways([0], [...upward, 'aside 2 0']);
     expect((await decided(counter, gets(9, weak('aside')), 0)).status).toBe('undecided');
   });
 
-  test('a cut transition counts as enabled: a cycle that never takes it is not fair', async () => {
+  test('a pruned transition counts as enabled: a cycle that never takes it is not fair', async () => {
     const tempted = ways([0], ['go 0 1', 'go 1 0', 'up 0 5', 'up 1 5']);
     expect((await decided(tempted, gets(9, weak('up')), 1)).status).toBe('undecided');
     expect((await decided(tempted, gets(9, weak('go')), 1)).status).toBe('violated');
   });
 });
 
-test('a property whose trigger never occurs is undecided if transitions were cut', async () => {
+test('a property whose trigger never occurs is undecided if transitions were pruned', async () => {
   const counter = ways([0], upward);
   const leading = (from: number) =>
     leadsTo<SystemSubject<At>>(
@@ -266,7 +266,7 @@ describe('a search cut short', () => {
   });
 });
 
-test('fairness of an unknown action is refused', async () => {
+test('fairness of an unknown action is rejected', async () => {
   const straight = ways([0], ['leave 0 1']);
   await expect(
     decided(straight, gets(1, weak('laeve'))),

@@ -161,7 +161,7 @@ function judged({ moves, abstractMoves, map, fair, kept }: Table): 'holds' | 'vi
   return ways.some(isWrong) ? 'violated' : 'holds';
 }
 
-test('the fairness of random refinements is kept as by brute force', {
+test('fairness preservation of random refinements agrees with brute force', {
   timeout: 120_000,
 }, async () => {
   const seen = { holds: 0, violated: 0 };
@@ -180,7 +180,7 @@ test('the fairness of random refinements is kept as by brute force', {
   for (const count of Object.values(seen)) expect(count).toBeGreaterThan(runs(240) / 10);
 });
 
-test('the map may read messages, also where it tells which abstract action a step is', async () => {
+test('the map may read messages, even if they determine the abstract action of a step', async () => {
   const { properties } = await checkConfiguration(
     configure(generousSpec),
     searching('bfs', { keepGoing: true }),
@@ -213,7 +213,7 @@ test('the map may read messages, also where it tells which abstract action a ste
   `);
 });
 
-test('fairness of an unknown abstract action is refused, and so is fairness that has no effect', () => {
+test('fairness of an unknown abstract action is rejected, and so is fairness that has no effect', () => {
   const model = walk('walk', 0, ['a'], []);
   const about = (definition: object) => () =>
     configure(

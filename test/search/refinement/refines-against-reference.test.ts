@@ -38,7 +38,7 @@ test.each([
   ['plain systems', refiningSystems, 100],
   ['protocols', refiningProtocols, 200],
 ] as const)(
-  'refinements of random %s are as in the naive check',
+  'refinements of random %s agree with the naive check',
   LONGEST,
   async (_, models, runs) => {
     const counts = await statusesOf(models, runs);

@@ -57,7 +57,7 @@ test.each([
   expect((await checkConfiguration(configuration, searching('bfs'))).states).toBe(states);
 });
 
-test('states that differ only by the time are one', async () => {
+test('states that differ only in the time are merged', async () => {
   const { states } = await checkConfiguration(
     configure(readingSpec({ drift: 1 })),
     searching('bfs'),
@@ -70,7 +70,7 @@ test.each([
   [{ rising: {} }, 'Bound how far apart the times in one state may be: rising: { time: 4 }.'],
   [{ synchronous: true }, 'clock ticks do not wait for messages'],
   [{ properties: [deadlockFree('it goes on')] }, '"it goes on" would hold vacuously'],
-])('with a clock, %o is refused', (definition, said) => {
+])('with a clock, %o is rejected', (definition, said) => {
   expect(() => configure(readingSpec(definition))).toThrow(said);
 });
 

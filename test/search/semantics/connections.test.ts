@@ -91,7 +91,7 @@ test('a trace says in which step a message was lost with its connection', () => 
   `);
 });
 
-test('a kind of message that no role receives is refused', async () => {
+test('a kind of message that no role receives is rejected', async () => {
   await expect(
     checkConfiguration(configure(askingSpec(['asks'])), searching('bfs')),
   ).rejects.toThrow(

@@ -32,7 +32,7 @@ const counts = (spec: Spec, settings = {}) => {
   return { states, transitions };
 };
 
-describe('plain systems have their published counts', () => {
+describe('state-machine models have their published counts', () => {
   test('Die Hard', () => {
     expect(counts(jugsSpec)).toEqual({ states: 16, transitions: 16 * 6 });
     expect(found(jugsSpec).distances).toEqual({ 'there are four gallons': 6 });
@@ -150,7 +150,7 @@ describe('a protocol has the counts that were derived by hand', () => {
     });
   });
 
-  test('a transition beyond a bound is cut', () => {
+  test('a transition that exceeds a bound is pruned', () => {
     const findings = found(deliverySpec, { duplication: 1, inFlight: 1 });
     expect(findings).toMatchObject({ states: 3, transitions: 2, cut: { inFlight: 1 } });
   });

@@ -102,7 +102,7 @@ describe('time', () => {
 });
 
 describe('a clock', () => {
-  test('counts down to its alarm', async () => {
+  test('counts down to its timeout', async () => {
     expect(await found(alarmSpec)).toEqual({
       states: 4,
       transitions: 3,
@@ -127,7 +127,7 @@ describe('a clock', () => {
   });
 });
 
-test('a full channel takes no copy, so nothing is duplicated', async () => {
+test('a full channel accepts no duplicate', async () => {
   expect(await found(fullSpec)).toEqual({
     states: 3,
     transitions: 2,

@@ -87,7 +87,7 @@ function waiting(...last: readonly Transition[]): number {
   return runs[0]!.system.view(lastStateOf(runs[0]!)).inFlight.length;
 }
 
-test('a tick takes what a partition keeps from them', async () => {
+test('a tick drops those that a partition blocks', async () => {
   const partition = { kind: 'partition', away: ['client'], links: 'both' } as const;
   expect(waiting({ kind: 'tick' })).toBe(1);
   expect(waiting(partition)).toBe(1);
@@ -126,7 +126,7 @@ test.each(['fast', 'reference'] as const)('the same in the engine %s', async (en
   expect(properties).toMatchObject([{ status: 'reached', path: { steps: { length: 5 } } }]);
 });
 
-test('a trace in which a tick took them does not replay, and the difference says why', () => {
+test('a trace in which a tick dropped them does not replay, and the difference says why', () => {
   const configuration = configure(askingSpec);
   const trace = findTrace(configuration, LATE);
   const old = {

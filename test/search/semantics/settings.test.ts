@@ -53,7 +53,7 @@ describe('a rare fault is a parameter', () => {
   });
 });
 
-test('a plain system has no clocks and nothing to be paused', () => {
+test('a state-machine model has no clocks and nothing to be paused', () => {
   const plain = system({ name: 'plain', define: () => ({ initial: [{}], actions: [] }) as never });
   const refused = (definition: object) => () =>
     spec(plain, { about: '', properties: [], ...definition });
@@ -61,7 +61,7 @@ test('a plain system has no clocks and nothing to be paused', () => {
     expect(refused(definition)).toThrow(ModelError);
 });
 
-describe('a model is refused', () => {
+describe('a model is rejected', () => {
   type Message = { readonly kind: 'a' };
   const words = vocabulary<Message, 'clock', string>();
   const tested = (
@@ -142,7 +142,7 @@ test('ignored messages cannot be kept in a FIFO network', () => {
   expect(() => configure(fifo)).toThrow('network=fifo cannot be combined with ignored');
 });
 
-test('a plain system has no roles that a property could be about', () => {
+test('a state-machine model has no roles that a property could be about', () => {
   const counter = system({
     name: 'counter',
     define: () => behaviour({ n: 0 }, { up: ({ n }) => n < 5 && { n: n + 1 } }),
@@ -158,7 +158,7 @@ test('a plain system has no roles that a property could be about', () => {
   expect(configure(withProperty(({ n }: { n: number }) => n < 3)).properties).toHaveLength(1);
 });
 
-test('unknown roles in the environment are refused', async () => {
+test('unknown roles in the environment are rejected', async () => {
   const choices = { ...leasesSpec.choices, pausing: ['cleint'] };
   const configuration = configure({ ...leasesSpec, choices });
   await expect(

@@ -31,7 +31,7 @@ const account = system({
     ),
 });
 
-test('of several initial states of a plain system, a trace says in which it begins', () => {
+test('a trace of a state-machine model says in which of several initial states it starts', () => {
   const trace = traceOf(
     spec(account, {
       about: 'only the lax mode is violated',
@@ -71,7 +71,7 @@ const disks = protocol({
   roles: () => ({ disk: { count: 1, role: disk }, writer: { count: 1, role: writer } }),
 });
 
-test('a trace says how a process began, though the property does not read it', () => {
+test("a trace shows a process's initial state, even if the property does not read it", () => {
   const trace = traceOf(
     spec(disks, {
       about: 'only a disk without a barrier loses a write',
@@ -84,7 +84,7 @@ test('a trace says how a process began, though the property does not read it', (
   expect(traceToDot(trace)).toMatch(/barrier = false.*one of several/s);
 });
 
-test('messages that only some initial states send are part of the beginning', () => {
+test('messages that only some initial states send are shown', () => {
   const greeting = role<'quiet'>({
     initial: ({ all }) => [step('quiet'), step('quiet', sendAll(all('writer'), { kind: 'lost' }))],
   });

@@ -8,7 +8,7 @@ import { observedRemoveSetSpec } from '../../../specs/observed-remove-set.ts';
 
 const FILE = 'counterexamples/observed-remove-set/last-write-wins.json';
 
-test('a trace has what the model says that it chose, and can be replayed without', () => {
+test("a trace records the model's label for a choice, and replays without it", () => {
   const trace = traceFromJson(readFileSync(FILE, 'utf8'));
   expect(trace.steps[0]).toMatchObject({ transition: { kind: 'act', action: 'add' }, choice: 'a' });
   expect(traceToText(trace)).toContain('replica-1  add a\n');

@@ -70,7 +70,7 @@ const finding = { name: 'the ball is lost', kind: 'invariant', reason: 'it is no
 /** By what factor the work grows if a trace has twice as many steps. */
 const growthOf = (work: (length: number) => number): number => work(200) / work(100);
 
-test('the work for a trace is in proportion to its length', () => {
+test('the work for a trace is proportional to its length', () => {
   const growth = growthOf((length) => {
     let views = 0;
     const run = rallyOf(length);

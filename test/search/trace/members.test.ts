@@ -53,7 +53,7 @@ test('threads have lanes, and an update that is lost is named', () => {
   expect(traceToShiViz(trace)).toContain('thread-2 {"thread-1":2,"thread-2":2}');
 });
 
-test('a number or a word is a member that acts if the state has a part for it', () => {
+test('a number or a string is an acting member if the state has a part for it', () => {
   const trace = runTo(
     () =>
       behaviour(

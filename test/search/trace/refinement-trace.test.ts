@@ -57,7 +57,7 @@ function lastLane(one: Trace): readonly string[] {
   return inLane.flatMap(({ text }) => text.flatMap(({ lines }) => lines.join(' ')));
 }
 
-test('pictures have a lane for the abstract system', () => {
+test('diagrams have a lane for the abstract system', () => {
   expect(lastLane(trace)).toMatchInlineSnapshot(`
     [
       "possession",
@@ -101,15 +101,12 @@ describe('a replay', () => {
     [1, 'stutters'],
     [2, { changed: {} }],
     [4, 'stutters'],
-  ] as const)(
-    'objects where step %i says of the abstract system what is not so',
-    (number, step) => {
-      expect(replayTrace(withAbstract(number, step), doubled)).toMatchObject({
-        verdict: 'differs',
-        at: number,
-      });
-    },
-  );
+  ] as const)('differs if step %i is wrong about the abstract system', (number, step) => {
+    expect(replayTrace(withAbstract(number, step), doubled)).toMatchObject({
+      verdict: 'differs',
+      at: number,
+    });
+  });
 });
 
 test.each([
@@ -119,7 +116,7 @@ test.each([
     'of an action',
     { ...trace, steps: [{ ...trace.steps[0], abstract: { transition: {}, changed: {} } }] },
   ],
-])('a malformed abstract part %s is refused', (_, json) => {
+])('a malformed abstract part %s is rejected', (_, json) => {
   expect(() => traceFromJson(JSON.stringify(json))).toThrow(
     /This is not a trace file: .*\.abstract/,
   );

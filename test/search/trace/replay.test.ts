@@ -102,7 +102,7 @@ function found(trace: Trace, configuration: Configuration = broken): string {
     : [`at ${result.at}`, ...result.differences].join('\n');
 }
 
-describe('explanations may be worded otherwise', () => {
+describe('explanations may be worded differently', () => {
   const reworded = (trace: Trace): Trace & { readonly note: string } => ({
     ...trace,
     note: 'a member of a later version',
@@ -119,7 +119,7 @@ describe('explanations may be worded otherwise', () => {
   });
 
   test.each(['two clients are never inside at once', 'whoever waits is in line'])(
-    '%s: the replayed trace has the words of today',
+    '%s: the replayed trace has the current wording',
     (name) => {
       const trace = findTrace(broken, name);
       expect(replayTrace(reworded(trace), broken)).toEqual(confirmed(trace));
@@ -247,7 +247,7 @@ describe('an altered heading or end differs', () => {
     `);
   });
 
-  test('a step beyond a bound', () => {
+  test('a step that exceeds a bound', () => {
     const configuration = configure(countersSpec, { set: { turns: 1 } });
     const trace = findTrace(configure(countersSpec), 'turns stay low while somebody works');
     expect(found(trace, configuration)).toMatchInlineSnapshot(`
@@ -288,14 +288,14 @@ describe('an altered heading or end differs', () => {
     `);
   });
 
-  test('a fault beyond the budget', () => {
+  test('a fault that exceeds the budget', () => {
     const trace = findTrace(configure(lockSpec, { set: { loss: 1 } }), 'nobody is stuck');
     expect(found(trace, configure(lockSpec))).toMatch(
       /the network loses .*: this step is not possible/,
     );
   });
 
-  test('a state that is no deadlock', () => {
+  test('a state that is not a deadlock', () => {
     const configuration = configure(lockSpec, { set: { loss: 1 } });
     const trace = findTrace(configuration, 'nobody is stuck');
     const shorter = { ...trace, steps: trace.steps.slice(0, -1) };

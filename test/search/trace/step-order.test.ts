@@ -23,7 +23,7 @@ test('consecutive steps are of the same process if possible', () => {
   expect(readableOrder(steps)).toEqual([0, 2, 1, 3, 4]);
 });
 
-test('a tick and the last step keep their places', () => {
+test('a tick and the last step keep their positions', () => {
   const steps = [act('a'), act('b'), tick, act('a', 1), act('b', 2), act('a')];
   const order = readableOrder(steps);
   expect([order[2], order[5]]).toEqual([2, 5]);

@@ -87,7 +87,7 @@ test('if equal forms hide the order of a channel, later steps determine it', () 
   expect(steps.map(({ sentAt }) => sentAt)).toEqual([undefined, undefined, undefined, 3, 1]);
 });
 
-test('a path is followed by the run that it came from', () => {
+test('a path is followed by the execution that it came from', () => {
   const configuration = configure(gossipSpec, { set: { nodes: 3 } });
   const run = walk(configuration, [9, 4, 7, 1, 8, 3, 12, 5, 5, 16, 2]);
   const [followed] = replayPath(configuration, pathOf(run));
