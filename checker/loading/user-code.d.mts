@@ -40,7 +40,7 @@ export interface Probe {
   readonly after: number;
   /** Undefined for code that the bundler generated. */
   span(): Span | undefined;
-  /** Undefined if it is no surprise that the code never runs: it is a default, reports a failure, or is a function but no callback. */
+  /** Undefined if the code is not expected to run: it is a default, reports a failure, or is a function other than a callback. */
   guard(): Guard | undefined;
 }
 

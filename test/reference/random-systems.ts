@@ -188,7 +188,7 @@ function propertyOf(
 const processOf = (number: number, ids: readonly ProcessId[], self: ProcessId): ProcessId =>
   number < 0 ? self : ids[number % ids.length]!;
 
-/** The answer to a question. Reads the state only as far as necessary. */
+/** Evaluates a condition, reading the state only as far as necessary. */
 export function isSo(
   question: Question,
   state: State,

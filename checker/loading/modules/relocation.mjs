@@ -44,7 +44,7 @@ const VALUES = {
   Dirname: (_, file) => JSON.stringify(dirname(file)),
 };
 
-/** Where esbuild declares a CommonJS module. */
+/** Matches esbuild's declaration of a CommonJS module. */
 const COMMON_JS = /^ *\/\/ (.+)\n *var (require_[\w$]+) = __commonJS\(/gm;
 
 /**

@@ -18,7 +18,7 @@ export interface Diagnostic {
   readonly why: string;
   /** The suggested fix. */
   readonly remedy: string;
-  /** The three parts in one paragraph. */
+  /** `seen`, `why` and `remedy` in one paragraph. */
   readonly message: string;
   /** The spec's reason for accepting it, which makes it a note. */
   readonly accepted?: string;

@@ -52,7 +52,7 @@ export class SearchDiagnosis {
   /**
    * @returns the evidence, the replayed samples, and the results with the vacuous ones marked
    * @throws ModelError if the model is shown to be impure, or reads a field that cannot exist
-   * @throws DeadlinePassed if the deadline cuts these checks off
+   * @throws DeadlinePassed if the deadline passes during these checks
    */
   async conclude(
     exploration: Exploration,

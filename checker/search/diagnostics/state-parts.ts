@@ -12,7 +12,7 @@ export interface StatePart {
   readonly values: number;
   /** If the values were counted only in a sample, the number of its states. */
   readonly sample?: number;
-  /** Its greatest value (for a collection, size) in the first half of the sampled states, and in all of them. */
+  /** Its maximum value (for a collection, its size) in the first half of the sampled states, and in all of them. */
   readonly most: readonly [early: number, late: number];
 }
 

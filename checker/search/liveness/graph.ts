@@ -11,7 +11,7 @@ export interface Graph {
   readonly size: number;
   /** The initial states. */
   readonly roots: Int32Array;
-  /** For each state the index of its first transition; its last one is before the first of the next state. */
+  /** The index of each state's first transition. Its transitions end where those of the next state begin. */
   readonly starts: Int32Array;
   /** The target state of each transition, or PRUNED. */
   readonly targets: Int32Array;

@@ -42,7 +42,7 @@ export const losses = (context: ProcessContext): Successors =>
     };
   });
 
-/** The network duplicates a message: in a FIFO channel the copy is right behind it. A full channel has no room for one. */
+/** The network duplicates a message, unless its channel is full. In a FIFO channel, the duplicate directly follows the original. */
 export const duplications = (context: ProcessContext): Successors =>
   distinctInFlight(context)
     .filter((taken) => !isFull(context.environment, context.processState.inbox, taken))

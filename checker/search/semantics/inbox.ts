@@ -45,7 +45,7 @@ function isInFlight(
   return compared.some((queued) => canonicalKey(queued.message) === canonicalKey(message));
 }
 
-/** Whether the channel from the sender of a message has no room for it. */
+/** Whether the channel from a message's sender has reached its capacity. */
 export const isFull = (
   { capacity }: Environment,
   inbox: readonly Envelope[],

@@ -75,7 +75,7 @@ export const taskFailureAt = (
   { model }: Configuration,
   execution: ModelExecution,
 ): string | undefined =>
-  // The state is one of the monitor's own model.
+  // The state belongs to the model that the monitor was created for.
   model.kind === 'system'
     ? model.monitor?.([]).violationIn(lastStateOf(execution) as never)
     : undefined;

@@ -31,7 +31,7 @@ interface ConfirmedLasso {
  * differ by a shift of all numbers of a family: the same steps are possible again.
  *
  * @param loop the number of steps before the cycle; all steps, if the execution stops at its end forever
- * @returns the confirmed counterexample, or a sentence that says why it is none
+ * @returns the confirmed counterexample, or a sentence that explains why the lasso is not one
  */
 export function confirmLasso(
   configuration: Configuration,

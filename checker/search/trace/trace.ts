@@ -43,7 +43,7 @@ export interface TraceStep {
   readonly meanwhile?: StateForm;
   /** The scalar fields of a state-machine model that the action overwrites with the same value, such as a counter in a lost update. */
   readonly rewritten?: readonly string[];
-  /** The field of a state-machine model that the action reads without changing it, if it says so: the fake that async code queries. */
+  /** The field of a state-machine model that the action declares that it only reads, such as the fake that async code queries. */
   readonly reads?: string;
   readonly sent: readonly SentMessage[];
   /** If the step takes a message from the network, the number of the step that sent it; 0 if it was in flight initially. */

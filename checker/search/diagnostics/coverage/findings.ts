@@ -115,7 +115,7 @@ const MAX_GUARD_LENGTH = 60;
 const truncateGuard = (text: string): string =>
   text.length > MAX_GUARD_LENGTH ? `${text.slice(0, MAX_GUARD_LENGTH - 3).trimEnd()}...` : text;
 
-/** For the report after a pass, such as `every branch of models/raft.ts ran`; undefined if coverage says nothing. */
+/** Summarises coverage for the report of a pass, as in `every branch of models/raft.ts ran`; undefined if there is nothing to report. */
 export function coverageSummary(
   result: CheckResult,
 ): { readonly text: string; readonly isComplete: boolean } | undefined {
