@@ -26,7 +26,7 @@ export type Subject = ProtocolSubject<{ a: Local; b: Local }, unknown>;
 export type World = Subject['world'];
 
 /** Processes are given by number: all of a state, in order; both of a pair; of a step, 0 is the state before and 1 the state after. */
-export type Question =
+export type Condition =
   | { readonly about: 'low' | 'high' | 'count' | 'all of it' | 'equal'; readonly process: number }
   | { readonly about: 'up' | 'paused' | 'byzantine' | 'inbox'; readonly process: number }
   | { readonly about: 'alarm' | 'cut'; readonly process: number }
@@ -44,13 +44,13 @@ const ofCondition = fc.record({
 });
 
 /** Questions that depend only on local states, conditions and the history, not on messages and faults. */
-const ofProcesses: fc.Arbitrary<Question> = fc.oneof(
+const ofProcesses: fc.Arbitrary<Condition> = fc.oneof(
   { arbitrary: ofProcess, weight: 2 },
   ofCondition,
   fc.record({ about: fc.constantFrom('all low', 'history') }),
 );
 
-export const questions: fc.Arbitrary<Question> = fc.oneof(
+export const conditions: fc.Arbitrary<Condition> = fc.oneof(
   ofProcess,
   ofCondition,
   fc.record({ about: fc.constantFrom('inbox', 'cut'), process: fc.nat(3) }),
@@ -63,7 +63,7 @@ export interface PropertyTable {
   readonly kind: Exclude<SafetyKind, 'refinement'>;
   readonly over: 'whole' | 'each' | 'pair';
   readonly role: Name;
-  readonly tree: Tree<Question, Verdict>;
+  readonly tree: Tree<Condition, Verdict>;
 }
 
 /** Properties of states that read local states alone. */
@@ -94,29 +94,29 @@ export const propertyTables = (roles: readonly Name[]): fc.Arbitrary<PropertyTab
     fc.record({
       kind: fc.constantFrom('invariant', 'step-invariant'),
       ...about,
-      tree: trees(questions, verdicts(true)),
+      tree: trees(conditions, verdicts(true)),
     }),
     fc.record({
       kind: fc.constantFrom('reachable', 'reachable-step', 'deadlock-free'),
       ...about,
-      tree: trees(questions, verdicts(false)),
+      tree: trees(conditions, verdicts(false)),
     }),
   );
 };
 
-export type About = readonly (readonly [ProcessId | undefined, Local])[];
+export type ProcessStates = readonly (readonly [ProcessId | undefined, Local])[];
 
 const verdictOn = (
   { tree }: PropertyTable,
-  processes: () => About,
+  processes: () => ProcessStates,
   world: World | undefined,
   fault?: string,
 ): Verdict => leafOf(tree, processes, world, fault);
 
 /** The leaf of a tree. Reads the world only as far as necessary. */
 export function leafOf<Leaf>(
-  tree: Tree<Question, Leaf>,
-  processes: () => About,
+  tree: Tree<Condition, Leaf>,
+  processes: () => ProcessStates,
   world: World | undefined,
   fault?: string,
 ): Leaf {
@@ -186,7 +186,7 @@ function isSo(
 }
 
 /** Every process of a view, in order. */
-export const everyone = ({ a, b }: Subject['view']): About =>
+export const allProcesses = ({ a, b }: Subject['view']): ProcessStates =>
   [a, b].flatMap((role) => role.toArray());
 
 /** Makes properties from tables. */
@@ -209,7 +209,7 @@ function propertyOf(table: PropertyTable, name: string): Property<Subject> {
     ),
   );
   const overState = (view: Subject['view'], world: World) =>
-    verdictOn(table, () => everyone(view), world);
+    verdictOn(table, () => allProcesses(view), world);
   const overStep = eachStep<Subject, Name>(role, (before, after, { self, kind }) =>
     verdictOn(
       table,
@@ -222,7 +222,7 @@ function propertyOf(table: PropertyTable, name: string): Property<Subject> {
     ),
   );
   const overStates = (before: Subject['view'], after: Subject['view']) =>
-    verdictOn(table, () => [...everyone(before), ...everyone(after)], undefined);
+    verdictOn(table, () => [...allProcesses(before), ...allProcesses(after)], undefined);
   const state = { whole: overState, each: overEach, pair: overPair }[table.over];
   const states = table.over === 'whole' ? overStates : overStep;
   switch (table.kind) {

@@ -252,7 +252,7 @@ export function protocolSpecOf(table: ProtocolTable): Spec {
             // The opening may send to two others.
             pings: atMostOverall(1 + 2 * opening.length, pingsIn),
           }),
-      ...(holdsFew(table.environment)
+      ...(limitsMessages(table.environment)
         ? {}
         : { inFlight: messagesInFlight(Math.max(bounds.inFlight, 2 * opening.length)) }),
       countOfA: atMost(bounds.count, 'a', countOf),
@@ -263,7 +263,7 @@ export function protocolSpecOf(table: ProtocolTable): Spec {
 }
 
 /** Whether the network limits the number of messages in flight. */
-export const holdsFew = ({ equalMessages, capacity }: EnvironmentDefinition<Name>): boolean =>
+export const limitsMessages = ({ equalMessages, capacity }: EnvironmentDefinition<Name>): boolean =>
   equalMessages === 'merged' || capacity !== undefined;
 
 const countOf = (local: Local): number => read(local).count;

@@ -98,17 +98,19 @@ function refining<S extends AnySubject, Question>(
 export const refiningSystems: fc.Arbitrary<Spec> = fc
   .tuple(
     ofSystems.systemTables,
-    fc.array(refinementTables(ofSystems.questions), { minLength: 1, maxLength: 3 }),
+    fc.array(refinementTables(ofSystems.conditions), { minLength: 1, maxLength: 3 }),
   )
   .map(([table, tables]) => {
     const ids = processes('process', table.processes);
-    return refining<SystemSubject<ofSystems.State>, ofSystems.Question>(
+    return refining<SystemSubject<ofSystems.State>, ofSystems.Condition>(
       ofSystems.systemSpecOf(table),
       tables,
       ids,
       ({ tree, marks }) =>
         (state) => ({
-          at: decide(tree, (question) => ofSystems.isSo(question, state, ids, ids[0]!)),
+          at: decide(tree, (question) =>
+            ofSystems.evaluateCondition(question, state, ids, ids[0]!),
+          ),
           marked: marks ? Set(ids.filter((id) => state.red.get(id, 0) > 0)) : Set(),
         }),
     );
@@ -118,17 +120,17 @@ export const refiningSystems: fc.Arbitrary<Spec> = fc
 export const refiningProtocols: fc.Arbitrary<Spec> = fc
   .tuple(
     protocolTables,
-    fc.array(refinementTables(ofProtocols.questions), { minLength: 1, maxLength: 3 }),
+    fc.array(refinementTables(ofProtocols.conditions), { minLength: 1, maxLength: 3 }),
   )
   .map(([table, tables]) =>
-    refining<ofProtocols.Subject, ofProtocols.Question>(
+    refining<ofProtocols.Subject, ofProtocols.Condition>(
       protocolSpecOf(table),
       tables,
       idsOf(table),
       ({ tree, marks }) =>
         (view, world) => ({
-          at: ofProtocols.leafOf(tree, () => ofProtocols.everyone(view), world),
-          marked: marks ? markedOf(ofProtocols.everyone(view)) : Set(),
+          at: ofProtocols.leafOf(tree, () => ofProtocols.allProcesses(view), world),
+          marked: marks ? markedOf(ofProtocols.allProcesses(view)) : Set(),
         }),
     ),
   );
@@ -138,5 +140,5 @@ const idsOf = ({ counts }: ProtocolTable): readonly ProcessId[] => [
   ...processes('b', counts.b),
 ];
 
-const markedOf = (all: ofProtocols.About): Set<ProcessId> =>
+const markedOf = (all: ofProtocols.ProcessStates): Set<ProcessId> =>
   Set(all.flatMap(([id, local]) => (id !== undefined && read(local).low > 0 ? [id] : [])));

@@ -32,7 +32,7 @@ export interface State {
 type Family = 'red' | 'blue';
 
 /** Processes are given by number; -1 is the member of the action. */
-export type Question =
+export type Condition =
   | {
       readonly about: 'x' | 'left' | 'right' | 'bag' | 'red all' | 'blue none';
       readonly value: number;
@@ -62,7 +62,7 @@ const value = fc.nat(1);
 const family = fc.constantFrom<Family>('red', 'blue');
 const process = fc.integer({ min: -1, max: 2 });
 
-export const questions: fc.Arbitrary<Question> = fc.oneof(
+export const conditions: fc.Arbitrary<Condition> = fc.oneof(
   fc.record({ about: fc.constantFrom('x', 'left', 'right', 'bag', 'red all', 'blue none'), value }),
   fc.record({ about: fc.constantFrom('key', 'has', 'update'), family, process, value }),
 );
@@ -84,15 +84,18 @@ const answers: fc.Arbitrary<Answer> = fc.oneof(
 
 interface PropertyTable {
   readonly kind: Exclude<SafetyKind, 'refinement'>;
-  readonly before: Tree<Question, Verdict>;
+  readonly before: Tree<Condition, Verdict>;
   /** The tree for the state after the step, if the property has one. */
-  readonly after: Tree<Question, Verdict>;
+  readonly after: Tree<Condition, Verdict>;
 }
 
 export interface SystemTable {
   readonly processes: number;
   readonly initial: readonly { readonly x: number; readonly red: number; readonly bag: number }[];
-  readonly actions: readonly { readonly forEach: boolean; readonly tree: Tree<Question, Answer> }[];
+  readonly actions: readonly {
+    readonly forEach: boolean;
+    readonly tree: Tree<Condition, Answer>;
+  }[];
   readonly most: number | undefined;
   readonly properties: readonly PropertyTable[];
 }
@@ -100,13 +103,13 @@ export interface SystemTable {
 const propertyTables = fc.oneof(
   fc.record<PropertyTable>({
     kind: fc.constantFrom('invariant', 'step-invariant'),
-    before: trees(questions, verdicts(true)),
-    after: trees(questions, verdicts(true)),
+    before: trees(conditions, verdicts(true)),
+    after: trees(conditions, verdicts(true)),
   }),
   fc.record<PropertyTable>({
     kind: fc.constantFrom('reachable', 'reachable-step', 'deadlock-free'),
-    before: trees(questions, verdicts(false)),
-    after: trees(questions, verdicts(false)),
+    before: trees(conditions, verdicts(false)),
+    after: trees(conditions, verdicts(false)),
   }),
 );
 
@@ -117,7 +120,7 @@ export const systemTables: fc.Arbitrary<SystemTable> = fc.record({
     minLength: 1,
     maxLength: 3,
   }),
-  actions: fc.array(fc.record({ forEach: fc.boolean(), tree: trees(questions, answers) }), {
+  actions: fc.array(fc.record({ forEach: fc.boolean(), tree: trees(conditions, answers) }), {
     minLength: 3,
     maxLength: 6,
   }),
@@ -164,8 +167,8 @@ function propertyOf(
   name: string,
   ids: readonly ProcessId[],
 ): Property<SystemSubject<State>> {
-  const verdict = (tree: Tree<Question, Verdict>, state: State): Verdict =>
-    decide(tree, (question) => isSo(question, state, ids, ids[0]!));
+  const verdict = (tree: Tree<Condition, Verdict>, state: State): Verdict =>
+    decide(tree, (question) => evaluateCondition(question, state, ids, ids[0]!));
   const ofState = (state: State) => verdict(before, state);
   const ofStep = (one: State, other: State) => {
     const first = verdict(before, one);
@@ -189,8 +192,8 @@ const processOf = (number: number, ids: readonly ProcessId[], self: ProcessId): 
   number < 0 ? self : ids[number % ids.length]!;
 
 /** Evaluates a condition, reading the state only as far as necessary. */
-export function isSo(
-  question: Question,
+export function evaluateCondition(
+  question: Condition,
   state: State,
   ids: readonly ProcessId[],
   self: ProcessId,
@@ -220,12 +223,12 @@ export function isSo(
 }
 
 function answerOf(
-  tree: Tree<Question, Answer>,
+  tree: Tree<Condition, Answer>,
   state: State,
   ids: readonly ProcessId[],
   self: ProcessId,
 ): Changes<State> {
-  const answer = decide(tree, (question) => isSo(question, state, ids, self));
+  const answer = decide(tree, (question) => evaluateCondition(question, state, ids, self));
   if (answer === false || answer === null || answer === undefined) return answer;
   const changed = (change: Change) => changeOf(change, state, ids, self);
   return isOne(answer) ? changed(answer) : answer.map(changed);

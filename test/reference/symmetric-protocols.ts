@@ -25,7 +25,7 @@ import type { Property } from '../../checker/language/property/property.ts';
 import type { EnvironmentDefinition } from '../../checker/language/spec/environment.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { environments, type Feature, isTimed } from './random-environments.ts';
-import { holdsFew } from './random-protocols.ts';
+import { limitsMessages } from './random-protocols.ts';
 
 type Name = 'a' | 'b';
 
@@ -416,7 +416,7 @@ export function symmetricSpecOf(table: SymmetricTable): Spec {
     ...table.environment,
     bounds: {
       order: atMost(1, 'a', ({ order }) => order.size),
-      ...(holdsFew(table.environment) ? {} : { inFlight: messagesInFlight(table.inFlight) }),
+      ...(limitsMessages(table.environment) ? {} : { inFlight: messagesInFlight(table.inFlight) }),
       sum: atMostOverall(table.sum, ({ a }) => a.count(({ seen }) => seen.size > 0)),
     },
     properties: propertiesOf(table.limits),

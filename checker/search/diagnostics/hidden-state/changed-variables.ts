@@ -11,7 +11,7 @@ import { isRising } from '../../../language/values/rising.ts';
 import { unwrapFunction } from '../../../language/values/wrappers.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';
 import { type ScopesOf, scriptUrlOf, withScopes } from './closure-inspection.ts';
-import { functionsIn, isObject } from './constants-in-scope.ts';
+import { functionsIn, isObjectOrFunction } from './constants-in-scope.ts';
 import { changedInputs } from './external-inputs.ts';
 import { hiddenContents, isProxy } from './hidden-contents.ts';
 import { isBundled, readableVariables } from './readable-variables.ts';
@@ -138,7 +138,7 @@ const valuesFor = (keys: Iterable<object>, object: object): readonly unknown[] =
 
 /** The value, if it is mutable. Record types are left out, because they initialise themselves on their first call. */
 function mutableIn(value: unknown): readonly object[] {
-  if (!isObject(value)) return [];
+  if (!isObjectOrFunction(value)) return [];
   // A proxy may throw an exception when a field is read.
   if (isProxy(value)) return [value];
   if (isImmutable(value) && !isMutable(value)) return [];

@@ -31,7 +31,7 @@ const objectsInScope = (value: unknown): ReadonlySet<object> =>
 
 /** The functions in plain objects and arrays. */
 export function functionsIn(value: unknown, seen: Set<unknown> = new Set()): readonly object[] {
-  if (!isObject(value) || seen.has(value)) return [];
+  if (!isObjectOrFunction(value) || seen.has(value)) return [];
   seen.add(value);
   if (typeof value === 'function') return [unwrapFunction(value)];
   return isPlain(value) || Array.isArray(value)
@@ -41,9 +41,9 @@ export function functionsIn(value: unknown, seen: Set<unknown> = new Set()): rea
 
 /** The object in a variable, and the static fields of a class. */
 const objectsIn = ([value]: readonly [unknown, string]): readonly object[] =>
-  [value, ...(typeof value === 'function' ? Object.values(value) : [])].filter(isObject);
+  [value, ...(typeof value === 'function' ? Object.values(value) : [])].filter(isObjectOrFunction);
 
-export const isObject = (value: unknown): value is object =>
+export const isObjectOrFunction = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);
 
 /** The depth to which the parts of a module's constants are collected, as in `CONFIG.modes.idle`. */

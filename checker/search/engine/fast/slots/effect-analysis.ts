@@ -10,7 +10,7 @@ import { isPlain } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { unwrapFunction } from '../../../../language/values/wrappers.ts';
 import { type ScopesOf, withScopes } from '../../../diagnostics/hidden-state/closure-inspection.ts';
-import { isObject } from '../../../diagnostics/hidden-state/constants-in-scope.ts';
+import { isObjectOrFunction } from '../../../diagnostics/hidden-state/constants-in-scope.ts';
 import { isProxy } from '../../../diagnostics/hidden-state/hidden-contents.ts';
 import { childrenOf, type FunctionSyntax, syntaxOf } from '../../function-syntax.ts';
 import * as allowed from './allow-list.ts';
@@ -41,7 +41,8 @@ class Analysis {
 
   /** Whether a value is plain data, or a function without effects, or is made of such values. */
   isSafe(value: unknown): boolean {
-    if (!isObject(value) || value instanceof ProcessId || this.#seen.has(value)) return true;
+    if (!isObjectOrFunction(value) || value instanceof ProcessId || this.#seen.has(value))
+      return true;
     this.#seen.add(value);
     if (isProxy(value)) return false;
     if (typeof value === 'function') return this.isSafeFunction(unwrapFunction(value), false);
