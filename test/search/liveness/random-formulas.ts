@@ -23,7 +23,7 @@ import {
   isTrueOf,
   judgeFormula,
   type Told,
-} from './formula-judge.ts';
+} from './formula-oracle.ts';
 
 const MOST = 4;
 const ACTIONS = ['a', 'b', 'c'];
