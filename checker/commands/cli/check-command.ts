@@ -102,7 +102,7 @@ export async function runCheck(
       page: () => reportPage(all, errors, report('text', true), io.bundle, io.files.read),
       traces: all.flatMap((one) => one.traces),
       suites: () => [...errors.map(suiteOfError), ...done.flatMap((one) => suitesOf(one, io))],
-      results: done.map(({ report: answer }) => answer.result),
+      results: done.map(({ report }) => report.result),
       configurations: done.flatMap((one) => one.configurations),
     },
     io,
@@ -191,16 +191,16 @@ function rejectStateOptions({ name, model }: Spec, { time, outputs }: CheckReque
 
 /** The finished and unfinished scopes of a check; undefined if it has a result that further searches would not change. */
 function scopesToContinue({
-  report: answer,
+  report,
   configurations,
   code,
 }: FinishedCheck): ScopeProgress | undefined {
-  const results = answer.result.scopes ?? [answer.result];
+  const results = report.result.scopes ?? [report.result];
   if (results.some(({ stopped }) => stopped === 'interrupted' || stopped === 'depth'))
     return undefined;
   const complete = results.filter((result) => result.complete);
   const unfinished = configurations.filter((_, at) => !results[at]?.complete);
-  const expectation = expectationOf(answer);
+  const expectation = expectationOf(report);
   const isViolated = expectation === 'another violated';
   const isOpen =
     code === EXIT.ok ||
@@ -218,15 +218,15 @@ async function spendRemainingBudget(
   tools: CommandContext,
   secondsLeft: () => number,
 ): Promise<FinishedCheck> {
-  const { io, runSearch, concurrency: lanes } = tools;
-  const { spec, report: answer } = checked;
+  const { io, runSearch, concurrency } = tools;
+  const { spec, report } = checked;
   const { keep, variant, engine, symmetry } = request;
-  const { strategy } = answer.result;
+  const { strategy } = report.result;
   // A variant may declare a guided search, whose rounds should not be repeated.
-  const seed = strategy === 'guided' ? nextSeed(answer.seed) : answer.seed;
+  const seed = strategy === 'guided' ? nextSeed(report.seed) : report.seed;
   const { program, holds } = io.onDisk('');
   const version = `${program} ${holds}`;
-  const progressFile = keep ? new SavedSearches(keep, answer.result, version, io.files) : undefined;
+  const progressFile = keep ? new SavedSearches(keep, report.result, version, io.files) : undefined;
   const line = new ProgressLine(io.err);
   const elapsed = startStopwatch();
   const activity = scopes.unfinished.length === 0 ? 'larger searches' : 'guided search';
@@ -239,7 +239,7 @@ async function spendRemainingBudget(
     const limits = limitsWithMemory(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const context = { spec, variant, runSearch, options };
-    const widened = await widen(context, scopes, { concurrency: lanes, secondsLeft }, progressFile);
+    const widened = await widen(context, scopes, { concurrency, secondsLeft }, progressFile);
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();
@@ -254,7 +254,7 @@ async function spendRemainingBudget(
 
 /** Turns the result of a later search into a check of its own. */
 async function finishViolation(
-  { spec, report: answer }: FinishedCheck,
+  { spec, report }: FinishedCheck,
   result: CheckResult,
   seed: number,
   request: CheckRequest,
@@ -266,7 +266,7 @@ async function finishViolation(
   return finishCheck(
     spec,
     [configuration],
-    { ...answer, ...found, hasDeclaredSettings, seed },
+    { ...report, ...found, hasDeclaredSettings, seed },
     { ...request, seed, show: undefined },
     tools,
   );

@@ -10,7 +10,7 @@ export const EXIT = {
   ok: 0,
   /** A property is violated, an expected violation or a witness was not found, a strict check has a warning, or a trace does not replay. */
   violated: 1,
-  /** Bad usage, bad parameters, or a faulty model. */
+  /** Bad usage, bad parameters, or an invalid model. */
   usage: 2,
   /** A limit was reached first. */
   inconclusive: 3,

@@ -65,7 +65,7 @@ export async function runExplore(
 async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io: Io) {
   const isTrace = request.spec.endsWith('.json');
   const start = await runInMacrotask(() =>
-    (isTrace ? savedWalk : chosenStart)(request, loaded, io),
+    (isTrace ? savedWalk : initialWalk)(request, loaded, io),
   );
   requireFeature(start.spec, specNamed(loaded.specs, start.spec).model, 'states', 'The explorer');
   const { specs } = selectSpecs(loaded, isTrace ? start.spec : request.spec);
@@ -78,7 +78,7 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
  * An empty walk (the explorer's path through the model) in the chosen variant, scope and settings. @throws UsageError if one of them does
  * not exist
  */
-function chosenStart(request: ExploreRequest, loaded: LoadedSpecs): Walk {
+function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): Walk {
   const [spec] = selectSpecs(loaded, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
   const { scope = scopesOf(spec, false)[0] } = request;

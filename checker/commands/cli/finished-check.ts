@@ -69,28 +69,28 @@ interface FinishedWidening extends WideningResult {
 /** The violation that `--for` has found, if it replaces the verdict on the scopes. Only a verdict of HOLDS is not replaced. */
 export const supersedingViolation = ({
   report,
-  widening: beyond,
+  widening,
 }: FinishedCheck): FinishedCheck | undefined =>
-  report.result.outcome === 'holds' ? undefined : beyond?.violation;
+  report.result.outcome === 'holds' ? undefined : widening?.violation;
 
 /** The whole report of a check. @param isDetailed whether a text report lists everything, as JSON always does */
 export function formatReport(
-  one: FinishedCheck,
+  check: FinishedCheck,
   format: Format,
   colours: Colours,
   isDetailed: boolean,
 ): string {
-  const { spec, report, traces, widening: beyond } = one;
+  const { spec, report, traces, widening } = check;
   if (format === 'text') {
     const shown = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
-    const scopes = supersedingViolation(one) ? '' : terminalReport(report, colours, shown);
-    return `${scopes}${formatWidening(one, colours, isDetailed)}`;
+    const scopes = supersedingViolation(check) ? '' : terminalReport(report, colours, shown);
+    return `${scopes}${formatWidening(check, colours, isDetailed)}`;
   }
-  const found = beyond?.violation?.report;
+  const found = widening?.violation?.report;
   const violation = found ? { ...jsonReport(found), command: reproduceCommand(spec, found) } : null;
   return formatJsonFile({
-    ...jsonReport((supersedingViolation(one) ?? one).report),
-    ...(beyond && { beyond: { ...jsonWidening(beyond), violation } }),
+    ...jsonReport((supersedingViolation(check) ?? check).report),
+    ...(widening && { beyond: { ...jsonWidening(widening), violation } }),
   });
 }
 
@@ -108,28 +108,28 @@ function formatTraces(
 
 /** The part of a text report that follows the report of the scopes. It is empty without `--for`. */
 export function formatWidening(
-  { spec, widening: beyond }: FinishedCheck,
+  { spec, widening }: FinishedCheck,
   colours: Colours,
   isDetailed: boolean,
 ): string {
-  if (beyond === undefined) return '';
-  const { violation } = beyond;
-  const searches = wideningReport(spec, beyond, colours);
+  if (widening === undefined) return '';
+  const { violation } = widening;
+  const searches = wideningReport(spec, widening, colours);
   if (violation === undefined) return searches;
   return `${searches}${formatReport(violation, 'text', colours, isDetailed)}${reproduceAdvice(spec, violation.report)}`;
 }
 
 /** A check in the form that the CI formats take. A violation that `--for` has found is a suite of its own. */
-export function suitesOf(one: FinishedCheck, { files }: Io): readonly Suite[] {
-  const { spec, report, widening: beyond } = one;
+export function suitesOf(check: FinishedCheck, { files }: Io): readonly Suite[] {
+  const { spec, report, widening } = check;
   const locator = locatorFor(spec, files);
-  const found = beyond?.violation?.report;
+  const found = widening?.violation?.report;
   const suites = [
-    ...(supersedingViolation(one) ? [] : [suiteOfCheck(report, locator)]),
+    ...(supersedingViolation(check) ? [] : [suiteOfCheck(report, locator)]),
     ...(found ? [{ ...suiteOfCheck(found, locator), command: reproduceCommand(spec, found) }] : []),
   ];
   return suites.map((suite, at) =>
-    beyond && at === 0 ? { ...suite, notes: wideningNotes(spec, beyond) } : suite,
+    widening && at === 0 ? { ...suite, notes: wideningNotes(spec, widening) } : suite,
   );
 }
 

@@ -24,20 +24,20 @@ const EXIT_CODES = { holds: EXIT.ok, violated: EXIT.violated, inconclusive: EXIT
  */
 export async function runHistory(
   { spec, files, states }: HistoryRequest,
-  { modules, errors: faults }: LoadedSpecs,
+  { modules, errors }: LoadedSpecs,
   io: Io,
 ): Promise<ExitCode> {
-  if (faults[0] !== undefined) throw new ModelError(faults[0].message);
+  if (errors[0] !== undefined) throw new ModelError(errors[0].message);
   const checkFile = createFileCheck(spec, isFile(spec) ? modules[0] : undefined, states);
   const colours = createColours(io.out.isTerminal);
   const codes: ExitCode[] = [];
   for (const file of files) {
-    const { outcome, text, picture } = checkFile(file, [...io.files.lines(file)]);
+    const { outcome, text, picture: diagram } = checkFile(file, [...io.files.lines(file)]);
     io.out.write(`  ${colourOf(outcome, colours)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`);
     codes.push(EXIT_CODES[outcome]);
-    if (picture === undefined) continue;
+    if (diagram === undefined) continue;
     const name = file.replace(/^[./\\]+/, '').replace(/\.\w+$/, '');
-    const diagramFile = { path: `${folderOf(`histories/${name}`)}.svg`, text: () => picture };
+    const diagramFile = { path: `${folderOf(`histories/${name}`)}.svg`, text: () => diagram };
     io.out.write(savedFileLines(await saveFiles([diagramFile], io.files), colours));
   }
   return [EXIT.violated, EXIT.inconclusive].find((code) => codes.includes(code)) ?? EXIT.ok;

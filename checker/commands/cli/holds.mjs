@@ -108,7 +108,7 @@ function ownModule(name) {
 function writeProgram(command, files) {
   const text = JSON.stringify;
   const nameOf = (file) => relative('.', file).replaceAll(sep, '/');
-  // Each module is loaded by itself, so that a faulty one does not stop the others.
+  // Each module is loaded by itself, so that a broken one does not stop the others.
   const modules = files.map((file) => `  ${text(nameOf(file))}: () => import(${text(file)}),\n`);
   const program = [
     `import { runHere } from ${text(ownModule('node'))};`,

@@ -108,22 +108,13 @@ export const describeLateFailure = (error: unknown): string | undefined =>
 function dropDuplicateNames(specs: readonly Spec[], errors: readonly CheckError[]): LoadedSpecs {
   const names = specs.map(({ name }) => name);
   const shared = new Set(names.filter((name, at) => names.indexOf(name) !== at));
-  return {
-    specs: specs.filter(({ name }) => !shared.has(name)),
-    modules: [],
-    errors: [
-      ...errors,
-      ...[...shared].map((name) =>
-        duplicateNameError(
-          name,
-          specs.filter((one) => one.name === name),
-        ),
-      ),
-    ],
-  };
+  const clashes = [...shared].map((name) => duplicateNameError(name, specs));
+  const unique = specs.filter(({ name }) => !shared.has(name));
+  return { specs: unique, modules: [], errors: [...errors, ...clashes] };
 }
 
-function duplicateNameError(name: string, duplicates: readonly Spec[]): CheckError {
+function duplicateNameError(name: string, specs: readonly Spec[]): CheckError {
+  const duplicates = specs.filter((spec) => spec.name === name);
   const files = [...new Set(duplicates.flatMap(({ file }) => file ?? []))];
   const number = duplicates.length === 2 ? 'two' : duplicates.length;
   const where = files.length === 0 ? '' : ` (in ${files.join(' and ')})`;
@@ -180,7 +171,7 @@ export const isFile = (argument: string): boolean => /\.[cm]?[jt]sx?$/.test(argu
 export function selectSpecs(
   { specs, errors }: LoadedSpecs,
   argument: string | undefined,
-): Pick<LoadedSpecs, 'specs' | 'faults'> {
+): Pick<LoadedSpecs, 'specs' | 'errors'> {
   if (argument === undefined || isFile(argument)) return { specs, errors };
   const error = errors.find(({ spec }) => spec === argument);
   if (error !== undefined) throw new ModelError(error.message);

@@ -27,13 +27,13 @@ import type { LogRequest } from './request.ts';
  */
 export async function runLog(
   { files, format, report, write, seed }: LogRequest,
-  { modules, errors: faults }: LoadedSpecs,
+  { modules, errors }: LoadedSpecs,
   io: Io,
 ): Promise<ExitCode> {
   const [mapping, another] = modules.flatMap((one) => Object.values(one)).filter(isLogMapping);
   if (mapping === undefined)
     throw new ModelError(
-      faults[0]?.message ?? 'The first file must export a log mapping created with logOf.',
+      errors[0]?.message ?? 'The first file must export a log mapping created with logOf.',
     );
   if (another !== undefined)
     throw new UsageError(

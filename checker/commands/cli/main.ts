@@ -60,7 +60,7 @@ export async function main(
     const onOutput = (text: string) => err.write(text);
     const pool = new SearchPool({ script, maxSearches: max, megabytes, onOutput }, searchInThread);
     try {
-      const concurrency = { most: max, served: () => max };
+      const concurrency = { max, available: () => max };
       return await dispatch(request, all, { io, runSearch: pool.run, concurrency });
     } finally {
       pool.close();

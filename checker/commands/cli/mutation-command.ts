@@ -99,7 +99,7 @@ export async function runMutation(
 async function widenSurvivors(
   rows: readonly Row[],
   request: MutationRequest,
-  { io, runSearch, concurrency: lanes }: CommandContext,
+  { io, runSearch, concurrency }: CommandContext,
   signal: AbortSignal,
   seconds: number,
 ): Promise<void> {
@@ -119,7 +119,7 @@ async function widenSurvivors(
     const widened = await widen(
       { spec, removal: mutant.removal, runSearch, options },
       { complete: scopes, unfinished: [] },
-      { concurrency: lanes, secondsLeft: () => end - elapsed() },
+      { concurrency, secondsLeft: () => end - elapsed() },
     );
     line.end();
     if (signal.aborted) return;

@@ -95,8 +95,8 @@ export async function runRegression(
   const overall = resultsFiles(names, knowsAll, fresh, io.files);
   const shared = await compareFiles(overall.files, request.update, io.files, overall.isEquivalent);
   const holding = results
-    .filter(({ report: answer }) => answer.violates === undefined && isAsDeclared(answer))
-    .map(({ report: answer }) => answer.result.spec);
+    .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
+    .map(({ report }) => report.result.spec);
   const knows = { all: knowsAll && request.spec === undefined, holding };
   const obsolete = await findObsoleteFiles(selected, knows, io.files);
   const isRemoved = request.update && !isInterrupted;
@@ -113,7 +113,7 @@ export async function runRegression(
       report: (format) => (format === 'text' ? lines() : '') + report(format, createColours(false)),
       traces: [],
       configurations: [],
-      results: results.map(({ report: answer }) => answer.result),
+      results: results.map(({ report }) => report.result),
       suites: () => [
         ...done.map((one) =>
           isCheckError(one)
@@ -150,11 +150,9 @@ function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): Re
 
 /** The results of a spec for `results.json`; none unless it and all its variants are as expected. */
 function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecResults[] {
-  const [original, ...variants] = done.filter(
-    ({ report: answer }) => answer.result.spec === spec.name,
-  );
+  const [original, ...variants] = done.filter(({ report }) => report.result.spec === spec.name);
   if (original === undefined || variants.length < Object.keys(spec.variants).length) return [];
-  const reports = variants.map(({ report: answer }) => answer);
+  const reports = variants.map(({ report }) => report);
   const isComplete = [original.report, ...reports].every(isAsDeclared);
   const diagram = original.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
   return isComplete ? [collectSpecResults(spec, diagram, original.report, reports)] : [];
@@ -187,24 +185,24 @@ async function checkAndCompare(
   // Otherwise the original model is the spec itself, which is checked before its variants.
   const isMixed = change && changesModel(change) && Object.keys(change.set).length > 0;
   const originalFails = isMixed && (await failsAnyway(spec, searched, request, tools, signal));
-  const answer = originalFails ? { ...searched, failsAnyway: true } : searched;
-  const normalRun = answer.result.properties.find(({ name }) => name === spec.normalRun);
+  const report = originalFails ? { ...searched, failsAnyway: true } : searched;
+  const normalRun = report.result.properties.find(({ name }) => name === spec.normalRun);
   const property =
     variant === undefined
       ? normalRun
-      : expectationOf(answer) === 'as expected'
-        ? failureToShow(answer)
+      : expectationOf(report) === 'as expected'
+        ? failureToShow(report)
         : undefined;
-  const trace = property && answer.traceOf(property);
+  const trace = property && report.traceOf(property);
   const { files } = tools.io;
   // `check NAME` skips the deep scopes.
-  const scope = isDeep(answer.result.scope) ? answer.result.scope : undefined;
+  const scope = isDeep(report.result.scope) ? report.result.scope : undefined;
   const command = checkCommand(spec, { variant, scope });
-  if (trace === undefined) return { report: answer, command, files: [] };
+  if (trace === undefined) return { report, command, files: [] };
   const all = traceFiles(withRuleComments(trace, spec.file, files.read));
   const hasMeaning = traceEquivalence(trace, spec, files);
   return {
-    report: answer,
+    report,
     command,
     files: await compareFiles(all, request.update, files, hasMeaning),
   };

@@ -40,7 +40,7 @@ const selectionAndFlags = (spec: string, options: Options<'check'>) => {
 };
 
 /** `check NAME`: checks one spec or variant. */
-const checkOf = (spec: string, options: Options<'check'>) => {
+const singleCheckRequest = (spec: string, options: Options<'check'>) => {
   const { format = 'text', details = false, output = [], report, show, for: time, keep } = options;
   const page: readonly OutputFile[] =
     report === undefined ? [] : [{ format: 'html', path: report }];
@@ -109,7 +109,9 @@ function anyCheckRequest(
   if (options.from !== undefined) rejectConflictsWithFrom(options);
   rejectConflicts(options);
   const { sweep } = options;
-  return sweep === undefined ? checkOf(spec, options) : sweepRequest(spec, sweep, options);
+  return sweep === undefined
+    ? singleCheckRequest(spec, options)
+    : sweepRequest(spec, sweep, options);
 }
 
 /** @throws UsageError if the condition is truthy */
@@ -209,7 +211,7 @@ export const REQUESTS = {
 };
 
 export type SearchFlags = ReturnType<typeof searchFlags>;
-export type CheckRequest = ReturnType<typeof checkOf>;
+export type CheckRequest = ReturnType<typeof singleCheckRequest>;
 export type SweepRequest = ReturnType<typeof sweepRequest>;
 export type RegressionRequest = ReturnType<typeof regressionRequest>;
 export type MutationRequest = ReturnType<typeof mutationRequest>;

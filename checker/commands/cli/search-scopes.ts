@@ -48,7 +48,7 @@ export async function interruptible<Result>(
  * Searches a spec, or a variant of it, in its scopes, and shows the progress on standard error.
  * @param configurations one for each scope
  * @param label the text before the progress
- * @throws ModelError with the name of the spec, if the model or the spec is at fault
+ * @throws ModelError with the name of the spec, if the model or the spec is invalid
  */
 export async function searchScopes(
   configurations: readonly Configuration[],

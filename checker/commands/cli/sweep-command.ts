@@ -48,17 +48,17 @@ export async function runSweep(
       return { combination, scopes: distinctScopes(buildScopes(spec, { ...request, set })) };
     } catch (error) {
       // The model cannot be built with this combination of values.
-      if (error instanceof ModelError) return { combination, fault: toError(error) };
+      if (error instanceof ModelError) return { combination, modelError: toError(error) };
       throw error;
     }
   });
   const rows: SweepRow[] = [];
   const isInterrupted = await interruptible(io, async (signal) => {
-    const start = async ({ combination, scopes, fault }: (typeof plan)[number]) => {
-      if (fault !== undefined) return { combination, answer: fault };
+    const start = async ({ combination, scopes, modelError }: (typeof plan)[number]) => {
+      if (modelError !== undefined) return { combination, report: modelError };
       const label = `${Object.entries(combination).flat().join(' ')}  `;
       const found = searchScopes(scopes, request, tools, signal, label);
-      return { combination, answer: await found.catch(toError) };
+      return { combination, report: await found.catch(toError) };
     };
     for await (const row of runBatch(plan, start, signal)) rows.push(row);
     return signal.aborted;
@@ -69,7 +69,7 @@ export async function runSweep(
       : sweepTable(checkName(subject), rows, createColours(io.out.isTerminal)),
   );
   if (isInterrupted) return EXIT.interrupted;
-  const reports = rows.map(({ report: answer }) => answer);
+  const reports = rows.map(({ report }) => report);
   const codes = reports.flatMap((one) => (isCheckError(one) ? [] : exitCodeOf(one)));
   const errors = reports.filter(isCheckError);
   return exitCodeWithErrors(errors, codes.find((code) => code !== EXIT.ok) ?? EXIT.ok);

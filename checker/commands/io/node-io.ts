@@ -69,7 +69,7 @@ export function createNodeIo(takenByNpm: readonly string[]): Io {
   const write = stdout.write.bind(stdout);
   stdout.write = (text: string | Uint8Array) => stderr.write(text);
   publishCallsTo(shared, (activity) =>
-    parentPort?.postMessage({ place: escapeInvisible(activity) }),
+    parentPort?.postMessage({ activity: escapeInvisible(activity) }),
   );
   observeExternalInputs(process, fs);
   forbidCalls('crypto', crypto, ['randomBytes', 'randomFillSync', 'randomInt', 'randomUUID']);
@@ -115,7 +115,7 @@ export function createNodeIo(takenByNpm: readonly string[]): Io {
     async serve(respond, port) {
       const address = await serve(respond, port);
       // `loading/watch.mjs` restarts the program on the same port.
-      parentPort?.postMessage({ answer: new URL(address).port });
+      parentPort?.postMessage({ response: new URL(address).port });
       return address;
     },
     endsWithin: (seconds) => parentPort?.postMessage({ seconds }),

@@ -177,7 +177,7 @@ const VALIDATORS = {
  * const { outcome, counterexample } = await check(lockSpec);
  * ```
  *
- * @throws ModelError if the model or the spec is faulty
+ * @throws ModelError if the model or the spec is invalid
  * @throws UsageError in Bun, whose `node:inspector` cannot tell what the functions of a model read
  */
 export async function check(spec: Spec, options: CheckOptions = {}): Promise<Checked> {

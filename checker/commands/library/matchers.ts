@@ -54,8 +54,8 @@ export interface SpecMatchers {
   /** The lines of a log, or its text, are an execution of the model of a mapping (see `logOf`), and violate no property of its spec. */
   toBeARunOf(mapping: LogMapping): void;
   /** The calls of a `recorder` are linearizable: in some order, the sequential specification returns all their results. */
-  toBeLinearizable<C extends Call, Answer, State>(
-    object: SequentialObject<C, Answer, State>,
+  toBeLinearizable<C extends Call, Result, State>(
+    object: SequentialObject<C, Result, State>,
     options?: HistoryOptions,
   ): void;
   /** The recorded `transactions` are isolated from each other as a level promises: `toBeIsolated('snapshot isolation')`. */
@@ -85,10 +85,10 @@ export const matchers = {
       message: () => formatLogReport(comparison, createColours(false), trace && traceToText(trace)),
     };
   },
-  toBeLinearizable<C extends Call, Answer, State>(
+  toBeLinearizable<C extends Call, Result, State>(
     this: Context,
     history: readonly RecordedCall<C>[],
-    object: SequentialObject<C, Answer, State>,
+    object: SequentialObject<C, Result, State>,
     options?: HistoryOptions,
   ) {
     return historyMatch(this.isNot, checkHistory(history, object, options));

@@ -133,7 +133,7 @@ export class SearchPool {
     const request = { ...selectionOf(configuration), options: { ...others, limits } };
     // The system kills processes when memory runs out.
     const json = await this.#processes
-      .answer(this.#machine.script, request, signal)
+      .run(this.#machine.script, request, signal)
       .catch(() => undefined);
     const response: SearchResponse | undefined = json && JSON.parse(json);
     const result = response && unwrapResponse(response);

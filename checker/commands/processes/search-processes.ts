@@ -29,7 +29,7 @@ interface ChildProgram {
 
 /** A message from `loading/child.mjs`: a `SearchResponse` as JSON, or the progress of the search. */
 interface ChildMessage {
-  readonly answer?: string;
+  readonly response?: string;
   readonly progress?: SearchProgress;
 }
 
@@ -54,7 +54,7 @@ export class SearchProcesses {
    * @returns a `SearchResponse` as JSON
    * @throws Error if the process was killed
    */
-  async answer(
+  async run(
     script: string,
     request: SearchRequest,
     signal?: AbortSignal,
@@ -70,10 +70,10 @@ export class SearchProcesses {
     this.#busy.add(child);
     let isReusable = false;
     try {
-      const answer = await child.answer(request, onProgress);
+      const response = await child.run(request, onProgress);
       // The supervisor of an interrupted process ends it at the next signal, or if a function takes long.
-      isReusable = child.isRunning && !signal?.aborted && !ranOutOfMemory(answer);
-      return answer;
+      isReusable = child.isRunning && !signal?.aborted && !ranOutOfMemory(response);
+      return response;
     } finally {
       signal?.removeEventListener('abort', stop);
       this.#busy.delete(child);
@@ -93,7 +93,8 @@ export class SearchProcesses {
   }
 }
 
-export const ranOutOfMemory = (answer: string): boolean => answer.includes('"stopped":"memory"');
+export const ranOutOfMemory = (response: string): boolean =>
+  response.includes('"stopped":"memory"');
 
 /** One child process. */
 class SearchProcess {
@@ -120,7 +121,7 @@ class SearchProcess {
   }
 
   /** Runs a search. The response is a failure if the process ends by itself, even while it loads the program. */
-  answer(request: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
+  run(request: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
     return new Promise((resolve, reject) => {
       const onEnd = (code: number | null) => {
         if (code === null || code === EXIT_INTERRUPTED) return reject(new Error(KILLED));
@@ -129,12 +130,12 @@ class SearchProcess {
           JSON.stringify({ failure, message: this.#errorOutput.trim() } satisfies SearchResponse),
         );
       };
-      const onMessage = ({ answer, progress }: ChildMessage) => {
+      const onMessage = ({ response, progress }: ChildMessage) => {
         if (progress !== undefined) onProgress(progress);
-        if (answer === undefined) return;
+        if (response === undefined) return;
         this.#process.off('close', onEnd);
         this.#process.off('message', onMessage);
-        resolve(answer);
+        resolve(response);
       };
       this.#process.once('close', onEnd);
       this.#process.on('message', onMessage);

@@ -6,24 +6,19 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import type { SearchProgress } from '../../search/engine/result.ts';
+import type { Io } from '../io/io.ts';
 import type { SearchRequest, SearchResponse } from './messages.ts';
 
-/** The part of a command's `Io` that searches need. */
-interface SearchIo {
-  onInterrupt(stop: () => void): () => void;
-  endsWithin(seconds: number | undefined): void;
-}
-
 /** Runs the searches that another process sends to this thread. */
-export function serveSearches(specs: readonly Spec[], io: SearchIo): void {
+export function serveSearches(specs: readonly Spec[], io: Io): void {
   parentPort?.on('message', async (request: SearchRequest | 'interrupt') => {
     // `onInterrupt` handles it.
     if (request === 'interrupt') return;
     io.endsWithin(request.options.limits.seconds);
-    const answer = await handleRequest(request, specs, io);
+    const response = await handleRequest(request, specs, io);
     // `onInterrupt` calls `unref`, which would let this thread end.
     parentPort?.ref();
-    parentPort?.postMessage({ answer: JSON.stringify(answer) });
+    parentPort?.postMessage({ response: JSON.stringify(response) });
   });
 }
 
@@ -31,7 +26,7 @@ export function serveSearches(specs: readonly Spec[], io: SearchIo): void {
 async function handleRequest(
   request: SearchRequest,
   specs: readonly Spec[],
-  io: SearchIo,
+  io: Io,
 ): Promise<SearchResponse> {
   const controller = new AbortController();
   const removeHandler = io.onInterrupt(() => controller.abort());

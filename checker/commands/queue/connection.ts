@@ -6,7 +6,12 @@ import type { Redis } from 'ioredis';
 import { thrownMessage, UsageError } from '../../language/errors.ts';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { PREFIX } from './job.ts';
-import { findUsableServer, isPersistentError, publicAddress, refusalOf } from './probe-server.ts';
+import {
+  describeQueueError,
+  findUsableServer,
+  isPersistentError,
+  publicAddress,
+} from './probe-server.ts';
 
 /** A connection to a Redis server, and the packages of the queue, which are loaded only when a queue is used. */
 export interface QueueConnection {
@@ -51,7 +56,7 @@ export async function connect(url: string, warn: (line: string) => void): Promis
     address: publicAddress(server),
     // BullMQ would warn of the server once for each of its connections.
     options: { connection: redis, prefix: PREFIX, skipVersionCheck: true },
-    describeError: (error) => refusalOf(server, thrownMessage(error)),
+    describeError: (error) => describeQueueError(server, thrownMessage(error)),
   };
 }
 

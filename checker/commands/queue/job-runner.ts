@@ -78,7 +78,7 @@ export class JobRunner {
     // The worker reports errors of the server.
     const timer = setInterval(() => poll().catch(() => {}), POLL_INTERVAL);
     try {
-      return await this.#processes.answer(script, request, abandoned.signal, onProgress);
+      return await this.#processes.run(script, request, abandoned.signal, onProgress);
     } catch (error) {
       if (await this.#isWaiting(commandId)) throw error;
       return '';

@@ -33,7 +33,7 @@ export const isPersistentError = ({ message }: Error): boolean =>
   /\b(READONLY|OOM|NOPERM|MISCONF|NOREPLICAS|MOVED|CLUSTERDOWN)\b/.test(message);
 
 /** Explains in one line why a queue cannot be used, and what to do. */
-export function failureOf(url: URL, cause: string): string {
+export function describeQueueError(url: URL, cause: string): string {
   const remedy = REMEDIES.find(([pattern]) => pattern.test(cause))?.[1];
   const reason = cause.replace(/ (script: .*|Please report this\.)$/, '').replace(/\.?$/, '.');
   const line = `The queue at ${publicAddress(url)} cannot be used: ${reason}`;
@@ -63,7 +63,7 @@ export async function findUsableServer(
   }
   const moved = isRedirected ? undefined : redirectTarget(url, failure);
   if (moved !== undefined) return findUsableServer(moved, client, warn, true);
-  if (failure !== '') throw new UsageError(failureOf(url, failure));
+  if (failure !== '') throw new UsageError(describeQueueError(url, failure));
   const { maxmemory, maxmemory_policy: policy } = info;
   if (maxmemory !== '0' && policy !== 'noeviction')
     warn(

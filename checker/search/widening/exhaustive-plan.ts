@@ -87,10 +87,10 @@ export function chooseNextSearch(
   )) {
     const all = open.filter((one) => one.distance === distance);
     // The running searches need their share of the time, too.
-    const unfinished = all.filter(({ unfinished: cut }) => cut === undefined);
-    const [fresh] = unfinished.filter(isWaiting).toSorted(byOrder);
+    const untried = all.filter(({ unfinished }) => unfinished === undefined);
+    const [fresh] = untried.filter(isWaiting).toSorted(byOrder);
     if (fresh !== undefined) {
-      const share = shareOf(Math.max(MIN_PARTS, unfinished.length));
+      const share = shareOf(Math.max(MIN_PARTS, untried.length));
       return {
         parameters: fresh.parameters,
         seconds: Math.min(seconds, Math.max(MIN_SECONDS, share)),
@@ -103,8 +103,8 @@ export function chooseNextSearch(
 }
 
 /** The first of some unfinished searches, unless it would not get much more time than before. */
-function nextRetry(cut: readonly OpenSearch[], seconds: number): NextSearch | undefined {
-  const [first] = cut.toSorted(byOrder);
+function nextRetry(searches: readonly OpenSearch[], seconds: number): NextSearch | undefined {
+  const [first] = searches.toSorted(byOrder);
   return first?.unfinished !== undefined && seconds > RETRY_FACTOR * first.unfinished.seconds
     ? { parameters: first.parameters, seconds }
     : undefined;
@@ -133,8 +133,8 @@ function openAbove(
   raisable: readonly RaisableSetting[],
   results: SummaryIndex,
 ): readonly OpenSearch[] {
-  const first = { parameters: scope.parameters, ring: 0, isSize: false, expected: 0 };
-  const all: (Omit<OpenSearch, 'cut'> & { readonly result: SearchSummary | undefined })[] = [
+  const first = { parameters: scope.parameters, distance: 0, isSize: false, expected: 0 };
+  const all: (Omit<OpenSearch, 'unfinished'> & { readonly result: SearchSummary | undefined })[] = [
     { ...first, result: scope },
   ];
   const seen = new Set<string>();
@@ -159,7 +159,7 @@ function openAbove(
     }
   }
   return all.flatMap(({ result, ...one }) =>
-    result === undefined || result.end === 'cut' ? { ...one, cut: result } : [],
+    result === undefined || result.end === 'cut' ? { ...one, unfinished: result } : [],
   );
 }
 

@@ -96,4 +96,4 @@ const findWithHigherBounds = (
 export const smallestUnfinished = (state: ExhaustiveSearches): SearchSummary | undefined =>
   openSearches(state)
     .toSorted((one, other) => one.expected - other.expected)
-    .find(({ unfinished: cut }) => cut !== undefined && cut.states > 0)?.unfinished;
+    .find(({ unfinished }) => unfinished !== undefined && unfinished.states > 0)?.unfinished;

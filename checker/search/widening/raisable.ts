@@ -32,7 +32,7 @@ export function raisableSettings(
   ];
   return kinds.flatMap((one) => {
     const parameter = spec.parameters[one.name];
-    return parameter?.type === 'integer' ? [{ ...one, most: parameter.to }] : [];
+    return parameter?.type === 'integer' ? [{ ...one, max: parameter.to }] : [];
   });
 }
 
@@ -74,7 +74,7 @@ const maxOf = (parameter: Parameter | undefined): number =>
 /** The parameters with one of them higher by one; undefined if it is at its maximum. */
 export function increment(
   parameters: ParameterValues,
-  { name, max }: Pick<RaisableSetting, 'name' | 'most'>,
+  { name, max }: Pick<RaisableSetting, 'name' | 'max'>,
 ): ParameterValues | undefined {
   const value = parameters[name];
   return typeof value === 'number' && value < max

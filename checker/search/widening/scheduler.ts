@@ -145,14 +145,10 @@ export class SearchScheduler {
    * Records the end of a search, unless it was abandoned.
    * @param record returns the result to report, which for a round includes the earlier rounds
    */
-  #finish(
-    { error: fault }: PlannedOutcome,
-    seed: number,
-    record: () => CheckResult | undefined,
-  ): void {
+  #finish({ error }: PlannedOutcome, seed: number, record: () => CheckResult | undefined): void {
     if (this.#isDecided || this.#done.signal.aborted) return;
     const result = record();
-    if (fault !== undefined) this.errors.add(fault);
+    if (error !== undefined) this.errors.add(error);
     if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#expected)))
       this.violation = { result, seed };
     this.#plans.onResult();

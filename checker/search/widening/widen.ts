@@ -79,7 +79,7 @@ export async function widen(
     ({ parameters }) => !satisfiesAssumption(spec, parameters),
   );
   const context = { ...initial, breaksAssumption };
-  const { situation: exhaustive, guided } = createPlans(context, scopes, saved);
+  const { exhaustive, guided } = createPlans(context, scopes, saved);
   const rounds = guided.searched.reduce((sum, one) => sum + one.rounds, 0);
   const resumed = { searches: exhaustive.searched.length, rounds };
   const expected = variant === undefined ? undefined : spec.variants[variant]?.violates;
@@ -94,9 +94,9 @@ export async function widen(
   const { result, seed = options.seed } = scheduler.violation ?? {};
   const found = {
     scopes,
-    situation: exhaustive,
+    exhaustive,
     guided: guided.searched,
-    faults: [...scheduler.errors],
+    errors: [...scheduler.errors],
     seconds: total - budget.secondsLeft(),
     resumed,
     isOutdated: saved?.isOutdated ?? false,
@@ -146,5 +146,5 @@ function createPlans(
       !isWithinScopes &&
       isCovered(parameters, [...exhaustive.scopes, ...exhaustive.searched], raisable),
   );
-  return { situation: exhaustive, guided };
+  return { exhaustive, guided };
 }
