@@ -36,8 +36,8 @@ export function confirmDecisions(
   deadline: Deadline,
 ): readonly PropertyResult[] {
   setActivity('replaying the traces');
-  const resultOf = (property: Property<Subject>, at: number) => {
-    const decision = decisions[at]!;
+  const resultOf = (property: Property<Subject>, index: number) => {
+    const decision = decisions[index]!;
     if (decision.kind !== 'found') return resultWithoutPath(property, decision);
     const { result } = deadline.attempt(() => confirmPath(configuration, property, decision.path));
     return result ?? unconfirmed(property, decision.path);
@@ -48,11 +48,11 @@ export function confirmDecisions(
     failure &&
     (deadline.attempt(() => confirmException(configuration, failure)).result ??
       unconfirmed({ name: NO_EXCEPTION, kind: 'invariant' }, failure.path));
-  const violations = properties.map((one, at) =>
-    isWitness(one.kind) ? undefined : resultOf(one, at),
+  const violations = properties.map((property, index) =>
+    isWitness(property.kind) ? undefined : resultOf(property, index),
   );
   return [
-    ...properties.map((one, at) => violations[at] ?? resultOf(one, at)),
+    ...properties.map((property, index) => violations[index] ?? resultOf(property, index)),
     ...(exception ? [exception] : []),
   ];
 }
@@ -105,8 +105,9 @@ function confirmPath(
       : explainDecision(property, finalInput(execution)),
   );
   const explanation =
-    explanations.find((one) => typeof one !== 'string' && one.reason !== undefined) ??
-    explanations[0]!;
+    explanations.find(
+      (candidate) => typeof candidate !== 'string' && candidate.reason !== undefined,
+    ) ?? explanations[0]!;
   if (typeof explanation === 'string' || explanation.reason === undefined) {
     // An impure model is the most likely cause.
     assertPureAlong(configuration, executions);
@@ -151,7 +152,7 @@ function confirmException(
 ): PropertyResult {
   const exception = replayPath(configuration, path)
     .map((execution) => exceptionAt(configuration, execution))
-    .find((one) => one !== undefined);
+    .find((found) => found !== undefined);
   if (exception === undefined) throw error;
   return { name: NO_EXCEPTION, kind: 'invariant', status: 'violated', path, ...exception };
 }

@@ -90,16 +90,19 @@ async function exploreOnce(
   const probed = {
     ...configuration,
     model: { ...model, actions: model.actions.map((action) => withObserver(action, monitor)) },
-    properties: [...properties, ...monitor.probes.map((one) => toProperty(one, stops))],
+    properties: [...properties, ...monitor.probes.map((probe) => toProperty(probe, stops))],
   };
   const { decisions, ...statistics } = await engine.explore(probed, options);
   const { complete, restored, failure } = statistics;
-  const found = declared.map(({ kind }, at) => ({ kind, is: decisions[at]?.kind === 'found' }));
+  const found = declared.map(({ kind }, index) => ({
+    kind,
+    is: decisions[index]?.kind === 'found',
+  }));
   const isViolated = failure !== undefined || found.some(({ kind, is }) => is && !isWitness(kind));
   const paths = decisions
     .slice(properties.length)
     .flatMap((decision) => (decision.kind === 'found' ? decision.path : []))
-    .toSorted((one, other) => one.steps.length - other.steps.length);
+    .toSorted((left, right) => left.steps.length - right.steps.length);
   const monitored = await runInMacrotask((): MonitorResult => {
     const violations = (isViolated && !complete ? [] : paths).flatMap((path): PropertyResult[] => {
       // The state is one of the monitor's own model.
@@ -115,7 +118,7 @@ async function exploreOnce(
     });
     const refuted = monitor.refuted.map(findingKey);
     const unreached = monitor.probes
-      .filter((_, at) => decisions[properties.length + at]?.kind === 'nothing')
+      .filter((_, index) => decisions[properties.length + index]?.kind === 'nothing')
       .map((probe) => toProperty(probe, false));
     const isMarked = paths.length > 0;
     return { violations: violations.slice(0, 1), findings, refuted, isMarked, unreached };

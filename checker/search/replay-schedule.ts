@@ -43,5 +43,5 @@ export async function replaySchedule(
   return { verdict: 'differs', at: 'property', differences, current: trace };
 }
 
-export const isSameSchedule = (one: Trace['schedule'], other: Trace['schedule']): boolean =>
-  JSON.stringify(one) === JSON.stringify(other);
+export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
+  JSON.stringify(left) === JSON.stringify(right);

@@ -30,11 +30,11 @@ export async function combineScopeResults(
   const result = diagnose(configurations, results, allowSkippedWitnesses(configurations, combined));
   const traceOfProperty = (property: PropertyResult) => {
     const scope = property.scope ?? result.scope;
-    const configuration = configurations.find((one) => one.scope === scope);
+    const configuration = configurations.find((candidate) => candidate.scope === scope);
     return property.trace ?? (configuration && buildTrace(configuration, property, deadline));
   };
   const traces = await runInMacrotask(
-    () => new Map(result.properties.map((one) => [one, traceOfProperty(one)])),
+    () => new Map(result.properties.map((property) => [property, traceOfProperty(property)])),
   );
   return { result, traceOf: (property) => traces.get(property) };
 }
@@ -61,7 +61,11 @@ export function rejectOptionsForAnyNetwork(
   options: Readonly<Record<string, unknown>>,
 ): void {
   const option = Object.keys(options).find((name) => options[name]);
-  if (option === undefined || configurations.some((one) => !one.environment.isAnyNetwork)) return;
+  if (
+    option === undefined ||
+    configurations.some((candidate) => !candidate.environment.isAnyNetwork)
+  )
+    return;
   throw new UsageError(
     `${configurations[0]?.spec}: ${option} does not work with network=any, whose covering search keeps sets of states in memory and has an order of its own. Leave it out, or set network=unordered, loss=unlimited and duplication=unlimited.`,
   );

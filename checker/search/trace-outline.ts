@@ -17,8 +17,8 @@ export function buildTraceOutline(
     ...headingOf(configuration, conclusion),
     outline: true,
     initial,
-    steps: steps.map(({ transition, state }, at) => {
-      const { network: _, ...changed } = changedSlots(steps[at - 1]?.state ?? initial, state);
+    steps: steps.map(({ transition, state }, index) => {
+      const { network: _, ...changed } = changedSlots(steps[index - 1]?.state ?? initial, state);
       return { transition, changed, sent: [] };
     }),
     ...(loop !== undefined && { loop }),

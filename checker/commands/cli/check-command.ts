@@ -88,22 +88,22 @@ export async function runCheck(
     throw new UsageError(`${request.spec} does not export a spec.`);
   // A violation that --for has found is the verdict, so it comes first.
   const all = done.flatMap(
-    (one) => supersedingViolation(one) ?? [one.widening?.violation ?? [], one].flat(),
+    (check) => supersedingViolation(check) ?? [check.widening?.violation ?? [], check].flat(),
   );
   const report = (format: Format, isDetailed = request.details) =>
     [
       ...errors.map((failure) => formatError(failure, format)),
-      ...done.map((one) => formatReport(one, format, createColours(false), isDetailed)),
+      ...done.map((check) => formatReport(check, format, createColours(false), isDetailed)),
     ].join('');
   await writeOutputs(
     request,
     {
       report,
       page: () => reportPage(all, errors, report('text', true), io.bundle, io.files.read),
-      traces: all.flatMap((one) => one.traces),
-      suites: () => [...errors.map(suiteOfError), ...done.flatMap((one) => suitesOf(one, io))],
+      traces: all.flatMap((check) => check.traces),
+      suites: () => [...errors.map(suiteOfError), ...done.flatMap((check) => suitesOf(check, io))],
       results: done.map(({ report }) => report.result),
-      configurations: done.flatMap((one) => one.configurations),
+      configurations: done.flatMap((check) => check.configurations),
     },
     io,
   );
@@ -199,7 +199,7 @@ function scopesToContinue({
   if (results.some(({ stopped }) => stopped === 'interrupted' || stopped === 'depth'))
     return undefined;
   const complete = results.filter((result) => result.complete);
-  const unfinished = configurations.filter((_, at) => !results[at]?.complete);
+  const unfinished = configurations.filter((_, index) => !results[index]?.complete);
   const expectation = expectationOf(report);
   const isViolated = expectation === 'another violated';
   const isOpen =
@@ -238,8 +238,8 @@ async function spendRemainingBudget(
   const { widened, isInterrupted } = await interruptible(io, async (signal) => {
     const limits = limitsWithMemory(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
-    const context = { spec, variant, runSearch, options };
-    const widened = await widen(context, scopes, { concurrency, secondsLeft }, progressFile);
+    const searchContext = { spec, variant, runSearch, options };
+    const widened = await widen(searchContext, scopes, { concurrency, secondsLeft }, progressFile);
     return { widened, isInterrupted: signal.aborted };
   });
   line.end();

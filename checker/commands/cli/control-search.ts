@@ -23,7 +23,7 @@ export async function failsAnyway(
   spec: Spec,
   report: CheckReport,
   request: SearchFlags,
-  tools: CommandContext,
+  context: CommandContext,
   signal: AbortSignal,
 ): Promise<boolean> {
   const { variant: name = '', scope, set = {} } = report.result;
@@ -47,8 +47,8 @@ export async function failsAnyway(
   };
   const flags = { ...request, strategy: 'bfs', disk: undefined, limits } as const;
   const label = `${spec.name}, original model  `;
-  const { result } = await searchScopes(originals, flags, tools, signal, label);
-  return result.properties.some((one) => one.name === found.name && isFailed(one));
+  const { result } = await searchScopes(originals, flags, context, signal, label);
+  return result.properties.some((property) => property.name === found.name && isFailed(property));
 }
 
 const isReproducedIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>

@@ -29,9 +29,9 @@ import { type CommandContext, interruptible, searchScopes } from './search-scope
 export async function runExplore(
   request: ExploreRequest,
   loaded: LoadedSpecs,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const { io } = tools;
+  const { io } = context;
   const { specs, bundle, data, error } = await loadPageContent(request, loaded, io).catch(
     async (thrown) => {
       if (!request.restarted) throw thrown;
@@ -52,7 +52,7 @@ export async function runExplore(
     if (path === '/') return page;
     if (path === '/status') return JSON.stringify(served);
     if (path !== '/find') return undefined;
-    const search = searches.then(() => findTrace(walkFromText(query), specs, request, tools));
+    const search = searches.then(() => findTrace(walkFromText(query), specs, request, context));
     searches = search.catch(() => {});
     return JSON.stringify(await search);
   }, request.port);
@@ -115,7 +115,7 @@ async function findTrace(
   walk: Walk,
   specs: readonly Spec[],
   request: ExploreRequest,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<FindResponse> {
   const { shows = '' } = walk;
   const spec = specNamed(specs, walk.spec);
@@ -124,11 +124,11 @@ async function findTrace(
     const properties = configuration.properties.filter((property) => property.name === shows);
     // A variant declares the search for its own violation. Other traces should be the shortest.
     const search = shows === configuration.violates ? configuration.search : undefined;
-    const { result, traceOf } = await interruptible(tools.io, (signal) =>
+    const { result, traceOf } = await interruptible(context.io, (signal) =>
       searchScopes(
         [{ ...configuration, properties, violates: shows, search }],
         request,
-        tools,
+        context,
         signal,
       ),
     );

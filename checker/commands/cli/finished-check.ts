@@ -101,7 +101,7 @@ function formatTraces(
 ): ReportOptions {
   const [trace] = traces;
   if (traces.length > 1 || trace?.property.shows !== 'violation')
-    return { traces: traces.map((one) => traceToText(one, options)) };
+    return { traces: traces.map((trace) => traceToText(trace, options)) };
   const execution = executionToText(trace, options);
   return { traces: [execution], cause: causeToText(trace, wrapLines(execution).length) };
 }
@@ -128,8 +128,8 @@ export function suitesOf(check: FinishedCheck, { files }: Io): readonly Suite[] 
     ...(supersedingViolation(check) ? [] : [suiteOfCheck(report, locator)]),
     ...(found ? [{ ...suiteOfCheck(found, locator), command: reproduceCommand(spec, found) }] : []),
   ];
-  return suites.map((suite, at) =>
-    widening && at === 0 ? { ...suite, notes: wideningNotes(spec, widening) } : suite,
+  return suites.map((suite, index) =>
+    widening && index === 0 ? { ...suite, notes: wideningNotes(spec, widening) } : suite,
   );
 }
 
@@ -139,15 +139,17 @@ export async function finishCheck(
   configurations: readonly Configuration[],
   searched: CheckReport,
   request: CheckRequest,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<FinishedCheck> {
-  const { io } = tools;
+  const { io } = context;
   setActivity('writing the report');
   const property = failureToShow(searched) ?? shown(searched, request.show);
   const others = request.keepGoing
-    ? searched.result.properties.filter((one) => one !== property && one.status === 'violated')
+    ? searched.result.properties.filter(
+        (other) => other !== property && other.status === 'violated',
+      )
     : [];
-  const found = [property ?? [], others].flat().flatMap((one) => searched.traceOf(one) ?? []);
+  const found = [property ?? [], others].flat().flatMap((other) => searched.traceOf(other) ?? []);
   const pruned =
     found.length === 0 && request.engine !== 'reference'
       ? await explainUndecided(searched, configurations, io)
@@ -156,7 +158,7 @@ export async function finishCheck(
     ...searched,
     pruned,
     failsAnyway: await interruptible(io, (signal) =>
-      failsAnyway(spec, searched, request, tools, signal),
+      failsAnyway(spec, searched, request, context, signal),
     ),
     // With --for, the larger and the guided searches follow anyway.
     deeper:
@@ -177,8 +179,8 @@ export async function finishCheck(
     choices: spec.choices,
     isUnchanged: found[0] !== undefined && areRulesUnused(spec, found[0]),
   };
-  const traces = (pruned ? [pruned.trace] : found).map((one) => ({
-    ...withRuleComments(one, spec.file, io.files.read),
+  const traces = (pruned ? [pruned.trace] : found).map((trace) => ({
+    ...withRuleComments(trace, spec.file, io.files.read),
     ...(spec.file !== undefined && !spec.file.startsWith('specs/') && { module: spec.file }),
   }));
   setActivity(undefined);
@@ -195,9 +197,9 @@ async function explainUndecided(
     ({ kind, status, isSkipped }) => isLiveness(kind) && status === 'undecided' && !isSkipped,
   );
   const scope = (result.scopes ?? [result]).find(
-    (one) => one.scope === (open?.scope ?? result.scope),
+    (scopeResult) => scopeResult.scope === (open?.scope ?? result.scope),
   );
-  const configuration = configurations.find((one) => one.scope === scope?.scope);
+  const configuration = configurations.find((candidate) => candidate.scope === scope?.scope);
   const property = configuration?.properties.find(({ name }) => name === open?.name);
   const isPruning = scope?.limits.some(({ cut }) => cut > 0);
   if (!configuration || !property || !isPruning || !result.complete) return undefined;
@@ -228,8 +230,8 @@ export async function saveTraces(
   io: Io,
 ): Promise<void> {
   const colours = createColours(io.out.isTerminal);
-  for (const [at, trace] of traces.entries()) {
-    const defaultPath = at === 0 ? primaryPath(trace, io.files) : secondaryPath(trace);
+  for (const [index, trace] of traces.entries()) {
+    const defaultPath = index === 0 ? primaryPath(trace, io.files) : secondaryPath(trace);
     const folder =
       trace.property.shows === 'pruned'
         ? 'pruned'
@@ -253,8 +255,8 @@ export async function saveTraces(
 function shown({ result }: CheckReport, name: string | undefined): PropertyResult | undefined {
   if (name === undefined) return undefined;
   const witnesses = result.properties.filter(({ status }) => status === 'reached');
-  const property = witnesses.find((one) => one.name === name);
+  const property = witnesses.find((witness) => witness.name === name);
   if (property !== undefined) return property;
-  const names = witnesses.map((one) => one.name);
+  const names = witnesses.map((witness) => witness.name);
   throw new UsageError(unknownName(`reached witness of ${result.spec}`, name, names));
 }

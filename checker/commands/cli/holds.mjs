@@ -37,7 +37,7 @@ else {
   const names = args.map(resolveModuleArgument);
   const named = names.find((name) => name !== undefined) ?? moduleOfTrace(args);
   const program = () => writeProgram(command, named === undefined ? specFiles() : [resolve(named)]);
-  const commandArgs = args.map((argument, at) => names[at] ?? argument);
+  const commandArgs = args.map((argument, index) => names[index] ?? argument);
   if (named === undefined && isBuiltInClone()) await import(SOURCE);
   else if (command === 'explore' || (command === 'check' && commandArgs.includes(WATCH))) {
     const { watch } = await import('../../loading/watch.mjs');
@@ -64,8 +64,10 @@ function resolveModuleArgument(argument) {
   if (/^-|=/.test(argument) || !(isFile || path.includes('/'))) return undefined;
   const stem = path.replace(MODULE, '');
   const paths = EXTENSIONS.map((extension) => `${stem}${extension}`);
-  const inSpecs = isFile ? paths.map((one) => `${SPECS}/${one}`) : [];
-  return [...(isFile ? [argument, path] : []), ...paths, ...inSpecs].find((one) => existsSync(one));
+  const inSpecs = isFile ? paths.map((candidate) => `${SPECS}/${candidate}`) : [];
+  return [...(isFile ? [argument, path] : []), ...paths, ...inSpecs].find((candidate) =>
+    existsSync(candidate),
+  );
 }
 
 /** The module that a trace file names, whose spec is not in specs/; undefined if there is none. */
@@ -94,7 +96,7 @@ function specFiles() {
 function specFolders() {
   if (!statSync(SPECS, { throwIfNoEntry: false })?.isDirectory()) return [SPECS];
   const inside = readdirSync(SPECS, { recursive: true, withFileTypes: true });
-  const folders = inside.filter((one) => one.isDirectory());
+  const folders = inside.filter((entry) => entry.isDirectory());
   return [SPECS, ...folders.map(({ parentPath, name }) => join(parentPath, name))];
 }
 

@@ -107,7 +107,7 @@ export const describeLateFailure = (error: unknown): string | undefined =>
 /** Leaves out specs with the same name, because only the first would be found by it. */
 function dropDuplicateNames(specs: readonly Spec[], errors: readonly CheckError[]): LoadedSpecs {
   const names = specs.map(({ name }) => name);
-  const shared = new Set(names.filter((name, at) => names.indexOf(name) !== at));
+  const shared = new Set(names.filter((name, index) => names.indexOf(name) !== index));
   const clashes = [...shared].map((name) => duplicateNameError(name, specs));
   const unique = specs.filter(({ name }) => !shared.has(name));
   return { specs: unique, modules: [], errors: [...errors, ...clashes] };
@@ -154,8 +154,8 @@ function describeLoadFailure(error: unknown, file?: string): string {
  * @throws UsageError with the most similar name, if there is no such spec
  */
 export function specNamed(specs: readonly Spec[], name: string): Spec {
-  const spec = specs.find((one) => one.name === name);
-  const names = specs.map((one) => one.name);
+  const spec = specs.find((candidate) => candidate.name === name);
+  const names = specs.map((candidate) => candidate.name);
   if (spec === undefined) throw new UsageError(unknownName('spec', name, names));
   return spec;
 }

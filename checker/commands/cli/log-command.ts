@@ -30,7 +30,9 @@ export async function runLog(
   { modules, errors }: LoadedSpecs,
   io: Io,
 ): Promise<ExitCode> {
-  const [mapping, another] = modules.flatMap((one) => Object.values(one)).filter(isLogMapping);
+  const [mapping, another] = modules
+    .flatMap((exports) => Object.values(exports))
+    .filter(isLogMapping);
   if (mapping === undefined)
     throw new ModelError(
       errors[0]?.message ?? 'The first file must export a log mapping created with logOf.',

@@ -50,7 +50,9 @@ export async function main(
     const all = await loadSpecs(specs);
     recordNameCollisions(all.specs);
     if ('queue' in request && request.queue !== undefined)
-      return await withQueue(request, request.queue, io, (tools) => dispatch(request, all, tools));
+      return await withQueue(request, request.queue, io, (context) =>
+        dispatch(request, all, context),
+      );
     const searchInThread: SearchRunner = (configuration, options) => {
       io.endsWithin(options.limits.seconds);
       return runSearch(configuration, options);
@@ -92,7 +94,7 @@ async function withQueue<Result>(
   request: CommandRequest & { readonly disk?: string | undefined },
   url: string,
   io: Io,
-  command: (tools: CommandContext) => Promise<Result>,
+  command: (context: CommandContext) => Promise<Result>,
 ): Promise<Result> {
   const line = new ProgressLine(io.err);
   const seconds = startStopwatch();
@@ -125,9 +127,9 @@ async function withQueue<Result>(
 async function dispatch(
   request: CommandRequest,
   all: LoadedSpecs,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const { io } = tools;
+  const { io } = context;
   const { specs, errors } = all;
   if (!['log', 'history'].includes(request.command) && (!('spec' in request) || !isForAll(request)))
     for (const { spec, message } of errors)
@@ -135,15 +137,15 @@ async function dispatch(
         io.err.write(`Skipped: ${escapeInvisibleInLines(message)}\n`);
   switch (request.command) {
     case 'check':
-      return runCheck(request, all, tools);
+      return runCheck(request, all, context);
     case 'regression':
-      return runRegression(request, all, tools);
+      return runRegression(request, all, context);
     case 'mutation':
-      return runMutation(request, all, tools);
+      return runMutation(request, all, context);
     case 'sweep':
-      return runSweep(request, all, tools);
+      return runSweep(request, all, context);
     case 'explore':
-      return runExplore(request, all, tools);
+      return runExplore(request, all, context);
     case 'replay':
       return runReplay(request.file, specs, io);
     case 'log':

@@ -52,9 +52,9 @@ interface Row extends MutationRow {
 export async function runMutation(
   request: MutationRequest,
   all: LoadedSpecs,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const { io } = tools;
+  const { io } = context;
   const colours = createColours(io.out.isTerminal);
   const { specs: chosen, errors: loadErrors } = selectSpecs(all, request.spec);
   const seconds = startStopwatch();
@@ -67,7 +67,7 @@ export async function runMutation(
   loadErrors.forEach(fail);
   const isInterrupted = await interruptible(io, async (signal) => {
     const start = (spec: Spec) =>
-      startMutants(spec, request, tools, signal).catch((error: unknown) =>
+      startMutants(spec, request, context, signal).catch((error: unknown) =>
         toCheckError(error, spec),
       );
     for await (const table of runBatch(chosen, start, signal)) {
@@ -85,7 +85,7 @@ export async function runMutation(
       await widenSurvivors(
         rows.filter(isUnexplained),
         request,
-        tools,
+        context,
         signal,
         request.time - seconds(),
       );
@@ -110,8 +110,8 @@ async function widenSurvivors(
   const elapsed = startStopwatch();
   const limits = limitsWithMemory(request, io);
   io.out.write(largerScopeHeading(colours));
-  for (const [at, { spec, ablation: mutant, scopes }] of rows.entries()) {
-    const end = elapsed() + (seconds - elapsed()) / (rows.length - at);
+  for (const [index, { spec, mutant, scopes }] of rows.entries()) {
+    const end = elapsed() + (seconds - elapsed()) / (rows.length - index);
     const text = () =>
       `${spec.name} without ${mutant.subject}  ${duration(Math.max(0, seconds - elapsed()))} left`;
     const onProgress = () => line.show(text, elapsed());
@@ -140,11 +140,11 @@ function exitCode(rows: readonly MutationRow[]): ExitCode {
 async function startMutants(
   spec: Spec,
   request: MutationRequest,
-  tools: CommandContext,
+  context: CommandContext,
   signal: AbortSignal,
 ) {
   const configurations = buildScopes(spec);
-  const report = await searchScopes(configurations, request, tools, signal, `${spec.name}  `);
+  const report = await searchScopes(configurations, request, context, signal, `${spec.name}  `);
   const { result } = report;
   const scopes = result.scopes ?? [result];
   if (signal.aborted) return { spec, mutants: [], rows: [] };
@@ -165,8 +165,8 @@ async function startMutants(
   };
   // After an interruption the table is still completed, with rows that say so.
   const rows = runBatch(mutants, async (mutant): Promise<Row> => {
-    const effect = await checkMutant(spec, mutant, { ...request, limits }, tools, signal);
-    return { ablation: mutant, effect, reason: reasonFor(spec, mutant), spec, scopes };
+    const effect = await checkMutant(spec, mutant, { ...request, limits }, context, signal);
+    return { mutant, effect, reason: reasonFor(spec, mutant), spec, scopes };
   });
   return { spec, mutants, rows };
 }
@@ -176,14 +176,14 @@ async function checkMutant(
   spec: Spec,
   { subject, removal, changes }: Mutant,
   request: MutationRequest,
-  tools: CommandContext,
+  context: CommandContext,
   signal: AbortSignal,
 ): Promise<MutationResult> {
   if (!changes) return { kind: 'equivalent' };
   try {
     const configurations = buildScopes(spec, { removal });
     const label = `${spec.name} without ${subject}  `;
-    const report = await searchScopes(configurations, request, tools, signal, label);
+    const report = await searchScopes(configurations, request, context, signal, label);
     const { outcome, scope, states, stopped } = report.result;
     const property = failureToShow(report);
     if (property !== undefined) return { kind: 'breaks', property, scope };

@@ -52,7 +52,7 @@ export const integerParser =
 export const oneOf =
   <Name extends string>(option: string, names: readonly Name[]) =>
   (text: string): Name => {
-    const name = names.find((one) => one === text);
+    const name = names.find((candidate) => candidate === text);
     if (name !== undefined) return name;
     throw new UsageError(
       `${option} ${text} is invalid: expected ${joinNames(names, 'disjunction', Infinity)}.${suggestion(text, names)}`,
@@ -75,8 +75,8 @@ export const parseSetting = (
 const parseAssignments = (option: string, text: string): readonly (readonly [string, string])[] =>
   unquote(text)
     .split(/,(?=[^,=]+=)/)
-    .map((one) => {
-      const [name = '', ...rest] = one.split('=').map(unquote);
+    .map((assignment) => {
+      const [name = '', ...rest] = assignment.split('=').map(unquote);
       const value = rest.join('=');
       if (name !== '' && value !== '') return [name, value];
       const form = `${option} ${name || 'name'}=${option === '--set' ? 'VALUE' : '1..3'}`;
@@ -153,7 +153,10 @@ function parseRange(part: string): { readonly size: number; values(): readonly s
   if (first === undefined || last === undefined)
     return { size: text === '' ? 0 : 1, values: () => [text] };
   const size = Number(last) - Number(first) + 1;
-  return { size, values: () => Array.from({ length: size }, (_, at) => `${Number(first) + at}`) };
+  return {
+    size,
+    values: () => Array.from({ length: size }, (_, position) => `${Number(first) + position}`),
+  };
 }
 
 /** One part of the work, numbered from 1, so that several machines can share it. */
@@ -182,12 +185,12 @@ export function parseOutput(
 ): readonly OutputFile[] {
   const [name = '', ...rest] = text.split('=');
   const path = rest.join('=');
-  const format = OUTPUT_FORMATS.find((one) => one === name);
+  const format = OUTPUT_FORMATS.find((candidate) => candidate === name);
   if (format === undefined)
     throw new UsageError(unknownName('output format', name, OUTPUT_FORMATS));
   if (path === '')
     throw new UsageError(`--output ${text} is invalid: write --output ${format}=FILE.`);
-  if (path !== STDOUT_PATH && previous.some((one) => one.path === path))
+  if (path !== STDOUT_PATH && previous.some((file) => file.path === path))
     throw new UsageError(
       `--output ${text} is invalid: another --output already writes to ${path}.`,
     );

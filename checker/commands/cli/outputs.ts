@@ -88,7 +88,9 @@ export async function writeOutputs(
       return format === 'graph' && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
     },
   }));
-  const hasCommands = outputs.some((one) => one.format === 'github' && one.path === STDOUT_PATH);
+  const hasCommands = outputs.some(
+    (output) => output.format === 'github' && output.path === STDOUT_PATH,
+  );
   // The commands of a GitHub job share one summary file, so it is appended to.
   const summaries = outputs.flatMap(({ format, path }) => (format === 'summary' ? path : []));
   const write = (path: string, text: string) => {

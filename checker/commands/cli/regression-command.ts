@@ -60,9 +60,9 @@ import { buildScopes, type CommandContext, interruptible, searchScopes } from '.
 export async function runRegression(
   request: RegressionRequest,
   all: LoadedSpecs,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const { io } = tools;
+  const { io } = context;
   const colours = createColours(io.out.isTerminal);
   const { specs: selected, errors } = selectSpecs(all, request.spec);
   const chosen = inShard(selected, request.shard);
@@ -80,7 +80,7 @@ export async function runRegression(
     const start = (selection: Selection) => {
       const spec = specNamed(chosen, selection.spec);
       // An error becomes the row of this check, so that the others still run.
-      return checkAndCompare(spec, selection, request, tools, signal).catch((error: unknown) =>
+      return checkAndCompare(spec, selection, request, context, signal).catch((error: unknown) =>
         toCheckError(error, spec, selection.variant),
       );
     };
@@ -106,7 +106,8 @@ export async function runRegression(
       ? formatJsonFile(jsonRegression(done, planned, shared, obsolete))
       : regressionSummary(done, planned, shared, to) + obsoleteText(obsolete, isRemoved);
   io.out.write(report(request.format, colours));
-  const lines = () => done.map((one) => regressionLines(one, width, createColours(false))).join('');
+  const lines = () =>
+    done.map((checkRow) => regressionLines(checkRow, width, createColours(false))).join('');
   await writeOutputs(
     request,
     {
@@ -115,12 +116,12 @@ export async function runRegression(
       configurations: [],
       results: results.map(({ report }) => report.result),
       suites: () => [
-        ...done.map((one) =>
-          isCheckError(one)
-            ? suiteOfError(one)
+        ...done.map((checkRow) =>
+          isCheckError(checkRow)
+            ? suiteOfError(checkRow)
             : suiteOfRegression(
-                one,
-                locatorFor(specNamed(chosen, one.report.result.spec), io.files),
+                checkRow,
+                locatorFor(specNamed(chosen, checkRow.report.result.spec), io.files),
               ),
         ),
         suiteOfFiles(shared),
@@ -137,11 +138,11 @@ function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): Re
   if (isCheckError(row) || row.report.violates === undefined) return row;
   const { result, violates } = row.report;
   const failsAnyway = done.some(
-    (one) =>
-      !isCheckError(one) &&
-      one.report.result.spec === result.spec &&
-      one.report.result.variant === undefined &&
-      one.report.result.properties.some(
+    (earlier) =>
+      !isCheckError(earlier) &&
+      earlier.report.result.spec === result.spec &&
+      earlier.report.result.variant === undefined &&
+      earlier.report.result.properties.some(
         (property) => property.name === violates && isFailed(property),
       ),
   );
@@ -167,7 +168,7 @@ async function checkAndCompare(
   spec: Spec,
   selection: Selection,
   request: RegressionRequest,
-  tools: CommandContext,
+  context: CommandContext,
   signal: AbortSignal,
 ): Promise<Regression> {
   const { variant } = selection;
@@ -175,16 +176,16 @@ async function checkAndCompare(
   // `check NAME` must find the violation of a variant, and it skips the scope `deep`.
   const configurations = buildScopes(spec, selection, variant === undefined);
   const search = (scopes: readonly Configuration[]) =>
-    searchScopes(scopes, request, tools, signal, label);
+    searchScopes(scopes, request, context, signal, label);
   // An update must not depend on the files that it replaces.
-  const first = request.update ? undefined : await scopeOfTrace(configurations, tools.io.files);
+  const first = request.update ? undefined : await scopeOfTrace(configurations, context.io.files);
   const early = first && (await search([first]));
   const isFound = early !== undefined && violates(early.result, early.violates);
   const searched = isFound ? early : await search(configurations);
   const change = variant === undefined ? undefined : spec.variants[variant];
   // Otherwise the original model is the spec itself, which is checked before its variants.
   const isMixed = change && changesModel(change) && Object.keys(change.set).length > 0;
-  const originalFails = isMixed && (await failsAnyway(spec, searched, request, tools, signal));
+  const originalFails = isMixed && (await failsAnyway(spec, searched, request, context, signal));
   const report = originalFails ? { ...searched, failsAnyway: true } : searched;
   const normalRun = report.result.properties.find(({ name }) => name === spec.normalRun);
   const property =
@@ -194,7 +195,7 @@ async function checkAndCompare(
         ? failureToShow(report)
         : undefined;
   const trace = property && report.traceOf(property);
-  const { files } = tools.io;
+  const { files } = context.io;
   // `check NAME` skips the deep scopes.
   const scope = isDeep(report.result.scope) ? report.result.scope : undefined;
   const command = checkCommand(spec, { variant, scope });

@@ -151,7 +151,9 @@ function rejectConflicts(options: Options<'check'>): void {
 function rejectConflictsWithFrom(options: Options<'check'>): void {
   const other = (['disk', 'for', 'keep', 'sweep'] as const).find((name) => name in options);
   rejectIf(other, `--from cannot be combined with --${other}.`);
-  const graph = options.output?.find(({ format }) => GRAPH_FORMATS.some((one) => one === format));
+  const graph = options.output?.find(({ format }) =>
+    GRAPH_FORMATS.some((graphFormat) => graphFormat === format),
+  );
   rejectIf(
     graph,
     `--from cannot be combined with --output ${graph?.format}, which draws every state from the start.`,

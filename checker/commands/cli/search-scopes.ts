@@ -101,7 +101,7 @@ function rejectOptions(
   { queue, engine, strategy = 'bfs', disk, limits, prefix }: ScopesRequest,
 ): void {
   if (queue !== undefined)
-    for (const one of configurations) requireFeature(one.spec, one, 'parallelism', '--queue');
+    for (const scope of configurations) requireFeature(scope.spec, scope, 'parallelism', '--queue');
   rejectOptionsForAnyNetwork(configurations, {
     '--from': prefix,
     '--engine reference': engine === 'reference',

@@ -20,9 +20,9 @@ import { buildScopes, type CommandContext, interruptible, searchScopes } from '.
 export async function runSweep(
   request: SweepRequest,
   all: LoadedSpecs,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const { io } = tools;
+  const { io } = context;
   const { specs } = selectSpecs(all, request.spec);
   const [spec, another] = specs;
   if (spec === undefined || another !== undefined)
@@ -57,7 +57,7 @@ export async function runSweep(
     const start = async ({ combination, scopes, modelError }: (typeof plan)[number]) => {
       if (modelError !== undefined) return { combination, report: modelError };
       const label = `${Object.entries(combination).flat().join(' ')}  `;
-      const found = searchScopes(scopes, request, tools, signal, label);
+      const found = searchScopes(scopes, request, context, signal, label);
       return { combination, report: await found.catch(toError) };
     };
     for await (const row of runBatch(plan, start, signal)) rows.push(row);
@@ -70,7 +70,7 @@ export async function runSweep(
   );
   if (isInterrupted) return EXIT.interrupted;
   const reports = rows.map(({ report }) => report);
-  const codes = reports.flatMap((one) => (isCheckError(one) ? [] : exitCodeOf(one)));
+  const codes = reports.flatMap((report) => (isCheckError(report) ? [] : exitCodeOf(report)));
   const errors = reports.filter(isCheckError);
   return exitCodeWithErrors(errors, codes.find((code) => code !== EXIT.ok) ?? EXIT.ok);
 }
@@ -78,5 +78,5 @@ export async function runSweep(
 /** Leaves out scopes that differ from an earlier one only in what the sweep sets. */
 function distinctScopes(scopes: readonly Configuration[]): readonly Configuration[] {
   const keys = scopes.map(({ parameters }) => JSON.stringify(parameters));
-  return scopes.filter((_, at) => keys.indexOf(keys[at] ?? '') === at);
+  return scopes.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
 }

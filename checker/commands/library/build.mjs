@@ -76,7 +76,7 @@ function licencesOf({ inputs }) {
   );
   const licences = [...new Set(paths)].map((path) => {
     const { name, license } = JSON.parse(readFileSync(join(path, 'package.json'), 'utf8'));
-    const file = readdirSync(path).find((one) => /^license/i.test(one));
+    const file = readdirSync(path).find((entry) => /^license/i.test(entry));
     return `${name}: ${license}\n\n${file ? readFileSync(join(path, file), 'utf8') : ''}`;
   });
   return `/*!\n${licences.join('\n')}*/\n`;

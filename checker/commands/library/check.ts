@@ -158,7 +158,9 @@ const VALIDATORS = {
       a("'bfs', 'guided', 'dfs' or 'random'", (name) => Object.hasOwn(STRATEGIES, String(name))),
     ),
     engine: optional(
-      a("'auto', 'fast', 'plain' or 'reference'", (name) => ENGINES.some((one) => one === name)),
+      a("'auto', 'fast', 'plain' or 'reference'", (name) =>
+        ENGINES.some((engine) => engine === name),
+      ),
     ),
     seed: optional(a('a whole number', Number.isInteger)),
     from: optional(either('the path of a trace file, or a trace', aString, a('a trace', isObject))),

@@ -154,8 +154,8 @@ function readWithImports(path, found = new Map()) {
 /** Adds Immutable.js beside Holds: pnpm only lets a project import what its package.json names. */
 function withImmutable(manifest) {
   const sections = ['dependencies', 'devDependencies', 'peerDependencies'];
-  const section = sections.find((one) => manifest[one]?.holds !== undefined);
-  if (section === undefined || sections.some((one) => manifest[one]?.immutable !== undefined))
+  const section = sections.find((key) => manifest[key]?.holds !== undefined);
+  if (section === undefined || sections.some((key) => manifest[key]?.immutable !== undefined))
     return manifest;
   const own = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'));
   return {

@@ -109,7 +109,9 @@ export const matchers = {
       !isUntested(checked) &&
       !(strict && warnings.length > 0);
     const messages = checked.diagnostics
-      .filter((one) => warnings.includes(one) || one.code === 'sampled-symmetry')
+      .filter(
+        (diagnostic) => warnings.includes(diagnostic) || diagnostic.code === 'sampled-symmetry',
+      )
       .map(diagnosticText);
     // A test runner shows the message only if the test fails.
     if (holds) for (const text of messages) console.warn(`${spec.name}: ${text}`);

@@ -61,7 +61,7 @@ export class SearchProcesses {
     onProgress: (progress: SearchProgress) => void = () => {},
   ): Promise<string> {
     if (this.#isClosed) throw new Error(KILLED);
-    const index = this.#idle.findIndex((one) => one.script === script && one.isRunning);
+    const index = this.#idle.findIndex((idle) => idle.script === script && idle.isRunning);
     const [reusable] = index < 0 ? [] : this.#idle.splice(index, 1);
     if (reusable === undefined) this.#idle.shift()?.end();
     const child = reusable ?? new SearchProcess(script, this.#onOutput);

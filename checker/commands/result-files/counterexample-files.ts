@@ -84,12 +84,12 @@ export function recordNameCollisions(specs: readonly Spec[]): void {
   const add = (names: readonly string[], prefix = '') => {
     const all = [...new Set(names)];
     const files = all.map(fileNameOf);
-    for (const [at, name] of all.entries())
-      if (files.indexOf(files[at]!) < at) collidingNames.add(prefix + name);
+    for (const [index, name] of all.entries())
+      if (files.indexOf(files[index]!) < index) collidingNames.add(prefix + name);
   };
   add(specs.map(({ name }) => name));
   for (const { name, variants, properties } of specs)
-    add([...Object.keys(variants), ...properties.map((one) => one.name)], `${name}/`);
+    add([...Object.keys(variants), ...properties.map((property) => property.name)], `${name}/`);
 }
 
 /** The committed counterexample of a variant; undefined if the file is missing or is not a trace. */
@@ -116,8 +116,12 @@ export async function findObsoleteFiles(
 ): Promise<readonly string[]> {
   const wanted = new Set(
     specs.flatMap(({ name, normalRun = [], variants, properties }) => {
-      const violated = knows.holding.includes(name) ? [] : properties.map((one) => one.name);
-      return [normalRun, Object.keys(variants), violated].flat().map((one) => pathOf(name, one));
+      const violated = knows.holding.includes(name)
+        ? []
+        : properties.map((property) => property.name);
+      return [normalRun, Object.keys(variants), violated]
+        .flat()
+        .map((traceName) => pathOf(name, traceName));
     }),
   );
   const all = listSavedFiles(files);
@@ -130,7 +134,7 @@ export async function findObsoleteFiles(
       const own = pathOf(spec, variant ?? property.name);
       const isSelected = knows.all || specs.some(({ name }) => name === spec);
       return isSelected && path === `${own}.json`
-        ? EXTENSIONS.map((extension) => `${own}.${extension}`).filter((one) => all.includes(one))
+        ? EXTENSIONS.map((extension) => `${own}.${extension}`).filter((file) => all.includes(file))
         : [];
     } catch (error) {
       // Not a trace, so not written by Holds.

@@ -48,12 +48,14 @@ export function resultsFiles(
       ...(table === undefined ? [] : [{ path: TABLE, text: () => table }]),
     ],
     isEquivalent: (path, text) => {
-      const comparable = results.map((one) => withEarlierCounts(one, committed));
+      const comparable = results.map((result) => withEarlierCounts(result, committed));
       const isSame =
         path === TABLE
           ? listsSpecs(text, comparable)
           : isSameResults(readResults(files, withoutWrongStatistics), comparable);
-      return isSame && (comparable.some((one, at) => one !== results[at]) ? 'partly' : true);
+      return (
+        isSame && (comparable.some((result, index) => result !== results[index]) ? 'partly' : true)
+      );
     },
   };
 }
@@ -65,8 +67,8 @@ export function resultsFiles(
 function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
   if (results.format === undefined || earlier === undefined) return results;
-  const scopes = results.scopes.map((scope, at) => {
-    const { states, transitions, depth } = earlier.scopes[at] ?? scope;
+  const scopes = results.scopes.map((scope, index) => {
+    const { states, transitions, depth } = earlier.scopes[index] ?? scope;
     return { ...scope, states, transitions, depth };
   });
   if (earlier.format !== undefined)
@@ -74,9 +76,9 @@ function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]):
   return {
     ...results,
     scopes,
-    variants: results.variants.map((variant, at) => ({
+    variants: results.variants.map((variant, index) => ({
       ...variant,
-      steps: (earlier.variants[at] ?? variant).steps,
+      steps: (earlier.variants[index] ?? variant).steps,
     })),
   };
 }
@@ -87,27 +89,27 @@ const isSameResults = (
   results: readonly SpecResults[],
 ): boolean =>
   saved.length === results.length &&
-  results.every((one) => {
-    const other = saved.find(({ spec }) => spec === one.spec);
-    return other !== undefined && haveSameSharedFields(jsonOf(one), jsonOf(other));
+  results.every((result) => {
+    const other = saved.find(({ spec }) => spec === result.spec);
+    return other !== undefined && haveSameSharedFields(jsonOf(result), jsonOf(other));
   });
 
 // Results are JSON by their types. Only optional members keep TypeScript from accepting that.
 const jsonOf = (results: SpecResults): Json => results as unknown as Json;
 
 /** Whether two values are equal but for fields that only one of them has: another version of Holds may have written these. */
-function haveSameSharedFields(one: Json, other: Json): boolean {
-  if (isObject(one) && isObject(other))
-    return Object.entries(one).every(([name, value]) => {
-      const others = other[name];
+function haveSameSharedFields(left: Json, right: Json): boolean {
+  if (isObject(left) && isObject(right))
+    return Object.entries(left).every(([name, value]) => {
+      const others = right[name];
       return value === undefined || others === undefined || haveSameSharedFields(value, others);
     });
-  if (isList(one) && isList(other))
+  if (isList(left) && isList(right))
     return (
-      one.length === other.length &&
-      one.every((item, at) => haveSameSharedFields(item, other[at] ?? null))
+      left.length === right.length &&
+      left.every((item, index) => haveSameSharedFields(item, right[index] ?? null))
     );
-  return one === other;
+  return left === right;
 }
 
 /**
@@ -176,6 +178,6 @@ const isResult = (value: Json): boolean =>
   ['scopes', 'properties', 'variants'].every((name) => {
     const list = value[name];
     return (
-      list !== undefined && isList(list) && list.every((one) => isObject(one) && 'name' in one)
+      list !== undefined && isList(list) && list.every((item) => isObject(item) && 'name' in item)
     );
   });

@@ -31,7 +31,7 @@ export type MutationResult =
 
 /** One mutation and its result. */
 export interface MutationRow {
-  readonly ablation: Mutant;
+  readonly mutant: Mutant;
   readonly effect: MutationResult;
   /** The spec's explanation of why this mutant survives. */
   readonly reason: string | undefined;
@@ -41,10 +41,10 @@ export interface MutationRow {
  * Whether the mutant survives without an explanation. A mutation that is confined to one caller, and changes no result there, does not
  * count.
  */
-export const isUnexplained = ({ ablation, effect, reason }: MutationRow): boolean =>
+export const isUnexplained = ({ mutant, effect, reason }: MutationRow): boolean =>
   reason === undefined &&
   (['nothing breaks', 'too large'].includes(effect.kind) ||
-    (effect.kind === 'equivalent' && ablation.within === undefined));
+    (effect.kind === 'equivalent' && mutant.within === undefined));
 
 /** Whether a longer search might still kill the mutant, and the spec does not expect it to survive. */
 export const isUndecided = ({ effect, reason }: MutationRow): boolean =>
@@ -66,13 +66,13 @@ const UNTESTED: readonly MutationResult['kind'][] = ['rejected', 'equivalent'];
 
 /** One line of the table. @param all all mutations of the table, which determine the column widths */
 export function mutationLine(row: MutationRow, all: readonly Mutant[], paint: Colours): string {
-  const { ablation, effect, reason } = row;
+  const { mutant, effect, reason } = row;
   const starts = table(all.map((mutation) => [mutationName(mutation), mutation.by]));
   const text =
     reason === undefined || effect.kind === 'breaks'
       ? effectText(effect)
       : `${effectText(effect)}: ${reason}`;
-  const [first = '', ...others] = hanging(`  ${starts[all.indexOf(ablation)]}  `, text);
+  const [first = '', ...others] = hanging(`  ${starts[all.indexOf(mutant)]}  `, text);
   return [`${markOf(row, paint)}${first.slice(1)}`, ...others, ''].join('\n');
 }
 

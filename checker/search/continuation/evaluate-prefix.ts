@@ -44,9 +44,9 @@ export function evaluatePrefix(
         () => isDecidedAt(property, input),
       );
     try {
-      for (const [at, property] of properties.entries())
-        if (!paths.has(at) && !isLiveness(property.kind) && decides(property))
-          paths.set(at, path());
+      for (const [index, property] of properties.entries())
+        if (!paths.has(index) && !isLiveness(property.kind) && decides(property))
+          paths.set(index, path());
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
       return { paths, failure: { path: path(), error } };
@@ -66,7 +66,9 @@ function violatedByLasso(
   const isViolated = (property: Property<Subject>) =>
     isLiveness(property.kind) &&
     typeof confirmLasso(configuration, property, execution, loop) !== 'string';
-  return configuration.properties.flatMap((one, at) => (isViolated(one) ? [[at, prefix]] : []));
+  return configuration.properties.flatMap((property, index) =>
+    isViolated(property) ? [[index, prefix]] : [],
+  );
 }
 
 function inputAt({ system, start, steps }: ModelExecution, length: number): PredicateInput {

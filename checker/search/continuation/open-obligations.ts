@@ -36,15 +36,15 @@ function pendingLabels(
   states: readonly StateView[],
 ): ReadonlySet<string> {
   const open = new Set<string>();
-  for (const [at, state] of states.entries()) {
+  for (const [index, state] of states.entries()) {
     const triggers = trigger === undefined ? [] : [...casesOf(trigger, { state })];
     const triggered = triggers.filter(({ verdict }) => verdict === true).map(({ label }) => label);
     for (const { label, verdict } of casesOf(goal, { state })) {
       // Either predicate may be over the whole state, and then concerns every process.
       const isTriggered =
         trigger === undefined
-          ? at === 0
-          : triggered.some((one) => one === label || one === '' || label === '');
+          ? index === 0
+          : triggered.some((source) => source === label || source === '' || label === '');
       if (verdict === true) open.delete(label);
       else if (isTriggered) open.add(label);
     }
@@ -60,8 +60,8 @@ function restrictGoal(goal: Predicate, open: ReadonlySet<string>): Predicate {
     return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
   if (goal.over === 'pair') {
-    const holds: typeof goal.holds = (one, other, about) =>
-      !open.has(`${about.first} and ${about.second}`) || goal.holds(one, other, about);
+    const holds: typeof goal.holds = (first, second, about) =>
+      !open.has(`${about.first} and ${about.second}`) || goal.holds(first, second, about);
     return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
   return goal;

@@ -46,13 +46,15 @@ async function exploreAfter(
   );
   if (attempt.cutoff !== undefined) return emptyExploration(configuration, attempt.cutoff);
   const { paths, failure, obligations } = attempt.result;
-  const prefixDecision = (at: number): PropertyDecision | undefined => {
-    const path = paths.get(at);
+  const prefixDecision = (position: number): PropertyDecision | undefined => {
+    const path = paths.get(position);
     return path && { kind: 'found', path: { ...path, prefix: path.steps.length } };
   };
   if (failure !== undefined || stopConditionFor(configuration, options)([...paths.keys()])) {
     const empty = emptyExploration(configuration, undefined);
-    const decisions = empty.decisions.map((undecided, at) => prefixDecision(at) ?? undecided);
+    const decisions = empty.decisions.map(
+      (undecided, position) => prefixDecision(position) ?? undecided,
+    );
     return { ...empty, decisions, ...(failure && { failure }) };
   }
   const time = limits.seconds !== undefined && {
@@ -65,9 +67,9 @@ async function exploreAfter(
   );
   const whole = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>
-    configuration.properties.map((property, at) => {
-      const decided = whole.decisions.filter((_, index) => properties[index]!.of === at);
-      return prefixDecision(at) ?? combineDecisions(configuration, property, decided);
+    configuration.properties.map((property, position) => {
+      const decided = whole.decisions.filter((_, index) => properties[index]!.of === position);
+      return prefixDecision(position) ?? combineDecisions(configuration, property, decided);
     }),
   );
   return { ...whole, decisions };
@@ -79,7 +81,7 @@ function analysePrefix(configuration: Configuration, prefix: SearchPath) {
   const states = findings.failure
     ? []
     : statesOf(execution).map((state) => execution.system.view(state));
-  const obligations = configuration.properties.map((one) => obligationAfter(one, states));
+  const obligations = configuration.properties.map((property) => obligationAfter(property, states));
   return { ...findings, obligations };
 }
 
@@ -106,7 +108,7 @@ function combineDecisions(
   property: Property<Subject>,
   decisions: readonly PropertyDecision[],
 ): PropertyDecision {
-  const found = decisions.find((one) => one.kind === 'found');
+  const found = decisions.find((decision) => decision.kind === 'found');
   if (property.kind !== 'formula')
     return found ?? decisions.find(({ kind }) => kind === 'undecided') ?? { kind: 'undecided' };
   // The prefix may satisfy a formula that its continuation violates.
@@ -145,10 +147,10 @@ function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploratio
     ...rest,
     complete: false,
     stopped: stopped ?? (complete ? 'continuations exhausted' : undefined),
-    decisions: decisions.map((one) =>
-      one.kind === 'found' ? { ...one, path: whole(one.path) } : one,
+    decisions: decisions.map((decision) =>
+      decision.kind === 'found' ? { ...decision, path: whole(decision.path) } : decision,
     ),
-    samples: samples.filter((_, at) => at * length < MAX_SAMPLED_STEPS).map(whole),
+    samples: samples.filter((_, position) => position * length < MAX_SAMPLED_STEPS).map(whole),
     ...(failure && { failure: { ...failure, path: whole(failure.path) } }),
   };
 }

@@ -31,9 +31,9 @@ export function combineRounds(results: readonly CheckResult[]): CheckResult {
     modelRuns: sum(({ modelRuns = 0 }) => modelRuns),
     actions: sumActionCounts(results),
     rules: mergeRuleCoverage(results.map(({ rules = {} }) => rules)),
-    limits: last.limits.map((bound, at) => ({
+    limits: last.limits.map((bound, index) => ({
       ...bound,
-      cut: sum(({ limits }) => limits[at]?.cut ?? 0),
+      cut: sum(({ limits }) => limits[index]?.cut ?? 0),
     })),
     // These would describe one round, and say little about the state space.
     symmetry: false,

@@ -81,7 +81,7 @@ function* rarestFirst(growth: number): Generator<RoundPlan, void, void> {
   }));
   while (remaining.length > 0) {
     const episodes = remaining.splice(0, Math.ceil(EPISODES.length / growth));
-    const states = episodes.reduce((sum, one) => sum + one.states, 0);
+    const states = episodes.reduce((sum, episode) => sum + episode.states, 0);
     yield { strategy: 'guided', episodes, states };
   }
 }

@@ -85,7 +85,7 @@ export function chooseNextSearch(
   for (const distance of new Set(
     open.map((one) => one.distance).toSorted((one, other) => one - other),
   )) {
-    const all = open.filter((one) => one.distance === distance);
+    const all = open.filter((search) => search.distance === distance);
     // The running searches need their share of the time, too.
     const untried = all.filter(({ unfinished }) => unfinished === undefined);
     const [fresh] = untried.filter(isWaiting).toSorted(byOrder);
@@ -110,8 +110,8 @@ function nextRetry(searches: readonly OpenSearch[], seconds: number): NextSearch
     : undefined;
 }
 
-const byOrder = (one: OpenSearch, other: OpenSearch): number =>
-  Number(other.isSize) - Number(one.isSize) || one.expected - other.expected;
+const byOrder = (left: OpenSearch, right: OpenSearch): number =>
+  Number(right.isSize) - Number(left.isSize) || left.expected - right.expected;
 
 /** The searches that are one increment above a complete one, and not complete themselves. */
 export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
@@ -119,11 +119,12 @@ export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
   const earlier = new SummaryIndex(state.earlier, []);
   const open = new Map<string, OpenSearch>();
   for (const scope of state.scopes)
-    for (const one of openAbove(scope, state.raisable, results)) {
-      const key = parametersKey(one.parameters);
+    for (const search of openAbove(scope, state.raisable, results)) {
+      const key = parametersKey(search.parameters);
       const known = open.get(key);
-      const expected = earlier.get(one.parameters)?.states ?? one.expected;
-      if (known === undefined || known.distance > one.distance) open.set(key, { ...one, expected });
+      const expected = earlier.get(search.parameters)?.states ?? search.expected;
+      if (known === undefined || known.distance > search.distance)
+        open.set(key, { ...search, expected });
     }
   return [...open.values()];
 }
@@ -158,8 +159,8 @@ function openAbove(
       });
     }
   }
-  return all.flatMap(({ result, ...one }) =>
-    result === undefined || result.end === 'cut' ? { ...one, unfinished: result } : [],
+  return all.flatMap(({ result, ...search }) =>
+    result === undefined || result.end === 'cut' ? { ...search, unfinished: result } : [],
   );
 }
 

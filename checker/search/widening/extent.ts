@@ -85,15 +85,15 @@ const findWithHigherBounds = (
 ): SearchSummary | undefined =>
   searched
     .filter(
-      (one) =>
-        one.end === 'complete' &&
-        subsumes(raisable, one.parameters, parameters) &&
-        !isOverconstrained(one, scope, raisable),
+      (summary) =>
+        summary.end === 'complete' &&
+        subsumes(raisable, summary.parameters, parameters) &&
+        !isOverconstrained(summary, scope, raisable),
     )
-    .toSorted((one, other) => one.states - other.states)[0];
+    .toSorted((left, right) => left.states - right.states)[0];
 
 /** The smallest search that was cut short, which the user may want to run on its own. */
 export const smallestUnfinished = (state: ExhaustiveSearches): SearchSummary | undefined =>
   openSearches(state)
-    .toSorted((one, other) => one.expected - other.expected)
+    .toSorted((left, right) => left.expected - right.expected)
     .find(({ unfinished }) => unfinished !== undefined && unfinished.states > 0)?.unfinished;

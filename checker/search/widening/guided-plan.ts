@@ -67,7 +67,9 @@ export class GuidedPlan {
     this.#targets = targets;
     this.#seed = seed;
     this.#isCovered = isCovered;
-    this.#progress = new Map(earlier.map((one) => [parametersKey(one.parameters), one]));
+    this.#progress = new Map(
+      earlier.map((progress) => [parametersKey(progress.parameters), progress]),
+    );
     this.#rechecks = new Set(
       earlier.flatMap(({ parameters, violatedIn }) =>
         violatedIn ? parametersKey(parameters) : [],
@@ -109,7 +111,7 @@ export class GuidedPlan {
   start(seconds: number): PlannedRound | undefined {
     const recheck = this.#nextRecheck();
     const target =
-      recheck ?? this.#openTargets().toSorted((one, other) => this.#compare(one, other))[0];
+      recheck ?? this.#openTargets().toSorted((left, right) => this.#compare(left, right))[0];
     if (target === undefined) return undefined;
     const key = parametersKey(target.parameters);
     const progress = this.#progressOf(target);
@@ -173,10 +175,10 @@ export class GuidedPlan {
   }
 
   /** A target of rank n gets every nth slice that one of rank 1 gets. Ties go to the target with fewer slices. */
-  #compare(one: GuidedTarget, other: GuidedTarget): number {
+  #compare(left: GuidedTarget, right: GuidedTarget): number {
     const slice = (target: GuidedTarget) =>
       1 + Math.floor(this.#progressOf(target).seconds / SLICE_SECONDS);
-    return slice(one) * one.rank - slice(other) * other.rank || slice(one) - slice(other);
+    return slice(left) * left.rank - slice(right) * right.rank || slice(left) - slice(right);
   }
 }
 

@@ -20,11 +20,11 @@ type IsValid = (parameters: ParameterValues) => boolean;
 
 /** The scopes themselves, if their exhaustive search did not finish. The first is the one in which it stopped. */
 export const unfinishedTargets = (scopes: readonly SearchSettings[]): readonly GuidedTarget[] =>
-  scopes.map(({ scope, set = {}, parameters }, at) => ({
+  scopes.map(({ scope, set = {}, parameters }, index) => ({
     scope,
     set,
     parameters,
-    rank: at === 0 ? 1 : 2,
+    rank: index === 0 ? 1 : 2,
   }));
 
 /**
@@ -39,19 +39,19 @@ export function largerTargets(
 ): readonly GuidedTarget[] {
   const bounds = raisable.filter(({ kind }) => kind === 'bound');
   const sizes = raisable.filter(({ kind }) => kind === 'size');
-  const targets = orderByDiversity(scopes, bounds).flatMap((scope, at) => {
+  const targets = orderByDiversity(scopes, bounds).flatMap((scope, index) => {
     const once = raiseTogether(scope.parameters, bounds, isValid);
     const twice = raiseTogether(once, bounds, isValid);
     return [once, twice, raiseTogether(twice, sizes, isValid)].map((parameters, level) => ({
       scope: scope.scope,
       set: { ...scope.set, ...changedParameters(scope.parameters, parameters) },
       parameters,
-      rank: 1 + at + level,
+      rank: 1 + index + level,
     }));
   });
   const seen = new Set(scopes.map(({ parameters }) => parametersKey(parameters)));
   return targets
-    .toSorted((one, other) => one.rank - other.rank)
+    .toSorted((left, right) => left.rank - right.rank)
     .filter(
       ({ parameters }) =>
         !seen.has(parametersKey(parameters)) && seen.add(parametersKey(parameters)),
@@ -71,12 +71,12 @@ function raiseTogether(
   settings: readonly RaisableSetting[],
   isValid: IsValid,
 ): ParameterValues {
-  const all = settings.reduce((lower, one) => increment(lower, one) ?? lower, parameters);
+  const all = settings.reduce((lower, setting) => increment(lower, setting) ?? lower, parameters);
   if (all === parameters || isValid(all)) return all;
-  return settings.reduce((lower, one) => {
-    const next = increment(lower, one);
+  return settings.reduce((lower, setting) => {
+    const next = increment(lower, setting);
     // A protocol may need an odd number of processes.
-    const candidates = [next, next && increment(next, one)];
+    const candidates = [next, next && increment(next, setting)];
     return candidates.find((higher) => higher !== undefined && isValid(higher)) ?? lower;
   }, parameters);
 }
@@ -91,19 +91,21 @@ function orderByDiversity(
 ): readonly Scope[] {
   const faultKindCount = ({ parameters }: Scope) =>
     Object.entries(parameters).filter(([name, value]) => isFault(name) && value !== 0).length;
-  const distance = (one: Scope, other: Scope) =>
-    Object.keys(changedParameters(one.parameters, other.parameters)).filter(
+  const distance = (left: Scope, right: Scope) =>
+    Object.keys(changedParameters(left.parameters, right.parameters)).filter(
       (name) =>
         !bounds.some((bound) => bound.name === name) &&
         // Leaving out a fault adds no behaviour.
-        !(isFault(name) && other.parameters[name] === 0),
+        !(isFault(name) && right.parameters[name] === 0),
     ).length;
   const ordered: Scope[] = [];
   const rest = scopes.toSorted(
-    (one, other) => faultKindCount(other) - faultKindCount(one) || other.states - one.states,
+    (left, right) => faultKindCount(right) - faultKindCount(left) || right.states - left.states,
   );
   while (rest.length > 0) {
-    const novelty = rest.map((scope) => Math.min(...ordered.map((one) => distance(one, scope))));
+    const novelty = rest.map((scope) =>
+      Math.min(...ordered.map((earlier) => distance(earlier, scope))),
+    );
     ordered.push(...rest.splice(novelty.indexOf(Math.max(...novelty)), 1));
   }
   return ordered;

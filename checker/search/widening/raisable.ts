@@ -30,9 +30,9 @@ export function raisableSettings(
     ...sizes.map((name) => ({ name, kind: 'size' }) as const),
     ...bounds.map((name) => ({ name, kind: 'bound' }) as const),
   ];
-  return kinds.flatMap((one) => {
-    const parameter = spec.parameters[one.name];
-    return parameter?.type === 'integer' ? [{ ...one, max: parameter.to }] : [];
+  return kinds.flatMap((setting) => {
+    const parameter = spec.parameters[setting.name];
+    return parameter?.type === 'integer' ? [{ ...setting, max: parameter.to }] : [];
   });
 }
 
@@ -45,7 +45,7 @@ export function largerSettingsOption(
   if (
     hasStates &&
     raisableSettings(spec, scopes).length > 0 &&
-    !scopes.every((one) => hasAnyNetwork(spec, one))
+    !scopes.every((scope) => hasAnyNetwork(spec, scope))
   )
     return '--for 10m';
   for (const name of Object.keys(hasStates ? spec.model.parameters : spec.bounds)) {
@@ -97,7 +97,8 @@ export const subsumes = (
     const other = larger[name];
     if (value === other) return true;
     const onlyAdds =
-      isFault(name) || raisable.some((one) => one.name === name && one.kind === 'bound');
+      isFault(name) ||
+      raisable.some((setting) => setting.name === name && setting.kind === 'bound');
     // `unlimited` exceeds every number.
     return onlyAdds && (typeof other !== 'number' || Number(value) < other);
   });

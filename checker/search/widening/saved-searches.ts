@@ -64,8 +64,8 @@ export class SavedSearches {
     const content = readSavedSearches(path, files);
     const isSame = content.program === this.#program;
     const { searches, earlier, guided } = isSame ? content : asOutdated(content);
-    const isOwn = (one: Owner) => one.spec === spec && one.variant === variant;
-    const isOther = (one: Owner) => !isOwn(one);
+    const isOwn = (entry: Owner) => entry.spec === spec && entry.variant === variant;
+    const isOther = (entry: Owner) => !isOwn(entry);
     const isViolated = ({ end }: SearchSummary) => end === 'violated';
     this.isOutdated = !isSame && [...content.searches, ...content.guided].some(isOwn);
     this.#others = {
@@ -73,7 +73,7 @@ export class SavedSearches {
       earlier: earlier.filter(isOther),
       guided: guided.filter(isOther),
     };
-    this.searched = searches.filter((one) => isOwn(one) && !isViolated(one));
+    this.searched = searches.filter((entry) => isOwn(entry) && !isViolated(entry));
     this.earlier = [...earlier, ...searches.filter(isViolated)].filter(isOwn);
     this.guided = guided.filter(isOwn);
     this.save(this.searched, this.guided);
@@ -82,11 +82,11 @@ export class SavedSearches {
 
   /** Replaces the entries of this spec or variant. A failure is only recorded, so that the searches can continue. */
   save(searched: readonly SearchSummary[], guided: readonly GuidedProgress[]): void {
-    const latest = new Map(searched.map((one) => [parametersKey(one.parameters), one]));
+    const latest = new Map(searched.map((entry) => [parametersKey(entry.parameters), entry]));
     const isOpen = ({ parameters }: SearchSummary) =>
       ['cut', undefined].includes(latest.get(parametersKey(parameters))?.end);
     const withOwner = <Entry>(all: Iterable<Entry>) =>
-      Array.from(all, (one) => ({ ...one, ...this.#owner }));
+      Array.from(all, (entry) => ({ ...entry, ...this.#owner }));
     const content: KeepFile = {
       format: FORMAT,
       program: this.#program,
@@ -111,8 +111,10 @@ export class SavedSearches {
 const asOutdated = ({ searches, earlier, guided }: Entries): Entries => ({
   searches: [],
   earlier: [...earlier, ...searches],
-  guided: guided.flatMap((one) =>
-    one.violatedIn === undefined ? [] : { ...one, ...initialProgress(one.parameters, one.seed) },
+  guided: guided.flatMap((entry) =>
+    entry.violatedIn === undefined
+      ? []
+      : { ...entry, ...initialProgress(entry.parameters, entry.seed) },
   ),
 });
 

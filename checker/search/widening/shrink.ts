@@ -47,7 +47,7 @@ export async function shrinkViolation(
   };
   // Breadth-first search would give a shortest counterexample.
   if (first.strategy === 'guided') await attempt(first.parameters);
-  for (const name of [...FAULTS, ...state.raisable.map((one) => one.name)]) {
+  for (const name of [...FAULTS, ...state.raisable.map((setting) => setting.name)]) {
     const min = minValue(name, context.spec, state);
     for (let value = min; value < Number(smallest.parameters[name]); value++)
       if (await attempt({ ...smallest.parameters, [name]: value })) break;
@@ -61,6 +61,6 @@ const minValue = (
   spec: Spec,
   { scopes, raisable }: Pick<ExhaustiveSearches, 'scopes' | 'raisable'>,
 ): number =>
-  raisable.some((one) => one.name === name && one.kind === 'size')
+  raisable.some((setting) => setting.name === name && setting.kind === 'size')
     ? Math.min(...scopes.map(({ parameters }) => Number(parameters[name])))
     : Number(spec.parameters[name]?.default);

@@ -27,7 +27,7 @@ export class SummaryIndex {
 
   /** @param all if several have the same parameters, the last one counts */
   constructor(all: readonly SearchSummary[], raisable: readonly RaisableSetting[]) {
-    this.#byKey = new Map(all.map((one) => [parametersKey(one.parameters), one]));
+    this.#byKey = new Map(all.map((summary) => [parametersKey(summary.parameters), summary]));
     this.#complete = [...this.#byKey.values()].filter(({ end }) => end === 'complete');
     this.#raisable = raisable;
   }
@@ -36,8 +36,8 @@ export class SummaryIndex {
   get(parameters: ParameterValues): SearchSummary | undefined {
     const exact = this.#byKey.get(parametersKey(parameters));
     if (exact !== undefined && exact.end !== 'cut') return exact;
-    const larger = this.#complete.find((one) =>
-      subsumes(this.#raisable, one.parameters, parameters),
+    const larger = this.#complete.find((summary) =>
+      subsumes(this.#raisable, summary.parameters, parameters),
     );
     return larger ?? exact;
   }
@@ -48,13 +48,13 @@ export class SummaryIndex {
  * not fit into a network for three. Such a search is complete, but vacuous.
  */
 export const isOverconstrained = (
-  one: SearchSummary,
+  summary: SearchSummary,
   scope: SearchSummary,
   raisable: readonly RaisableSetting[],
 ): boolean =>
-  one.states < scope.states &&
+  summary.states < scope.states &&
   raisable.some(
-    ({ name, kind }) => kind === 'size' && one.parameters[name] !== scope.parameters[name],
+    ({ name, kind }) => kind === 'size' && summary.parameters[name] !== scope.parameters[name],
   );
 
 /** Whether one of the complete searches has visited every state of a configuration. A bound that pruned nothing might as well be infinite. */

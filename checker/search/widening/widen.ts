@@ -80,7 +80,7 @@ export async function widen(
   );
   const context = { ...initial, breaksAssumption };
   const { exhaustive, guided } = createPlans(context, scopes, saved);
-  const rounds = guided.searched.reduce((sum, one) => sum + one.rounds, 0);
+  const rounds = guided.searched.reduce((sum, target) => sum + target.rounds, 0);
   const resumed = { searches: exhaustive.searched.length, rounds };
   const expected = variant === undefined ? undefined : spec.variants[variant]?.violates;
   const onResult = () => saved?.save(exhaustive.searched, guided.progress);
