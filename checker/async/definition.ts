@@ -4,8 +4,8 @@ import type {
   ValuesOf,
 } from '../language/model/parameters.ts';
 import type { Server } from './servers/server.ts';
-import type { RunOf } from './snapshot/scheduler/task.ts';
 import { type TaskFault } from './tasks/settings.ts';
+import type { RunOf } from './tasks/status.ts';
 import type { Data } from './tasks/values/snapshot.ts';
 
 /** What a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */

@@ -22,7 +22,7 @@ import type {
   ParametersAndBounds,
   View,
 } from './definition.ts';
-import { replaceObject } from './modules/replaced-object.ts';
+import { replaceImports } from './modules/replaced-object.ts';
 import {
   consistsOfServers,
   LIVE_BOUNDS,
@@ -31,8 +31,8 @@ import {
 } from './reexecution/model.ts';
 import type { World as Members, Program } from './reexecution/program.ts';
 import { replaceGlobals } from './runtime/globals.ts';
-import { connectTo, type Replaced } from './snapshot/clients.ts';
-import { type Fake, fakesOf } from './snapshot/fakes/fake.ts';
+import { connectTo } from './snapshot/clients.ts';
+import { fakesOf } from './snapshot/fakes/fake.ts';
 import { bypassFindings, fakeFindings } from './snapshot/fakes/fake-findings.ts';
 import type { Code } from './snapshot/replay/execution.ts';
 import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
@@ -144,9 +144,7 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
   const { name } = definition;
   const fakes = fakesOf(world);
   const tasks = Object.entries(definition.tasks);
-  const replaced = Object.entries<object | undefined>(definition.replaces ?? {}).flatMap(
-    ([of, object]) => (object === undefined ? [] : replacedBy(of, object, fakes.get(of))),
-  );
+  const replaced = replaceImports(world, definition.replaces);
   return {
     name,
     kind: 'system',
@@ -242,22 +240,3 @@ const DEFINITION = fields({
   tasks: recordOf(a('an async function', (value) => typeof value === 'function')),
   replaces: optional(recordOf(a('an object', (value) => typeof value === 'object'))),
 });
-
-/**
- * Redirects an imported object to a fake, and its parts to the fake's parts.
- * @throws ModelError if there is no such fake
- */
-function replacedBy(of: string, object: object, fake: Fake | undefined): readonly Replaced[] {
-  if (fake === undefined)
-    throw new ModelError(
-      `replaces: world has no fake named ${of}. Use the same name in replaces and in world.`,
-    );
-  const parts = Object.entries(fake.parts).flatMap(([part, methods]): readonly Replaced[] => {
-    const own: unknown = Reflect.get(object, part);
-    if (!isObject(own)) return [];
-    replaceObject(own, `${of}.${part}`, methods);
-    return [[own, [of, part]]];
-  });
-  replaceObject(object, of, fake.methods);
-  return [[object, [of]], ...parts];
-}

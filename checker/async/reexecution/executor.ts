@@ -33,8 +33,8 @@ export const reexecutorOf = (program: Program): Executor => ({
       const isComplete = !search.isOver && search.stopped === undefined;
       if (isComplete || (session.hasServers && isViolatedAtEnd(search, configuration)))
         rejectIdle(search, session.hasServers);
-      const context = { program, configuration, isComplete, hasServers: session.hasServers };
-      return executedBy(search, { ...context, session, isReplay: schedule !== undefined });
+      const isReplay = schedule !== undefined;
+      return executedBy(search, { program, configuration, isComplete, session, isReplay });
     };
     const executed = await withSession(program, limit, searchIn)
       .catch((error) => afterCutoff(error, limit, configuration))
@@ -78,13 +78,13 @@ interface Context {
   readonly session: Session;
   readonly configuration: Configuration;
   readonly isComplete: boolean;
-  readonly hasServers: boolean;
+
   /** Whether only one schedule was run, so that nothing is known about the others. */
   readonly isReplay: boolean;
 }
 
 function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
-  const { program, configuration, isComplete, hasServers, isReplay } = context;
+  const { program, configuration, isComplete, session, isReplay } = context;
   const { runner, schedules, decided } = search;
   const { settings } = program;
   const declared = configuration.properties.filter(
@@ -117,14 +117,14 @@ function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
       ...Array.from(runner.cutOff, (task) => taskCutOff(task, settings)),
       ...runner.findings.values(),
       ...search.choices.findings(),
-      ...context.session.findings,
+      ...session.findings,
     ].map((finding) => ({ ...finding, seen: withoutPasswords(finding.seen) })),
     refuted: paused.flatMap(exploredByPause).map(findingKey),
     reexecution: {
       completedCost: schedules.completedCost,
       caveats: [
         ...(isReplay ? ['Only the given schedule was run.'] : []),
-        ...(hasServers ? [ONE_STEP] : []),
+        ...(session.hasServers ? [ONE_STEP] : []),
         ...[...runner.caveats].sort(),
         ...(search.serial?.caveats ?? []),
       ],

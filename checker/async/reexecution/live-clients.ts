@@ -1,6 +1,6 @@
 import { isObject } from '../../language/validators.ts';
 import { PROBED } from '../tasks/client-findings.ts';
-import { isAsyncGenerator, isPart, methodsOf } from '../tasks/values/fake-data.ts';
+import { isAsyncFunction, isAsyncGenerator, isPart, methodsOf } from '../tasks/values/members.ts';
 
 /** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
 export type Submit = (
@@ -11,9 +11,6 @@ export type Submit = (
 
 /** Runs a callback that a task has passed to a fake, as code of that task. */
 export type RunCallback = (callback: () => unknown) => unknown;
-
-const isAsyncFunction = (value: unknown): boolean =>
-  Reflect.get(Object(value), Symbol.toStringTag) === 'AsyncFunction';
 
 /** Whether an object that a fake hands out leads back into the fake, like a connection or a transaction. */
 const isHandle = (value: object): boolean =>

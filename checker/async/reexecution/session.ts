@@ -1,4 +1,5 @@
 import type { Finding } from '../../language/findings/finding.ts';
+import { type ReplacedImports, replaceImports } from '../modules/replaced-object.ts';
 import { requireGlobals } from '../runtime/globals.ts';
 import {
   currentOwner,
@@ -20,7 +21,7 @@ import type { Program, World } from './program.ts';
 import { Quiescence } from './quiescence.ts';
 import { type Mode, type Owner, Stage } from './stage.ts';
 import { Task } from './task.ts';
-import { createWorld, guardAgainstReuse, type Replaced, replaceImports } from './world.ts';
+import { createWorld, guardAgainstReuse } from './world.ts';
 
 /** Re-execution takes over the sockets and the async contexts of the process, so its checks take turns. */
 const turns = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
@@ -63,7 +64,7 @@ export class Session {
     redirectAgents();
     redirectDispatcher();
     const members = createWorld(program);
-    const replaced = replaceImports(program, members.fakes);
+    const replaced = replaceImports(members.fakes, program.replaces);
     const hasServers = Object.keys(members.servers).length > 0;
     const rejectReused = guardAgainstReuse(members.fakes);
     const present = new Present();
@@ -129,7 +130,7 @@ export class Session {
 interface Opened {
   readonly servers: Servers<Task>;
   readonly hasServers: boolean;
-  readonly replaced: Replaced;
+  readonly replaced: ReplacedImports;
   readonly rejectReused: (fakes: World) => void;
 }
 

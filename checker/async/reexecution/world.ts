@@ -1,11 +1,9 @@
 import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
-import { replaceObject } from '../modules/replaced-object.ts';
 import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { driverOf } from '../tasks/driver.ts';
-import { isPart, methodsOf } from '../tasks/values/fake-data.ts';
 import { formOfLive } from './forms.ts';
 import type { Program, World } from './program.ts';
 
@@ -66,32 +64,6 @@ export function guardAgainstReuse(first: World): (later: World) => void {
           `world.${name} still has the data of an earlier execution. Create it inside the function, as in world: () => ({ ${name}: new Fake() }).`,
         );
   };
-}
-
-/** An imported object, and the path of the fake or part that replaces it. */
-export type Replaced = ReadonlyMap<object, readonly string[]>;
-
-/** Redirects the imported objects, and their parts, to the fakes of each execution. */
-export function replaceImports({ replaces }: Program, fakes: World): Replaced {
-  const replaced = new Map<object, readonly string[]>();
-  const replace = (object: object, fake: object, path: readonly string[]) => {
-    replaceObject(object, path.join('.'), [...methodsOf(fake).keys()]);
-    replaced.set(object, path);
-  };
-  for (const [name, object] of Object.entries(replaces)) {
-    if (object === undefined) continue;
-    const fake = fakes[name];
-    if (fake === undefined)
-      throw new ModelError(
-        `replaces: world has no fake named ${name}. Use the same name in replaces and in world. A real server needs no replacement.`,
-      );
-    for (const [field, part] of Object.entries(fake)) {
-      const own: unknown = Reflect.get(object, field);
-      if (isObject(own) && isObject(part) && isPart(part)) replace(own, part, [name, field]);
-    }
-    replace(object, fake, [name]);
-  }
-  return replaced;
 }
 
 /** The fake that answers a `fetch`: one with a `fetch` method, and with the `origin` of the URL or without any. */

@@ -7,6 +7,29 @@ export interface Run<Result = unknown> {
   readonly error?: string;
 }
 
+/** The functions among the fields of an object. */
+type Functions<Fields> = Extract<Fields[keyof Fields], (...given: never[]) => unknown>;
+
+/**
+ * The status of a task, derived from what its code returns: a result, or the requests of a server. Each of those requests has its own
+ * status, and the other fields expose the server's memory.
+ *
+ * It expands to a type without named parts, so that a project can export what `inEveryOrder` returns.
+ */
+export type RunOf<Result> =
+  Awaited<Result> extends Readonly<Record<string, unknown>>
+    ? [Functions<Awaited<Result>>] extends [never]
+      ? OneRun<Awaited<Result>>
+      : Omit<OneRun<unknown>, 'result'> & {
+          readonly [Name in keyof Awaited<Result>]?: Awaited<Result>[Name] extends () => infer Answer
+            ? OneRun<Awaited<Answer>>
+            : Data<Awaited<Result>[Name]>;
+        }
+    : OneRun<Awaited<Result>>;
+
+/** The fields of `Run`, which the compiler writes out one by one. */
+type OneRun<Result> = { readonly [Name in keyof Run]: Run<Result>[Name] };
+
 /** The statuses of a server's requests by name, and that of the task itself under the empty name. */
 export type Calls = Readonly<Record<string, Run>>;
 

@@ -7,13 +7,8 @@ import { START } from '../../runtime/virtual-host.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import type { Fields } from '../../tasks/values/data.ts';
-import {
-  FakeData,
-  isAsyncGenerator,
-  isPart,
-  methodsOf,
-  objectsOf,
-} from '../../tasks/values/fake-data.ts';
+import { FakeData, objectsOf } from '../../tasks/values/fake-data.ts';
+import { isAsyncGenerator, isPart, methodsOf } from '../../tasks/values/members.ts';
 import type { Request } from '../replay/event-log.ts';
 import { ExecutionCache } from './execution-cache.ts';
 import { type Execution, type FakeEvent, type FakeState, ON_CRASH } from './fake-state.ts';

@@ -1,4 +1,4 @@
-import { isAsyncGenerator } from '../../tasks/values/fake-data.ts';
+import { isAsyncGenerator } from '../../tasks/values/members.ts';
 import type { Ask } from '../replay/execution.ts';
 import type { Fake } from './fake.ts';
 

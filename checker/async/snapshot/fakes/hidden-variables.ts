@@ -1,7 +1,8 @@
 import { ModelError } from '../../../language/errors.ts';
 import { currentInspector, type HiddenVariable } from '../../../language/inspector.ts';
-import { type FakeData, methodsOf } from '../../tasks/values/fake-data.ts';
+import { type FakeData } from '../../tasks/values/fake-data.ts';
 import { KINDS, keysOf, kindOf } from '../../tasks/values/kinds.ts';
+import { methodsOf } from '../../tasks/values/members.ts';
 
 /** The most objects that are watched behind one variable. */
 const MAX_OBJECTS = 1000;

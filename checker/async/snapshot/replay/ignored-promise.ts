@@ -1,6 +1,8 @@
+import { memberAt } from '../../tasks/values/members.ts';
+
 /** Whether a method of a fake, or of one of its parts, is declared without `async`. */
 export function isPlainMethod(fake: object | undefined, method: string): boolean {
-  const body = method.split('.').reduce((outer: unknown, name) => Object(outer)[name], fake);
+  const body = memberAt(fake, method.split('.'));
   return typeof body === 'function' && Object.getPrototypeOf(body) === Function.prototype;
 }
 

@@ -1,6 +1,7 @@
 import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import { inCall } from '../../tasks/step-text.ts';
+import { memberAt } from '../../tasks/values/members.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { type Event, type ProcessSnapshot, type Request, START } from '../replay/event-log.ts';
@@ -93,8 +94,13 @@ export function readyEvents(
   return [...others, ...responses];
 }
 
-const connectionIn = ({ fakes }: Pick<Caller, 'fakes'>, request: Request): string | undefined =>
-  connectionOf(fakes.get(request.of)?.own, request);
+/** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
+function connectionIn({ fakes }: Pick<Caller, 'fakes'>, { of, method }: Request) {
+  const path = method.split('.').slice(0, -1);
+  return driverOf(memberAt(fakes.get(of)?.own, path))?.keepsOrder
+    ? [of, ...path].join('.')
+    : undefined;
+}
 
 /** How many requests can overtake each other. Those on one connection count as one. */
 export const parallelismOf = (
@@ -152,13 +158,6 @@ export function heldBackCalls<Entry extends readonly [id: number, request: Reque
     ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
   );
   return calls.filter(([, { of }], at) => calls.findIndex(([, first]) => first.of === of) < at);
-}
-
-/** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
-function connectionOf(fake: object | undefined, { of, method }: Request): string | undefined {
-  const path = method.split('.').slice(0, -1);
-  const target = path.reduce((outer: unknown, part) => Reflect.get(Object(outer), part), fake);
-  return driverOf(target)?.keepsOrder ? [of, ...path].join('.') : undefined;
 }
 
 /** The request itself, followed by those that select the other behaviours of its fake. */

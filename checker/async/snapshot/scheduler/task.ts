@@ -9,31 +9,7 @@ import {
   type Run,
   visibleResults,
 } from '../../tasks/status.ts';
-import type { Data } from '../../tasks/values/snapshot.ts';
 import type { Event, EventLog, Outcome, ProcessSnapshot } from '../replay/event-log.ts';
-
-/** The functions among the fields of an object. */
-type Functions<Fields> = Extract<Fields[keyof Fields], (...given: never[]) => unknown>;
-
-/**
- * The status of a task, derived from what its code returns: a result, or the requests of a server. Each of those requests has its own
- * status, and the other fields expose the server's memory.
- *
- * It expands to a type without named parts, so that a project can export what `inEveryOrder` returns.
- */
-export type RunOf<Result> =
-  Awaited<Result> extends Readonly<Record<string, unknown>>
-    ? [Functions<Awaited<Result>>] extends [never]
-      ? OneRun<Awaited<Result>>
-      : Omit<OneRun<unknown>, 'result'> & {
-          readonly [Name in keyof Awaited<Result>]?: Awaited<Result>[Name] extends () => infer Answer
-            ? OneRun<Awaited<Answer>>
-            : Data<Awaited<Result>[Name]>;
-        }
-    : OneRun<Awaited<Result>>;
-
-/** The fields of `Run`, which the compiler writes out one by one. */
-type OneRun<Result> = { readonly [Name in keyof Run]: Run<Result>[Name] };
 
 /** The response to a request that has taken effect, but that the process has not received yet. */
 export interface DelayedResponse {

@@ -1,9 +1,11 @@
 import { ModelError } from '../../../language/errors.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
+import { isObject } from '../../../language/validators.ts';
 import { type Captured, type CapturePolicy, capture } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
 import { CLASS, dataFrom, type Fields } from './data.ts';
 import { checkpoint, KINDS, kindOf } from './kinds.ts';
+import { isAsyncFunction, isPart, methodsOf } from './members.ts';
 import { rebuild } from './rebuild.ts';
 import { lossInCopy } from './round-trip.ts';
 import { isShortPrimitive, snapshotFrom } from './snapshot.ts';
@@ -153,8 +155,6 @@ const valuesOf = (object: object): readonly unknown[] =>
     name === 'constructor' ? [] : [value ?? get],
   );
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
-
 /** The fake and its parts; each object with a function of its own; and the fields of such an object, which a closure may share. */
 function pinsOf(fake: object, objects: readonly object[]): readonly object[] {
   const holders = objects.filter(
@@ -169,23 +169,6 @@ function canOverwrite(object: object): boolean {
   return Object.isExtensible(object) && (kind === undefined || KINDS[kind].fill !== undefined);
 }
 
-/** Whether a field of a fake has methods that tasks can call, as `order` does in `prisma.order.create(…)`. */
-export const isPart = (field: object): boolean =>
-  kindOf(field) === undefined && methodsOf(field).size > 0;
-
-export const isAsyncGenerator = (method: unknown): boolean =>
-  Reflect.get(Object(method), Symbol.toStringTag) === 'AsyncGeneratorFunction';
-
-/** The methods of an object, including inherited ones. */
-export function methodsOf(object: object): ReadonlyMap<string, object> {
-  const methods = new Map<string, object>();
-  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at))
-    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(at)))
-      if (name !== 'constructor' && typeof value === 'function' && !methods.has(name))
-        methods.set(name, value);
-  return methods;
-}
-
 /** Whether a new object is a way back into the fake, like a record with `save()`: it has async methods and refers to the fake's data, or it refers to the fake itself. */
 function isHandle(instance: object, fake: object, own: Captured['objects']): boolean {
   const shared = valuesOf(instance).filter(
@@ -193,7 +176,5 @@ function isHandle(instance: object, fake: object, own: Captured['objects']): boo
   );
   if (shared.length === 0) return false;
   const methods = [...methodsOf(instance).values()];
-  return methods.some(
-    (method) => shared.includes(fake) || nameOf(Object.getPrototypeOf(method)) === 'AsyncFunction',
-  );
+  return methods.some((method) => shared.includes(fake) || isAsyncFunction(method));
 }
