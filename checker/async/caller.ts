@@ -1,7 +1,9 @@
+/** Two exports for authors of fakes: who is calling a method, and a hook for crashes. */
+
 import { currentRuntime } from './runtime/runtime.ts';
 
 /**
- * The name of the task that is calling a fake's method, as in `runs`. A duplicate is called `NAME again`, and all requests to a server have
+ * The name of the task that is calling a fake's method, as in `tasks`. A duplicate is called `NAME again`, and all requests to a server have
  * the server's name. It is empty outside a check, so a fake also works in ordinary tests.
  */
 export const caller = (): string => currentRuntime()?.caller() ?? '';

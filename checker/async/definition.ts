@@ -1,3 +1,5 @@
+/** The types of the argument of `inEveryOrder`, and of the views that tasks and properties get of its fakes. */
+
 import type {
   IntegerParameter,
   ParameterDeclarations,
@@ -8,24 +10,24 @@ import { type TaskFault } from './tasks/settings.ts';
 import type { RunOf } from './tasks/status.ts';
 import type { Data } from './tasks/values/snapshot.ts';
 
-/** What a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
+/** The client that a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
 export type Client<Own> = {
   readonly [Name in keyof Own as Own[Name] extends Method
     ? Name
     : [PartOf<Own[Name]>] extends [never]
       ? never
-      : Name]: Own[Name] extends (...given: readonly never[]) => infer Answer
+      : Name]: Own[Name] extends (...args: readonly never[]) => infer Answer
     ? Answer extends Promise<unknown>
       ? Own[Name]
       : [PartOf<Answer>] extends [never]
-        ? (...given: ArgumentsOf<Own[Name]>) => Promise<Answer>
+        ? (...args: ArgumentsOf<Own[Name]>) => Promise<Answer>
         : Own[Name]
     : Client<Own[Name]>;
 };
 
-type Method = (...given: never[]) => unknown;
-type ArgumentsOf<Own> = Own extends (...given: infer Given extends readonly unknown[]) => unknown
-  ? Given
+type Method = (...args: never[]) => unknown;
+type ArgumentsOf<Own> = Own extends (...args: infer Args extends readonly unknown[]) => unknown
+  ? Args
   : readonly never[];
 type BuiltIn = readonly unknown[] | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | Date;
 
@@ -41,18 +43,20 @@ type Clients<World> = { readonly [Name in keyof World]: Client<World[Name]> };
 /** Tasks reach a real server with their own client library, and a live fake may be a single function. */
 type LiveClients<World> = {
   readonly [Name in keyof World as World[Name] extends Server ? never : Name]: World[Name] extends (
-    ...given: readonly never[]
+    ...args: readonly never[]
   ) => infer Answer
-    ? (...given: ArgumentsOf<World[Name]>) => Promise<Awaited<Answer>>
+    ? (...args: ArgumentsOf<World[Name]>) => Promise<Awaited<Answer>>
     : Client<World[Name]>;
 };
 
-/** What properties see: the data of each fake and the status of each task, by name. */
+/** The state as properties see it: the data of each fake and the status of each task, by name. */
 export type View<World, Results> = { readonly [Name in keyof World]: Data<World[Name]> } & {
   readonly [Name in keyof Results]: RunOf<Results[Name]>;
 };
 
-/** What properties see if the code is re-executed: the data of each server, each fake itself, and the status of each task. */
+/**
+ * The state as properties see it with real servers or live fakes: the data of each server, each fake itself, and the status of each task.
+ */
 export type LiveView<World, Results> = {
   readonly [Name in keyof World]: World[Name] extends Server<infer Seen> ? Seen : World[Name];
 } & { readonly [Name in keyof Results]: RunOf<Results[Name]> };

@@ -1,3 +1,8 @@
+/**
+ * The entry point for checking async code. It validates a definition, and turns it into a model for one of the two executors: snapshots of
+ * fakes, or re-execution.
+ */
+
 import { ModelError } from '../language/errors.ts';
 import { bothNames, FORMER_NAMES } from '../language/former-names.ts';
 import { NO_HANG, NO_OPEN_TRANSACTION } from '../language/model/monitor.ts';
@@ -97,7 +102,7 @@ export function inEveryOrder(options: object): ErasedSystem {
   return hasServers ? reexecuted(definition, () => world) : snapshotted(definition, world);
 }
 
-/** The overloads have checked the tasks against the clients and the parameters. */
+/** A definition without its type parameters. The overloads have checked the tasks against the clients and the parameters. */
 interface Erased {
   readonly name: string;
   readonly parameters?: ParameterDeclarations;

@@ -1,3 +1,8 @@
+/**
+ * Implements `freshModules`, which gives each virtual process its own copy of the user's modules, so that module-level state is not shared
+ * between tasks or executions.
+ */
+
 import type { SourceMap } from 'node:module';
 import { ModelError } from '../../language/errors.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
@@ -52,7 +57,7 @@ const FRESH_MODULES = {
 
 const starts = shared('holds.modules', () => new RecentCache<Start>());
 
-/** What `loading/modules/fresh-bundle.mjs` prints. */
+/** The output of the bundler in `loading/modules/fresh-bundle.mjs`. */
 interface Bundle {
   readonly error?: string;
   /** The body of a function with `PARAMETERS`, which returns the exports. */

@@ -1,4 +1,7 @@
-/** A cache that keeps its most recently used entries, in two generations. */
+/**
+ * A cache of bounded size for replays and bundles. It approximates LRU with two generations, and drops the older one when the younger is
+ * full.
+ */
 export class RecentCache<Value> {
   readonly #generationSize: number;
   #young = new Map<string, Value>();

@@ -1,3 +1,8 @@
+/**
+ * Implements the option `replaces` of `inEveryOrder`: while Holds runs a task, calls on an imported object, such as a database client, go
+ * to a fake.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { currentRuntime } from '../runtime/runtime.ts';
@@ -8,7 +13,7 @@ const replacements = new WeakSet<object>();
 /**
  * Redirects an imported object, such as a database client, to a fake while Holds runs code. No member of the real object runs then, because
  * the fake's client rejects those that the fake lacks.
- * @param place names the object in errors
+ * @param label names the object in errors
  * @param methods the methods of the fake
  * @throws ModelError if the object cannot be changed
  */

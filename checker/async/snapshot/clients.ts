@@ -1,3 +1,8 @@
+/**
+ * Creates the clients through which tasks call snapshotted fakes. A client turns each method call into a request for the scheduler, and
+ * hides the fake's fields.
+ */
+
 import { abortSearch } from '../runtime/runtime.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { driverOf, type Send } from '../tasks/driver.ts';

@@ -1,3 +1,5 @@
+/** Warnings about how a task uses the client of a fake, which both executors report. */
+
 import type { Finding } from '../../language/findings/finding.ts';
 
 /** The members that `await` and `JSON.stringify` look for in every object. */

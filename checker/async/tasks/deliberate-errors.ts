@@ -1,3 +1,8 @@
+/**
+ * Distinguishes a TypeError or ReferenceError that the user's code throws on purpose from one that reveals a bug. Only the latter is a
+ * violation.
+ */
+
 import { userFrames } from '../../language/findings/stack.ts';
 import { isReplaced, REPLACED } from '../runtime/patch.ts';
 import { currentRuntime } from '../runtime/runtime.ts';

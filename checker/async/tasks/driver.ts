@@ -1,9 +1,14 @@
+/**
+ * Lets a built-in fake imitate its client library too, such as lazy queries and ordered connections. That half of a fake is its driver, and
+ * runs inside the task.
+ */
+
 import { isObject } from '../../language/validators.ts';
 
 /** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */
 export type Send = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;
 
-/** What a driver works with in one process. */
+/** The facilities that a driver gets in one process. */
 export interface Link {
   /** The fake as it was declared. Its data is that of the initial state. */
   readonly fake: object;

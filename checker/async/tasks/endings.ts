@@ -1,3 +1,5 @@
+/** Classifies the ways in which a task can fail or hang, and phrases the resulting violations and warnings for both executors. */
+
 import type { Finding } from '../../language/findings/finding.ts';
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';

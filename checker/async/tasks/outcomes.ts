@@ -1,3 +1,5 @@
+/** Collects the results and failures of tasks over a whole search, to warn about tasks that throw or always return the same value. */
+
 import type { Finding } from '../../language/findings/finding.ts';
 import {
   abbreviated,

@@ -1,7 +1,9 @@
+/** Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects. */
+
 import { isCollection } from 'immutable';
 import type { PropertyTest } from '../../language/model/monitor.ts';
 
-/** The place of a task's status in a state: `['worker']` or `['server', 'ann']`. */
+/** The path of a task's status in a state: `['worker']` or `['server', 'ann']`. */
 export type TaskPath = readonly string[];
 
 /**
@@ -51,7 +53,7 @@ export function reactionTo(
 }
 
 /**
- * Whether an invariant would tell the first state from the others if one of its inputs were different. One that destructures all its fields
+ * Whether an invariant would distinguish the first state from the others if one of its inputs were different. One that destructures all its fields
  * reads the same ones on every branch, and is true in all these states.
  */
 function singlesOut(

@@ -1,6 +1,8 @@
+/** Recognises a task that acts as a server: it returns an object whose functions are concurrent requests that share its memory. */
+
 import { abortSearch } from '../runtime/runtime.ts';
 
-/** What a task returns to become a server: its functions are the requests, and its other fields are shown to properties. */
+/** The object that a task returns to become a server: its functions are the requests, and properties can read its other fields. */
 export type Server = Readonly<Record<string, unknown>>;
 
 const hasFunctions = (object: object): boolean =>

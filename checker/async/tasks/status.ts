@@ -1,3 +1,5 @@
+/** Builds the status of a task, such as `{ at: 'done', result }`, which properties read in each state. */
+
 import type { Data, Fields } from './values/data.ts';
 
 /** The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message. */
@@ -8,7 +10,7 @@ export interface Run<Result = unknown> {
 }
 
 /** The functions among the fields of an object. */
-type Functions<Fields> = Extract<Fields[keyof Fields], (...given: never[]) => unknown>;
+type Functions<Fields> = Extract<Fields[keyof Fields], (...args: never[]) => unknown>;
 
 /**
  * The status of a task, derived from what its code returns: a result, or the requests of a server. Each of those requests has its own
@@ -33,7 +35,7 @@ type OneRun<Result> = { readonly [Name in keyof Run]: Run<Result>[Name] };
 /** The statuses of a server's requests by name, and that of the task itself under the empty name. */
 export type Calls = Readonly<Record<string, Run>>;
 
-/** What a live server adds to its status. */
+/** The additional status of a server task that has not crashed. */
 interface ServerStatus {
   readonly isOver: boolean;
   /** The fields that it shows to properties. */
@@ -84,7 +86,7 @@ export const messageOf = (thrown: unknown): string =>
 export const isStatus = (value: unknown): boolean =>
   ['idle', 'running', 'done', 'failed', 'down'].includes(Object(value).at);
 
-/** The place of a call's status in a state. */
+/** The path of a call's status in a state. */
 export const pathOf = (task: string, call: string) => (call === '' ? [task] : [task, call]);
 
 /** The name of a task, or of a server and its request: `server.ann`. */

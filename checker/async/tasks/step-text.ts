@@ -1,3 +1,5 @@
+/** Shortens values and SQL statements for the one-line descriptions of steps in a trace. */
+
 /** Puts a statement or a value on one line of limited length. */
 export function clipped(text: string, most: number): string {
   const line = text.trim().replaceAll(/\s+/g, ' ');

@@ -1,10 +1,15 @@
+/**
+ * The rules of virtual time that both executors share: latencies, pauses, and the warning about a timer that never gets to fire before a
+ * response.
+ */
+
 import type { Finding } from '../../language/findings/finding.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 
 /** A request to a healthy server may take up to this many milliseconds. A longer delay counts as a fault. */
 export const ORDINARY_LATENCY = 1000;
 
-/** A fake's sleep of up to so many milliseconds imitates latency. It takes no virtual time, because that would rule out interleavings. */
+/** A fake's sleep of up to this many milliseconds imitates latency. It takes no virtual time, because that would rule out interleavings. */
 export const LATENCY = 10;
 
 /** The longest pause in milliseconds, which outlasts ordinary timeouts and leases. */

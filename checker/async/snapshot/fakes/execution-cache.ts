@@ -1,3 +1,5 @@
+/** Memoises the calls of a snapshotted fake. It runs each new call twice, to detect state that the snapshot lacks. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { RecentCache } from '../../modules/recent-cache.ts';
@@ -9,7 +11,7 @@ import { HiddenVariables } from './hidden-variables.ts';
 
 type Circumstance = keyof Circumstances;
 
-/** An execution, and the circumstances that it has depended on. */
+/** An execution, and the inputs that it has read. */
 interface Cached extends Execution {
   readonly reads: readonly Circumstance[];
 }
@@ -29,7 +31,7 @@ export class ExecutionCache {
     this.#hidden = new HiddenVariables(data);
   }
 
-  /** Looks an execution up, and extends the key until it has every circumstance that the execution has read. */
+  /** Looks an execution up, and extends the key until it has every input that the execution has read. */
   get(state: FakeState, event: FakeEvent, circumstances: Circumstances): Execution {
     let key = `${event.method} ${event.age} ${canonicalKey(event.given)} ${canonicalKey(state)}`;
     const inKey: Circumstance[] = [];

@@ -1,3 +1,5 @@
+/** Runs one method call or timer of a fake on a restored snapshot, and captures the result and the next snapshot. */
+
 import { ModelError, thrownMessage } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { onCrash } from '../../caller.ts';
@@ -20,7 +22,7 @@ const MAX_SLEEPS = 100;
 const LEAP = 1.05;
 const MAX_LEAPS = 400;
 
-/** The most items that a generator may yield. */
+/** The maximum number of items that a generator may yield. */
 const MAX_ITEMS = 10_000;
 
 /** Restores a fake, replays its log, and runs one more event. */
@@ -213,8 +215,8 @@ function areSame(before: Observation | undefined, now: Observation): boolean {
   );
 }
 
-const byDue = ([, one]: [number, PendingTimer], [, other]: [number, PendingTimer]): number =>
-  one.due - other.due;
+const byDue = ([, a]: [number, PendingTimer], [, b]: [number, PendingTimer]): number =>
+  a.due - b.due;
 
 const hasMethodFields = (value: object): boolean =>
   !ArrayBuffer.isView(value) &&

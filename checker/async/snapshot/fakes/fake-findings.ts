@@ -1,3 +1,8 @@
+/**
+ * Warnings about snapshotted fakes that may hide bugs, such as a task that bypasses its client, or initial dates that do not fit the
+ * virtual clock.
+ */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import { currentInspector } from '../../../language/inspector.ts';
 import { missingMember, synchronousMethod } from '../../tasks/client-findings.ts';
@@ -5,7 +10,7 @@ import type { Fake } from './fake.ts';
 import { partsOf } from './hidden-variables.ts';
 
 /**
- * The ways in which fakes have behaved differently than they would without Holds.
+ * Reports where fakes have behaved differently than they would without Holds.
  * @param replaces the imported objects that fakes replace, by name
  * @throws ModelError if a task has changed a fake without calling its client
  */
@@ -44,7 +49,7 @@ function dateFindings(
   ];
 }
 
-/** Reports the tasks that can reach a fake through an outer variable, directly or by way of a function that they call. */
+/** Reports the tasks that can reach a fake through an outer variable, directly or through a function that they call. */
 export function bypassFindings(fakes: ReadonlyMap<string, Fake>, runs: object): readonly Finding[] {
   const variablesOf = (holder: unknown) =>
     (typeof holder === 'function' && currentInspector()?.hiddenVariablesOf(holder)) || [];

@@ -1,3 +1,5 @@
+/** The virtual clock, timers and random numbers that the methods of a snapshotted fake see. */
+
 import { randomNumbers } from '../../../language/values/random-numbers.ts';
 import { drainMicrotasks } from '../../runtime/microtasks.ts';
 import { abortSearch, type Runtime } from '../../runtime/runtime.ts';
@@ -5,7 +7,7 @@ import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { type PendingTimer, VirtualTimers } from '../../runtime/virtual-timers.ts';
 import { hashOf } from '../../tasks/values/snapshot.ts';
 
-/** The circumstances of a call. Each is read only if the fake depends on it. */
+/** The implicit inputs of a call. Each is read only if the fake depends on it. */
 export interface Circumstances {
   /** The name of the calling task. */
   caller(): string;
@@ -26,7 +28,7 @@ class FakeHost extends VirtualHost {
   label = '';
   /** How long the present call has slept. */
   slept = 0;
-  /** If this is set, the call began so long ago, and its sleeps move its clock. Otherwise the clock stands still. */
+  /** If this is set, the call began this long ago, and its sleeps move its clock. Otherwise the clock stands still. */
   age: number | undefined;
   /** The time from which timers count. If it is undefined, they count from the present call, which then does not depend on the time. */
   origin: number | undefined;

@@ -1,3 +1,5 @@
+/** The hidden state of a snapshotted fake, and the events that change it. Their field names appear in saved traces. */
+
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import { asWritten } from '../../tasks/driver.ts';
 import type { Outcome } from '../replay/event-log.ts';
@@ -8,6 +10,7 @@ export const ON_CRASH = '[onCrash]';
 /** A call of a method or, without one, the firing of the first timer. */
 export interface FakeEvent {
   readonly method?: string;
+  /** The snapshots of the arguments. */
   readonly given?: readonly unknown[];
   /** See `FakeHost.age`. */
   readonly age?: number;
@@ -36,7 +39,7 @@ export interface FakeTimer extends Pick<PendingTimer, 'wait' | 'due'> {
   readonly outlivesTasks: boolean;
 }
 
-/** What an event has done. */
+/** The result of running one event. */
 export interface Execution {
   /** Undefined if the call has not ended. */
   readonly outcome: Outcome | undefined;

@@ -1,3 +1,5 @@
+/** Wraps a user's fake object, so that the scheduler can compute the effect of a call in any state without changing that object. */
+
 import { ModelError } from '../../../language/errors.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { isObject } from '../../../language/validators.ts';
@@ -17,10 +19,10 @@ import { type Effect, effectOfCall } from './sleeping-calls.ts';
 
 type Call = Pick<Request, 'method' | 'given' | 'waiting'>;
 
-/** Who calls a fake, and when. A result is cached under these only if the method depends on them. */
+/** The caller and the time of a call. A result is cached under these only if the method depends on them. */
 export interface CallContext {
   readonly caller: string;
-  /** Tells the call from the caller's other calls. It seeds the random numbers. */
+  /** Distinguishes the call from the caller's other calls. It seeds the random numbers. */
   readonly id: string;
   readonly now: () => number;
 }

@@ -1,3 +1,5 @@
+/** Supports methods of snapshotted fakes that are async generators. */
+
 import { isAsyncGenerator } from '../../tasks/values/members.ts';
 import type { Ask } from '../replay/execution.ts';
 import type { Fake } from './fake.ts';

@@ -1,10 +1,12 @@
+/** Rejects a fake with mutable state that its snapshots would miss, because the search would then merge different states. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { currentInspector, type HiddenVariable } from '../../../language/inspector.ts';
 import { type FakeData } from '../../tasks/values/fake-data.ts';
 import { KINDS, keysOf, kindOf } from '../../tasks/values/kinds.ts';
 import { methodsOf } from '../../tasks/values/members.ts';
 
-/** The most objects that are watched behind one variable. */
+/** The maximum number of objects that are watched behind one variable. */
 const MAX_OBJECTS = 1000;
 
 /** How many of the first calls of each method are inspected. After that, the calls at powers of two are. */
@@ -81,8 +83,7 @@ export class HiddenVariables {
 
 const isPlain = (object: object): boolean => Object.getPrototypeOf(object) === Object.prototype;
 
-const areSame = (one: readonly unknown[], other: readonly unknown[]): boolean =>
-  one.length === other.length && one.every((part, at) => Object.is(part, other[at]));
+const areSame = Object.is(part, other[at])) => (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((part, at) => Object.is(part, b[at])) => Object.is(part, other[at]));
 
 /**
  * A value and everything in it.
@@ -112,7 +113,7 @@ function directPartsOf(object: object, entersInstances: boolean): readonly unkno
       ]),
     ];
   } catch {
-    // A proxy may refuse to be read.
+    // Reading a proxy may throw.
     return [];
   }
 }

@@ -1,3 +1,8 @@
+/**
+ * A fake is constructed in real time but runs on a virtual clock. This file moves the dates in its initial data to virtual time, and finds
+ * those that it cannot move.
+ */
+
 import { runInRuntime } from '../../runtime/runtime.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { capture } from '../../tasks/values/capture.ts';

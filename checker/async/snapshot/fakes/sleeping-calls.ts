@@ -1,9 +1,11 @@
+/** Decides how a fake's method that sleeps affects the search: as latency, as a poll that blocks, or as a delay in virtual time. */
+
 import { LATENCY } from '../../tasks/time.ts';
 import type { Fields } from '../../tasks/values/data.ts';
 import type { Outcome, Request, Waiting } from '../replay/event-log.ts';
 import type { Execution } from './fake-state.ts';
 
-/** What a call does. */
+/** The effect of a call on the state, and its outcome. */
 export interface Effect {
   /** The fields of the state that it changes. */
   readonly changes: Fields;
@@ -15,10 +17,10 @@ export interface Effect {
   readonly slow?: Effect;
 }
 
-/** A call that fails after so many sleeps may have been polling. */
+/** A call that fails after this many sleeps may have been polling. */
 const MIN_POLLS = 3;
 
-/** The ways to run one call. */
+/** Functions that run one call under different conditions. */
 export interface Trials {
   /** Runs it in the present state; see `FakeHost.age`. */
   run(age?: number): Execution;

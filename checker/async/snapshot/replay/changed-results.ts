@@ -1,3 +1,8 @@
+/**
+ * Warns about a task that mutates an object which a fake has returned. Holds copies results, so the fake would miss a change that it sees
+ * in an ordinary test.
+ */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
@@ -5,7 +10,7 @@ import { dataOf } from '../../tasks/values/snapshot.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
 import { type Connect, type Program, replayProcess } from './execution.ts';
 
-/** So many complete logs of each process are examined. */
+/** The number of complete logs of each process that are examined. */
 const EXAMINED = 32;
 
 /** A copy of a fake's own object, as a task has received it. */

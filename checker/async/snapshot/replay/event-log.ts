@@ -1,3 +1,8 @@
+/**
+ * The event log of a task, and the result of replaying it. A suspended async function cannot be copied, so a state stores this log instead.
+ * The field names of logs and requests appear in saved traces.
+ */
+
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import type { Failure } from '../../tasks/endings.ts';
 
@@ -18,7 +23,7 @@ export interface Waiting {
 }
 
 /**
- * What happens to a process: a request gets its response or a timer fires, both identified by a number, or a named call begins. The time is
+ * An event of a process: a request gets its response or a timer fires, both identified by a number, or a named call begins. The time is
  * recorded only if the code then read the clock, so that it does not distinguish states otherwise.
  */
 export type Event = readonly [about: number | string, outcome?: Outcome | null, time?: number];
@@ -34,8 +39,10 @@ export interface EventLog {
 
 /** A call of a fake's method that has no response yet. */
 export interface Request {
+  /** The name of the fake. */
   readonly of: string;
   readonly method: string;
+  /** The snapshots of the arguments. */
   readonly given: readonly unknown[];
   readonly waiting?: Waiting;
   /** Whether the method is not declared `async`, and the code has not waited for its promise. */
@@ -44,7 +51,7 @@ export interface Request {
   readonly call: string;
 }
 
-/** What a process waits for, and what it has done so far. */
+/** The pending operations of a process, and its results so far. */
 export interface ProcessSnapshot {
   readonly requests: ReadonlyMap<number, Request>;
   readonly timers: ReadonlyMap<number, PendingTimer>;

@@ -1,3 +1,5 @@
+/** Runs a task's code from the beginning and feeds it a log of responses and timer events, to find out what it does next. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { inCurrentContext } from '../../runtime/async-context.ts';
 import { requireGlobals } from '../../runtime/globals.ts';
@@ -34,7 +36,7 @@ export type Connect = (ask: Ask) => {
   readonly sharesResult: (of: string, method: string) => boolean;
 };
 
-/** What a process runs. */
+/** The code of a process, and its connection to the fakes. */
 export interface Program {
   readonly name: string;
   readonly code: Code;
@@ -78,7 +80,7 @@ class Execution implements Runtime {
   readonly #name: string;
   readonly #events: EventLog['events'];
   readonly #requests = new Map<number, Request>();
-  /** What to call when a request gets its response. */
+  /** The continuation of each request, which receives its response. */
   readonly #continuations = new Map<number, (outcome?: Outcome | null) => void>();
   readonly #ended = new Map<string, Outcome>();
   readonly #failures = new Map<string, Failure>();

@@ -1,3 +1,8 @@
+/**
+ * Detects calls of a fake that the code treats as synchronous, because it never awaits their promise. The scheduler keeps those calls in
+ * order.
+ */
+
 import { memberAt } from '../../tasks/values/members.ts';
 
 /** Whether a method of a fake, or of one of its parts, is declared without `async`. */

@@ -1,3 +1,5 @@
+/** Memoises the replays of a task, and repeats a sample of them to detect hidden or shared mutable state. */
+
 import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';

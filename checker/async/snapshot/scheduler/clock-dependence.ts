@@ -1,3 +1,5 @@
+/** Detects tasks whose behaviour depends on how long requests take, for the warning `clock-stands-still`. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { ORDINARY_LATENCY } from '../../tasks/time.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';

@@ -1,9 +1,14 @@
+/**
+ * Advances the virtual clock of the snapshot executor. Time passes only when every task waits, and then to the earliest moment at which one
+ * can continue.
+ */
+
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { Request } from '../replay/event-log.ts';
 import { type Caller, effectOf, type LiveProcess } from './ready-events.ts';
 import type { State } from './state.ts';
 
-/** What the clock needs to know of a process. */
+/** The part of a process that the clock reads. */
 interface Clocked extends Pick<Caller, 'fakes'> {
   liveIn(state: State): LiveProcess | undefined;
 }

@@ -1,3 +1,5 @@
+/** The transitions in which the snapshot executor injects faults into tasks: crashes, restarts, duplicates, lost requests and pauses. */
+
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { type TaskFault } from '../../tasks/settings.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';

@@ -1,3 +1,7 @@
+/**
+ * The transitions of the fault `pause`, in which virtual time jumps ahead while a task could continue, so that timeouts and leases expire.
+ */
+
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { HOUR, pauseText } from '../../tasks/time.ts';
@@ -66,5 +70,5 @@ function pauseLengths(all: readonly Process[], state: State, { changes }: Step):
   const { time } = state[HIDDEN_FIELD];
   const ends = [...dues, ...stored.flatMap((end) => (end > time ? end + 1 : []))];
   const lengths = ends.map((end) => end - time).filter((length) => length > 0 && length < HOUR);
-  return [HOUR, ...new Set(lengths.toSorted((one, other) => one - other))];
+  return [HOUR, ...new Set(lengths.toSorted(one - other => (a, b) => a - b => one - other))];
 }

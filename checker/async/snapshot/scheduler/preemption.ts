@@ -1,3 +1,5 @@
+/** Counts preemptions for the snapshot executor, whose search is bounded by their number in each process. */
+
 import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { type Candidate, type LiveProcess, parallelismOf } from './ready-events.ts';
 

@@ -1,3 +1,5 @@
+/** Computes the transitions of one task in the snapshot executor, by replaying its code with each event that it could receive next. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
@@ -20,7 +22,7 @@ const MOST_PENDING = 100;
 /** A task or a server, and the steps that it can take in each state. */
 export class Process {
   readonly name: string;
-  /** The name in `runs`, which a duplicate shares with its original. */
+  /** The name in `tasks`, which a duplicate shares with its original. */
   readonly original: string;
   readonly fakes: ReadonlyMap<string, Fake>;
   #readsClock = false;
@@ -57,7 +59,7 @@ export class Process {
     return { progress, snapshot: this.#code.after(progress) };
   }
 
-  /** What its code does after a log, which need not be in any state. */
+  /** Replays a log, which need not be in any state. */
   snapshotAfter = (log: EventLog): ProcessSnapshot => this.#code.after(log);
 
   /** @throws ModelError if it has too many pending requests */

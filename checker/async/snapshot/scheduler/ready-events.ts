@@ -1,3 +1,8 @@
+/**
+ * Lists the events that a task can receive next in a state: responses, timers, and new requests if it is a server. The scheduler branches
+ * on them.
+ */
+
 import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import { inCall } from '../../tasks/step-text.ts';
@@ -24,7 +29,7 @@ export interface ReadyEvent extends Candidate {
   /** For a request: the new data of the fake that it changes. */
   readonly effect?: Fields;
   readonly reads?: Step['reads'];
-  /** For a request: what else the fake may do instead. */
+  /** For a request, the other behaviours that the fake may show instead. */
   readonly alternatives?: readonly ReadyEvent[];
   /** For a request: whether its response has to queue behind a delayed one on the same connection. */
   readonly isQueued?: boolean;
@@ -48,7 +53,7 @@ export interface LiveProcess extends Caller {
   readonly ready: readonly ReadyEvent[];
 }
 
-/** What a request would do now; undefined if it has to wait. */
+/** The effect that a request would have now; undefined if it has to wait. */
 export function effectOf({ name, life, fakes, state, time }: Caller, id: number, request: Request) {
   const context = { caller: name, id: `${life} ${id}`, now: () => START + time() };
   return fakes.get(request.of)?.after(state, request, context);

@@ -1,3 +1,8 @@
+/**
+ * The states and transitions of the model into which the snapshot executor turns async code. The field names of states appear in saved
+ * traces.
+ */
+
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Request } from '../replay/event-log.ts';
@@ -5,6 +10,7 @@ import type { Request } from '../replay/event-log.ts';
 /** A request that has timed out for its task, but may still take effect. */
 export interface StrayRequest {
   readonly task: string;
+  /** The incarnation of the task that sent it. */
   readonly life: number;
   readonly id: number;
   readonly request: Request;
@@ -14,6 +20,7 @@ export interface StrayRequest {
 export interface SharedState extends Partial<Readonly<Record<TaskFault, number>>> {
   /** The virtual time in milliseconds. */
   readonly time: number;
+  /** The requests that have timed out, but are still in flight. */
   readonly strays?: readonly StrayRequest[];
   /** Whether a task has failed in a way that may be a violation. */
   readonly hasFailure?: true;

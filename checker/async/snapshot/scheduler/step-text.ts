@@ -1,3 +1,5 @@
+/** Describes the steps of tasks for the traces of the snapshot executor: the request, its response, and what the code did next. */
+
 import { asWritten } from '../../tasks/driver.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';
 import type { Outcome, ProcessSnapshot, Request } from '../replay/event-log.ts';

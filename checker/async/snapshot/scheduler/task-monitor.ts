@@ -1,3 +1,5 @@
+/** Watches a search of the snapshot executor for tasks that fail or hang, which the spec's own properties may not notice. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
@@ -20,7 +22,7 @@ import type { State } from './state.ts';
 import { requestText } from './step-text.ts';
 import { unexploredIn } from './unexplored.ts';
 
-/** Records how tasks end in the reachable states of one search, and turns that into violations and findings. */
+/** Records how tasks end in the reachable states of one search, and turns that into violations and warnings. */
 export class TaskMonitor implements Monitor {
   readonly probes: readonly ((state: State) => boolean)[];
   readonly refuted: Monitor['refuted'];

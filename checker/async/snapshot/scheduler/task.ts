@@ -1,3 +1,8 @@
+/**
+ * The part of a state that belongs to one task in the snapshot executor: its visible status and its hidden event log. The field names
+ * appear in saved traces.
+ */
+
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import type { FailureKind } from '../../tasks/endings.ts';
@@ -40,7 +45,7 @@ export type TaskState = Run & { readonly [HIDDEN_FIELD]?: Bookkeeping | Progress
 
 export const STARTED: TaskState = { at: 'running', [HIDDEN_FIELD]: { events: [] } };
 
-/** The status of a task after its events. A finished task drops its event log, so that all ways to the same result are one state. */
+/** The status of a task after its events. A finished task drops its event log, so that all paths to the same result are one state. */
 export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
   const { requests, timers, calls, begun, ended, shown, died } = snapshot;
   const { earlier = {}, usesClock } = progress;

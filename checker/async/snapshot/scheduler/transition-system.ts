@@ -1,3 +1,5 @@
+/** Assembles tasks, fakes and faults into an ordinary state-machine model, which the engine can search like any other. */
+
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { FAULTS, type TaskSettings } from '../../tasks/settings.ts';
@@ -20,7 +22,7 @@ export function transitionSystem(
   const timers = fakes.map((fake) => new FakeTimers(fake, processes, settings));
   const initial = Object.fromEntries([
     ...fakes.flatMap((fake) => Object.entries(fake.initial)),
-    ...processes.map((one) => [one.name, one.name === one.original ? STARTED : IDLE]),
+    [one.name, one.name === one.original ? => ...processes.map(({ name, original }) => [name, name === original ? => [one.name, one.name === one.original ? STARTED : IDLE]),
     [HIDDEN_FIELD, { time: 0 }],
   ]);
   return {

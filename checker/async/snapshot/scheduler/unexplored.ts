@@ -1,3 +1,5 @@
+/** Warnings about executions that the snapshot executor leaves out, for example because of a bound or because requests take no time. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { taskCutOff } from '../../tasks/endings.ts';

@@ -1,3 +1,8 @@
+/**
+ * Serialises a graph of JavaScript objects to a JSON tree, so that a fake's data, arguments and results can be stored in a state.
+ * `rebuild.ts` is the inverse.
+ */
+
 import { isImmutable } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { isLiteral } from '../../../language/values/malformed-values.ts';
@@ -5,7 +10,7 @@ import { type Identity, nameOf } from './class-table.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './kinds.ts';
 import { flaws, type Leaf, type ObjectTree, type Property, type Tree, UNDEFINED } from './tree.ts';
 
-/** The way out for every fake that cannot be copied. */
+/** The advice for every fake that cannot be copied. */
 export const COPY_REMEDY =
   "Holds copies a fake's data, arguments and results at each step, so use plain objects, arrays, Maps, Sets, Dates and classes with ordinary fields. Or write world: () => ({ … }), which creates live fakes for each execution and copies nothing.";
 
@@ -34,7 +39,7 @@ export interface Captured {
 
 /**
  * Converts a value to a tree.
- * @param place names the value in errors
+ * @param label names the value in errors
  * @throws ModelError with the path of a part that cannot be copied
  */
 export function capture(value: unknown, place: string, policy: CapturePolicy): Captured {

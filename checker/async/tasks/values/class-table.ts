@@ -1,3 +1,5 @@
+/** Classes, functions and symbols cannot be copied into a snapshot, so a snapshot refers to them by keys that this table assigns. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { currentRuntime } from '../../runtime/runtime.ts';
 
@@ -8,13 +10,13 @@ export type Identity = object | symbol;
 const REGISTERED = '@';
 
 /**
- * Gives the classes, functions and symbols in the snapshots of one fake their keys. A key is a name and a count of earlier things with that
+ * Gives the classes, functions and symbols in the snapshots of one fake their keys. A key is a name and a count of earlier identities with that
  * name, as in `Row#1`, so it is the same in every process. Global classes need no table, and have no count.
  */
 export class ClassTable {
   readonly #byKey = new Map<string, Identity>();
   readonly #keys = new Map<Identity, string>();
-  /** The keys of things that are known to outlive a replay. */
+  /** The keys of identities that are known to outlive a replay. */
   readonly #stable = new Set<string>();
   /** What each replay of a task has passed to the fake, by key. */
   readonly #ofReplays = new WeakMap<object, Map<string, Identity>>();

@@ -1,3 +1,5 @@
+/** Converts the snapshot of a value to the plain, immutable data that properties read. */
+
 import { OrderedMap, OrderedSet } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
@@ -16,7 +18,7 @@ export type Data<Value> = Value extends Date
         ? readonly Data<Item>[]
         : Value extends object
           ? {
-              readonly [Name in keyof Value as Value[Name] extends (...given: never[]) => unknown
+              readonly [Name in keyof Value as Value[Name] extends (...args: never[]) => unknown
                 ? never
                 : Name]: Data<Value[Name]>;
             }
@@ -39,7 +41,7 @@ const CONTENT_NAMES: Partial<Record<KindName, readonly string[]>> = {
   URLSearchParams: ['text'],
 };
 
-/** The most objects that may be repeated because several paths lead to them. */
+/** The maximum number of objects that may be repeated because several paths lead to them. */
 const MAX_REPEATS = 200_000;
 
 /**

@@ -1,3 +1,5 @@
+/** Saves and restores the data of a fake, so that each call can run on the fake as it is in a given state. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { isObject } from '../../../language/validators.ts';
@@ -62,7 +64,7 @@ export class FakeData {
     return this.#pinned;
   }
 
-  /** Runs a function on the fake as it is in a snapshot, and then puts the pinned objects back. */
+  /** Runs a function on the fake as it is in a snapshot, and then resets the pinned objects. */
   withRestored<Result>(snapshot: string, run: (fake: object) => Result): Result {
     const undo: (() => void)[] = [];
     const overwrite = (pin: number) => {
@@ -93,7 +95,7 @@ export class FakeData {
     if (isObject(value) && !this.#pinned.includes(value)) this.#constants.set(value, variable);
   }
 
-  /** What properties see of the fake. */
+  /** The data of the fake as properties see it. */
   dataFrom(tree: Tree): unknown {
     const data = dataFrom(tree, this.#name);
     if (Object.getPrototypeOf(data) !== Object.prototype) return data;

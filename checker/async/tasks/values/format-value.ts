@@ -1,10 +1,12 @@
+/** Formats the arguments and results of calls for the traces and messages about async code. */
+
 import { OrderedMap, OrderedSet } from 'immutable';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { isHiddenField } from '../../../language/values/shape.ts';
 import { CLASS, type Fields } from './data.ts';
 import { dataIn, hashOf, isSnapshot } from './snapshot.ts';
 
-/** The most characters of a value in a trace or a message. */
+/** The maximum length of a value in a trace or a message. */
 const MAX_LENGTH = 200;
 
 /** Formats data or a snapshot as source code: `'10:00'`, `{ by: 'ann' }`, `Error('taken')`. A long value is abbreviated. */

@@ -1,3 +1,5 @@
+/** Reads and recreates the contents of built-in objects, such as Maps, Dates and errors, so that snapshots can copy them. */
+
 import { abortSearch } from '../../runtime/runtime.ts';
 import { abortSignal } from './signals.ts';
 

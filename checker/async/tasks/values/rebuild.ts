@@ -1,3 +1,5 @@
+/** Recreates a graph of objects from the JSON tree that `capture.ts` produced, so that code can run on a copy of a snapshot. */
+
 import { abortSearch } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { clearProperties, KINDS, type Kind } from './kinds.ts';

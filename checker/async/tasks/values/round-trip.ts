@@ -1,3 +1,5 @@
+/** Detects instances that a snapshot cannot copy faithfully, such as those with private fields, so that Holds can reject them. */
+
 import { currentInspector } from '../../../language/inspector.ts';
 import { runOutsideRuntime } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
@@ -6,7 +8,7 @@ import { KINDS, type KindName, keysOf } from './kinds.ts';
 /**
  * Tests whether an instance survives a snapshot, once for each class. A copy has the same prototype, contents and properties by construction,
  * so it differs only if the original keeps data where reflection does not reach.
- * @returns what the copy lacks, as a relative clause
+ * @returns a relative clause that names the missing part
  */
 export function lossInCopy(
   original: object,

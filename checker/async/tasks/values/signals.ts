@@ -1,3 +1,5 @@
+/** Copies an `AbortSignal` that a task passes to a fake. It is one entry in the table of built-in objects that snapshots support. */
+
 import { abortSearch, currentRuntime } from '../../runtime/runtime.ts';
 import { LATENCY } from '../time.ts';
 

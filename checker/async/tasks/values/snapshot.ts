@@ -1,3 +1,8 @@
+/**
+ * Snapshots of the values that pass between tasks and fakes. A snapshot is immutable, so it can be part of a state, and `restore` makes a
+ * fresh copy of it.
+ */
+
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { type CapturePolicy, capture, primitiveFrom } from './capture.ts';
@@ -31,7 +36,7 @@ export const isSnapshot = (value: unknown): value is Snapshot =>
 
 /**
  * The snapshot of an argument that a task passes to a fake. A short primitive is its own snapshot.
- * @param place names the value in errors
+ * @param label names the value in errors
  * @throws ModelError if the value would not survive
  */
 export function snapshotOf(value: unknown, place: string, classes = GLOBAL_CLASSES): unknown {
@@ -95,8 +100,8 @@ export const dataIn = (snapshot: unknown): unknown =>
 
 /**
  * The data of a value that is never restored, such as the result of a task. It omits functions and whatever else properties cannot see.
- * @param place names the value in errors
- * @param isShown see `CapturePolicy`
+ * @param label names the value in errors
+ * @param isExposed see `CapturePolicy`
  */
 export const dataOf = (value: unknown, place: string, isShown = false): unknown =>
   isShortPrimitive(value)

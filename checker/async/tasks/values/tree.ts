@@ -1,7 +1,12 @@
+/**
+ * The JSON format in which snapshots store the data of fakes. `capture.ts` writes it, and `rebuild.ts` reads it. Its field names appear in
+ * saved traces.
+ */
+
 import type { KindName } from './kinds.ts';
 
 /**
- * A graph of objects as JSON. Its text is the same for two graphs exactly if code cannot tell them apart. Objects are numbered in the order
+ * A graph of objects as JSON. It is the same for two graphs exactly if code cannot distinguish them. Objects are numbered in the order
  * in which they begin, and each later occurrence is a `ref` to that number.
  */
 export type Tree = string | number | boolean | null | Leaf | ObjectTree;
