@@ -7,26 +7,26 @@ import type {
 } from '../language/model/parameters.ts';
 import type { Server } from './servers/server.ts';
 import { type TaskFault } from './tasks/settings.ts';
-import type { RunOf } from './tasks/status.ts';
-import type { Data } from './tasks/values/snapshot.ts';
+import type { TaskStatusOf } from './tasks/status.ts';
+import type { PropertyData } from './tasks/values/snapshot.ts';
 
 /** The client that a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
-export type Client<Own> = {
-  readonly [Name in keyof Own as Own[Name] extends Method
+export type Client<Fake> = {
+  readonly [Name in keyof Fake as Fake[Name] extends Method
     ? Name
-    : [PartOf<Own[Name]>] extends [never]
+    : [PartOf<Fake[Name]>] extends [never]
       ? never
-      : Name]: Own[Name] extends (...args: readonly never[]) => infer Answer
-    ? Answer extends Promise<unknown>
-      ? Own[Name]
-      : [PartOf<Answer>] extends [never]
-        ? (...args: ArgumentsOf<Own[Name]>) => Promise<Answer>
-        : Own[Name]
-    : Client<Own[Name]>;
+      : Name]: Fake[Name] extends (...args: readonly never[]) => infer Result
+    ? Result extends Promise<unknown>
+      ? Fake[Name]
+      : [PartOf<Result>] extends [never]
+        ? (...args: ArgumentsOf<Fake[Name]>) => Promise<Result>
+        : Fake[Name]
+    : Client<Fake[Name]>;
 };
 
 type Method = (...args: never[]) => unknown;
-type ArgumentsOf<Own> = Own extends (...args: infer Args extends readonly unknown[]) => unknown
+type ArgumentsOf<Fake> = Fake extends (...args: infer Args extends readonly unknown[]) => unknown
   ? Args
   : readonly never[];
 type BuiltIn = readonly unknown[] | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | Date;
@@ -44,22 +44,24 @@ type Clients<World> = { readonly [Name in keyof World]: Client<World[Name]> };
 type LiveClients<World> = {
   readonly [Name in keyof World as World[Name] extends Server ? never : Name]: World[Name] extends (
     ...args: readonly never[]
-  ) => infer Answer
-    ? (...args: ArgumentsOf<World[Name]>) => Promise<Awaited<Answer>>
+  ) => infer Result
+    ? (...args: ArgumentsOf<World[Name]>) => Promise<Awaited<Result>>
     : Client<World[Name]>;
 };
 
 /** The state as properties see it: the data of each fake and the status of each task, by name. */
-export type View<World, Results> = { readonly [Name in keyof World]: Data<World[Name]> } & {
-  readonly [Name in keyof Results]: RunOf<Results[Name]>;
+export type View<World, Results> = { readonly [Name in keyof World]: PropertyData<World[Name]> } & {
+  readonly [Name in keyof Results]: TaskStatusOf<Results[Name]>;
 };
 
 /**
  * The state as properties see it with real servers or live fakes: the data of each server, each fake itself, and the status of each task.
  */
 export type LiveView<World, Results> = {
-  readonly [Name in keyof World]: World[Name] extends Server<infer Seen> ? Seen : World[Name];
-} & { readonly [Name in keyof Results]: RunOf<Results[Name]> };
+  readonly [Name in keyof World]: World[Name] extends Server<infer Contents>
+    ? Contents
+    : World[Name];
+} & { readonly [Name in keyof Results]: TaskStatusOf<Results[Name]> };
 
 export type FaultParameters = Readonly<Record<TaskFault, IntegerParameter>>;
 export type ParametersAndBounds<D extends ParameterDeclarations> = ValuesOf<D & FaultParameters> &

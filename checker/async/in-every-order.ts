@@ -37,9 +37,9 @@ import {
 import type { World as Members, Program } from './reexecution/program.ts';
 import { replaceGlobals } from './runtime/globals.ts';
 import { connectTo } from './snapshot/clients.ts';
-import { fakesOf } from './snapshot/fakes/fake.ts';
+import { createFakes } from './snapshot/fakes/fake.ts';
 import { bypassFindings, fakeFindings } from './snapshot/fakes/fake-findings.ts';
-import type { Code } from './snapshot/replay/execution.ts';
+import type { TaskCode } from './snapshot/replay/execution.ts';
 import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
 import { Process } from './snapshot/scheduler/process-steps.ts';
 import type { State } from './snapshot/scheduler/state.ts';
@@ -98,8 +98,10 @@ export function inEveryOrder(options: object): ErasedSystem {
   rejectNameClashes(definition, { ...FAULTS_AND_BOUNDS, ...(isLive && { delay: budget }) });
   replaceGlobals();
   watchBugClasses();
-  if (typeof world === 'function') return reexecuted(definition, world);
-  return hasServers ? reexecuted(definition, () => world) : snapshotted(definition, world);
+  if (typeof world === 'function') return createReexecutedModel(definition, world);
+  return hasServers
+    ? createReexecutedModel(definition, () => world)
+    : createSnapshotModel(definition, world);
 }
 
 /** A definition without its type parameters. The overloads have checked the tasks against the clients and the parameters. */
@@ -122,7 +124,7 @@ function withTasks(options: object): object {
 
 type ErasedSystem = Omit<System<never, never, NoRules>, 'types'>;
 
-function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
+function createReexecutedModel(definition: Erased, world: Program['world']): ErasedSystem {
   const { name, replaces = {} } = definition;
   return {
     name,
@@ -145,9 +147,9 @@ function reexecuted(definition: Erased, world: Program['world']): ErasedSystem {
   };
 }
 
-function snapshotted(definition: Erased, world: Members): ErasedSystem {
+function createSnapshotModel(definition: Erased, world: Members): ErasedSystem {
   const { name } = definition;
-  const fakes = fakesOf(world);
+  const fakes = createFakes(world);
   const tasks = Object.entries(definition.tasks);
   const replaced = replaceImports(world, definition.replaces);
   return {
@@ -162,7 +164,7 @@ function snapshotted(definition: Erased, world: Members): ErasedSystem {
       const settings = settingsFrom({ ...DEFAULTS, ...values });
       const group = new ReplayGroup();
       const processOf = (task: string, original: string, code: (typeof tasks)[number][1]) => {
-        const withValues: Code = (clients) => Reflect.apply(code, undefined, [clients, values]);
+        const withValues: TaskCode = (clients) => Reflect.apply(code, undefined, [clients, values]);
         const replayer = new Replayer(task, withValues, connectTo(fakes, replaced), group);
         return new Process({ name: task, original }, replayer, fakes, settings);
       };
@@ -195,7 +197,7 @@ function rejectNameClashes(
     throw new ModelError(
       `${name}: "${shared}" names both a fake and a task. Properties refer to both by name, so rename one of them.`,
     );
-  const taken = Object.keys(parameters).find((own) => Object.hasOwn(settings, own));
+  const taken = Object.keys(parameters).find((parameter) => Object.hasOwn(settings, parameter));
   if (taken !== undefined)
     throw new ModelError(
       `${name}: "${taken}" is a built-in setting of inEveryOrder. Rename your parameter.`,
@@ -211,19 +213,19 @@ const PARAMETERS: FaultParameters = {
   pause: budget,
 };
 
-const beyond = (bound: TaskBound) => (view: unknown) =>
+const measureOf = (bound: TaskBound) => (view: unknown) =>
   (view as State)[HIDDEN_FIELD].beyond === bound ? Infinity : 0;
 
 const BOUNDS = {
   [FORMER_NAMES.preemptions]: {
     limit: 2,
-    of: beyond('preemptions'),
+    of: measureOf('preemptions'),
     words: (limit: number) =>
       `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'} per process`,
   },
   [FORMER_NAMES.maxSteps]: {
     limit: 50,
-    of: beyond('maxSteps'),
+    of: measureOf('maxSteps'),
     words: (limit: number) => `the first ${limit} responses and timers of each task`,
   },
 };
@@ -241,7 +243,7 @@ const MEMBERS = recordOf(
 const DEFINITION = fields({
   name: aString,
   parameters: optional(recordOf(() => undefined)),
-  world: (value, place) => (typeof value === 'function' ? undefined : MEMBERS(value, place)),
+  world: (value, path) => (typeof value === 'function' ? undefined : MEMBERS(value, path)),
   tasks: recordOf(a('an async function', (value) => typeof value === 'function')),
   replaces: optional(recordOf(a('an object', (value) => typeof value === 'object'))),
 });

@@ -78,8 +78,15 @@ function hasInstance(this: Class, value: unknown): boolean {
   const declaration = declarations.get(this);
   if (declaration === undefined || currentRuntime() === undefined || Object(value) !== value)
     return false;
-  for (let at = Object.getPrototypeOf(value); at !== null; at = Object.getPrototypeOf(at))
-    if (isClass(at.constructor) && declaration.bundle.isCopy(at.constructor, declaration))
+  for (
+    let prototype = Object.getPrototypeOf(value);
+    prototype !== null;
+    prototype = Object.getPrototypeOf(prototype)
+  )
+    if (
+      isClass(prototype.constructor) &&
+      declaration.bundle.isCopy(prototype.constructor, declaration)
+    )
       return true;
   return false;
 }

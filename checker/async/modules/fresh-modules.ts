@@ -17,7 +17,7 @@ import { RecentCache } from './recent-cache.ts';
 type Modules = Readonly<Record<string, object>>;
 
 /** Evaluates a fresh copy of the modules, with the given replacements. */
-type Start = (instead: Modules) => unknown;
+type Instantiate = (instead: Modules) => unknown;
 
 /**
  * Loads a fresh copy of a module and everything it imports. Use it for code that keeps state in its modules or imports its database. Call
@@ -37,14 +37,14 @@ export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports 
   validateArguments('freshModules', FRESH_MODULES, { url, instead });
   const names = Object.keys(instead);
   const key = [url.href, ...names].join('\n');
-  const start =
-    starts.get(key) ??
-    starts.keep(
+  const instantiate =
+    compiledBundles.get(key) ??
+    compiledBundles.set(
       key,
-      abortOnModelError(() => runOutsideRuntime(() => bundled(url, names))),
+      abortOnModelError(() => runOutsideRuntime(() => compileBundle(url, names))),
     );
   // The caller gives the type of the module.
-  return start(instead) as Exports;
+  return instantiate(instead) as Exports;
 }
 
 const FRESH_MODULES = {
@@ -55,7 +55,7 @@ const FRESH_MODULES = {
   instead: recordOf(a("an object with the module's exports", isObject)),
 };
 
-const starts = shared('holds.modules', () => new RecentCache<Start>());
+const compiledBundles = shared('holds.modules', () => new RecentCache<Instantiate>());
 
 /** The output of the bundler in `loading/modules/fresh-bundle.mjs`. */
 interface Bundle {
@@ -83,7 +83,7 @@ const REPLACED = 'holds-replaced:';
 /** Gives each bundle its own name in stacks. */
 let count = 0;
 
-function bundled(url: URL, names: readonly string[]): Start {
+function compileBundle(url: URL, names: readonly string[]): Instantiate {
   if (builtIn === undefined) throw new ModelError('freshModules works only in Node.js.');
   const load = builtIn('node:module').createRequire(import.meta.url);
   const { moduleContexts } = load('../../loading/modules/module-context.cjs');

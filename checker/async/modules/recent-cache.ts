@@ -15,11 +15,11 @@ export class RecentCache<Value> {
     const young = this.#young.get(key);
     if (young !== undefined) return young;
     const old = this.#old.get(key);
-    return old === undefined ? undefined : this.keep(key, old);
+    return old === undefined ? undefined : this.set(key, old);
   }
 
   /** Stores a value and returns it. */
-  keep(key: string, value: Value): Value {
+  set(key: string, value: Value): Value {
     if (this.#young.size >= this.#generationSize) {
       this.#old = this.#young;
       this.#young = new Map();

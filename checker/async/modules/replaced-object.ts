@@ -17,22 +17,22 @@ const replacements = new WeakSet<object>();
  * @param methods the methods of the fake
  * @throws ModelError if the object cannot be changed
  */
-export function replaceObject(object: object, place: string, methods: readonly string[]): void {
+export function replaceObject(object: object, label: string, methods: readonly string[]): void {
   // The code still needs the other globals.
   const isChanged = (name: string) => object !== globalThis || methods.includes(name);
-  for (const [name, found] of membersOf(object, methods, isChanged)) {
-    const own: unknown = found.get ?? found.value;
+  for (const [name, descriptor] of membersOf(object, methods, isChanged)) {
+    const own: unknown = descriptor.get ?? descriptor.value;
     if (replacements.has(Object(own))) continue;
-    const isField = found.get !== undefined || isObject(own);
+    const isField = descriptor.get !== undefined || isObject(own);
     // Numbers and strings are harmless.
     if (!isField && typeof own !== 'function' && !methods.includes(name)) continue;
     const other: PropertyDescriptor = isField
-      ? fieldFor(object, name, found)
+      ? fieldFor(object, name, descriptor)
       : methodFor(object, name, own);
     const isDone = Reflect.defineProperty(object, name, { ...other, configurable: true });
     if (!isDone || (!isField && Reflect.get(object, name) !== other.value))
       throw new ModelError(
-        `replaces: ${place}.${name} cannot be replaced, because ${place} is frozen or a Proxy. Load the code with freshModules, and pass a fake for the module that exports ${place}.`,
+        `replaces: ${label}.${name} cannot be replaced, because ${label} is frozen or a Proxy. Load the code with freshModules, and pass a fake for the module that exports ${label}.`,
       );
   }
 }
@@ -49,26 +49,27 @@ function membersOf(
     members.set(name, get ? { get, ...(set && { set }) } : { value: Reflect.get(object, name) });
   };
   for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at))
-    for (const [name, found] of Object.entries(Object.getOwnPropertyDescriptors(at)))
-      add(name, found);
+    for (const [name, descriptor] of Object.entries(Object.getOwnPropertyDescriptors(at)))
+      add(name, descriptor);
   for (const name of methods) add(name, {});
   return members;
 }
 
 /** The client of the fake that replaces an object in the running code, if there is one. */
-const insteadOf = (object: object): object | undefined => currentRuntime()?.replacementFor(object);
+const replacementOf = (object: object): object | undefined =>
+  currentRuntime()?.replacementFor(object);
 
 function methodFor(object: object, name: string, own: unknown): PropertyDescriptor {
   const real = typeof own === 'function' ? own : () => undefined;
-  const present = () => {
-    const client = insteadOf(object);
+  const currentTarget = () => {
+    const client = replacementOf(object);
     return client === undefined ? real : Reflect.get(client, name);
   };
   const value = new Proxy(real, {
-    apply: (_, self, args) => Reflect.apply(present(), self, args),
-    construct: (_, args) => Reflect.construct(present(), args),
+    apply: (_, self, args) => Reflect.apply(currentTarget(), self, args),
+    construct: (_, args) => Reflect.construct(currentTarget(), args),
     // A function may have properties.
-    get: (_, field) => Reflect.get(present(), field),
+    get: (_, field) => Reflect.get(currentTarget(), field),
   });
   replacements.add(value);
   return { value, writable: true };
@@ -80,14 +81,14 @@ function fieldFor(
   { get, set, value }: PropertyDescriptor,
 ): PropertyDescriptor {
   let own: unknown = value;
-  const either = function (this: unknown): unknown {
-    const client = insteadOf(object);
+  const getter = function (this: unknown): unknown {
+    const client = replacementOf(object);
     if (client !== undefined) return Reflect.get(client, name);
     return get ? Reflect.apply(get, this, []) : own;
   };
-  replacements.add(either);
+  replacements.add(getter);
   return {
-    get: either,
+    get: getter,
     set(this: unknown, args: unknown) {
       if (set) Reflect.apply(set, this, [args]);
       else own = args;

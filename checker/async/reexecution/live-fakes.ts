@@ -5,8 +5,13 @@ import { runAs } from '../runtime/live-context.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { missingMember, synchronousMethod } from '../tasks/client-findings.ts';
-import { ConnectionReset, endingOf, failureOf, violationText } from '../tasks/endings.ts';
-import { clipped } from '../tasks/step-text.ts';
+import {
+  ConnectionReset,
+  classifyFailure,
+  describeFailure,
+  violationText,
+} from '../tasks/endings.ts';
+import { truncateLine } from '../tasks/step-text.ts';
 import { valueText } from './forms.ts';
 import { LiveClients } from './live-clients.ts';
 import type { Actor } from './move.ts';
@@ -61,7 +66,8 @@ export class LiveFakes {
   readonly connect = (task: Task): Clients => {
     const clients = new LiveClients(
       (shape, args, invoke) => {
-        const text = () => `${shape}(${args.map((one) => clipped(valueText(one), 70)).join(', ')})`;
+        const text = () =>
+          `${shape}(${args.map((one) => truncateLine(valueText(one), 70)).join(', ')})`;
         return this.#submit(task, {
           shape,
           text,
@@ -188,7 +194,7 @@ export class LiveFakes {
   }
 
   readonly #failed = (error: unknown): void => {
-    const ending = endingOf('a fake', failureOf(error, undefined));
+    const ending = describeFailure('a fake', classifyFailure(error, undefined));
     const message = `${violationText(ending)} outside a call, where no task can receive the error.`;
     this.#stage.refuse(new ModelError(message, { cause: error }));
   };

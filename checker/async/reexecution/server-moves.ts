@@ -1,7 +1,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Response, ServerConnection, ServerRequest } from '../servers/contract.ts';
 import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
-import { clipped, inCall, shortStatement } from '../tasks/step-text.ts';
+import { inCall, shortenStatement, truncateLine } from '../tasks/step-text.ts';
 import { type Actor, FATE_TEXTS, FATES, type Fate, fatefulMoves, type Move } from './move.ts';
 import { findRecipient } from './recipient.ts';
 import type { Scene } from './scene.ts';
@@ -122,7 +122,7 @@ export class ServerMoves {
     const request = connection.pending?.request;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
-    const text = shortStatement(request.text);
+    const text = shortenStatement(request.text);
     const linger = () => {
       this.#log(actor, `has no connection any more, but ${text} still waits`);
       this.#lingering.set(connection, () => this.#log(actor, `the abandoned ${text} ends`));
@@ -176,11 +176,11 @@ export class ServerMoves {
       await this.#scene.settle();
       // A driver that prepares a statement first sends its parameters in a second request.
       const { text } = connection.pending?.request ?? request;
-      await this.#arrive(connection, actor, shortStatement(text), fate, request);
+      await this.#arrive(connection, actor, shortenStatement(text), fate, request);
       if (isDeferred) this.#justDeferred = connection;
     };
     const lose = () => {
-      this.#log(actor, `${shortStatement(request.text)} is lost`);
+      this.#log(actor, `${shortenStatement(request.text)} is lost`);
       return this.#drop(connection, actor.task);
     };
     const endsDetour = hasDeferredCommit && connection === this.#justDeferred;
@@ -237,7 +237,7 @@ export class ServerMoves {
     const actor = { task, call: task.call };
     const take = () => {
       this.#awaitingMessage.clear();
-      this.#log(actor, `receives ${clipped(message.text, 110)}`);
+      this.#log(actor, `receives ${truncateLine(message.text, 110)}`);
       task.run(() => connection.deliverMessage(task));
     };
     return [{ actor, kind: 'progress', variant: 'message', shape: 'receives a message', take }];
@@ -254,7 +254,7 @@ export class ServerMoves {
     const response = pending?.response;
     const outcome = pending && !response ? waitText(pending.blockers) : (response?.text ?? '');
     this.#scene.observe(response?.shape ?? 'waits');
-    const line = `${text} ${response?.rows ? outcome : clipped(outcome, 120)}`.trim();
+    const line = `${text} ${response?.rows ? outcome : truncateLine(outcome, 120)}`.trim();
     this.#log(actor, line + (fate === undefined ? '' : FATE_TEXTS[fate]));
     const lines = [
       ...(this.#lines.get(connection) ?? []),
@@ -320,7 +320,7 @@ export class ServerMoves {
   logPassed(request: ServerRequest<Task>, response: Response): void {
     const actor = this.#actorOf(request);
     if (actor !== undefined && !actor.task.isDown)
-      this.#log(actor, clipped(`${request.text} ${response.text}`, 110));
+      this.#log(actor, truncateLine(`${request.text} ${response.text}`, 110));
   }
 
   #actorOf(request: ServerRequest<Task>): Actor | undefined {

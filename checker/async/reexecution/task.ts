@@ -4,18 +4,18 @@ import { raise } from '../runtime/process-events.ts';
 import type { LiveHooks } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { keepsAlive } from '../runtime/virtual-timers.ts';
-import { type ErrorSource, type Failure, failureOf } from '../tasks/endings.ts';
-import { isServer, refuseServerInstance, type Server } from '../tasks/server.ts';
+import { classifyFailure, type ErrorSource, type Failure } from '../tasks/endings.ts';
+import { isServerTask, rejectServerInstance, type ServerTask } from '../tasks/server.ts';
 import {
-  type Calls,
+  type CallStatuses,
   doneWith,
   failedWith,
   IDLE,
   liveStatus,
-  type Run,
+  type TaskStatus,
   visibleResults,
 } from '../tasks/status.ts';
-import { clipped } from '../tasks/step-text.ts';
+import { truncateLine } from '../tasks/step-text.ts';
 import { dataOrName, valueText } from './forms.ts';
 import type { Code } from './program.ts';
 import type { Owner, Stage } from './stage.ts';
@@ -59,10 +59,10 @@ export class Task implements Owner {
   readonly #begun = new Set<string>();
   /** The calls whose functions have not returned or thrown, even after a crash. */
   readonly #unfinished = new Set<string>();
-  readonly #ended = new Map<string, Run>();
+  readonly #ended = new Map<string, TaskStatus>();
   /** How calls ended in earlier incarnations. Their callers have seen that. */
-  readonly #earlier: Calls;
-  #server: Server | undefined;
+  readonly #earlier: CallStatuses;
+  #server: ServerTask | undefined;
 
   constructor(definition: TaskDefinition, stage: Stage, previous?: Task) {
     this.definition = definition;
@@ -90,7 +90,7 @@ export class Task implements Owner {
   }
 
   /** The calls that have succeeded, with their statuses. */
-  get succeeded(): readonly (readonly [call: string, status: Run])[] {
+  get succeeded(): readonly (readonly [call: string, status: TaskStatus])[] {
     return [...this.#ended].filter(([, { at }]) => at === 'done');
   }
 
@@ -109,16 +109,16 @@ export class Task implements Owner {
     return !this.stage.hasServers && keepsAlive(this.host.timers.pending());
   }
 
-  get status(): Run {
+  get status(): TaskStatus {
     const ended = Object.fromEntries(this.#ended);
     const death = this.failures.get('');
-    const end: Run = death?.kind === 'uncaught' ? failedWith(death.error) : { at: 'down' };
+    const end: TaskStatus = death?.kind === 'uncaught' ? failedWith(death.error) : { at: 'down' };
     if (this.isDown) return { ...visibleResults({ ...this.#earlier, ...ended }), ...end };
     if (!this.hasBegun && this.#life === 0 && this.name !== this.definition.original) return IDLE;
     return liveStatus(this.#earlier, ended, this.#server && this.#statusOfServer(this.#server));
   }
 
-  #statusOfServer(server: Server) {
+  #statusOfServer(server: ServerTask) {
     const fields = runAs(this, () => Object.entries(server)).flatMap(([name, value]) =>
       typeof value === 'function' ? [] : [[name, dataOrName(value)]],
     );
@@ -162,20 +162,20 @@ export class Task implements Owner {
 
   #returned(call: string, value: unknown): void {
     if (!this.#finish(call)) return;
-    if (call === '' && isServer(value)) {
+    if (call === '' && isServerTask(value)) {
       this.#server = value;
       return;
     }
     // Drivers and ORMs return instances of their own classes.
     if (call === '' && !this.stage.hasServers)
-      this.run(() => refuseServerInstance(this.name, value, this.steps > 1));
+      this.run(() => rejectServerInstance(this.name, value, this.steps > 1));
     this.#ended.set(call, doneWith(dataOrName(value)));
     this.#logEnd(call, () => (value === undefined ? 'returns' : `returns ${shown(value)}`));
   }
 
   #threw(call: string, error: unknown): void {
     if (!this.#finish(call)) return;
-    const failure = failureOf(error, this.errorSources.get(error));
+    const failure = classifyFailure(error, this.errorSources.get(error));
     const isFault = this.hasLostConnection && failure.kind === 'error';
     this.failures.set(call, isFault ? { ...failure, kind: 'fault' } : failure);
     this.#ended.set(call, failedWith(error));
@@ -210,4 +210,4 @@ export class Task implements Owner {
   }
 }
 
-const shown = (value: unknown): string => clipped(valueText(value), 100);
+const shown = (value: unknown): string => truncateLine(valueText(value), 100);

@@ -2,7 +2,7 @@
 
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
-import { clipped } from '../tasks/step-text.ts';
+import { truncateLine } from '../tasks/step-text.ts';
 import type { ServerClock } from './clock.ts';
 import type { Tap, TappedConnection } from './connection.ts';
 import type { ServerConnection, Servers, TaskIdentity } from './contract.ts';
@@ -71,7 +71,7 @@ export class TappedServers<Task extends TaskIdentity> implements Servers<Task>, 
     const slow = this.#awaitingResponse().find(({ inFlight }) => !inFlight?.isBlocked);
     const request = slow?.inFlight?.request;
     if (slow && request)
-      return `${slow.server} to respond to "${clipped(request.text, 110)}". That request is slow or waits for a lock of another program, or the server has stopped`;
+      return `${slow.server} to respond to "${truncateLine(request.text, 110)}". That request is slow or waits for a lock of another program, or the server has stopped`;
     const server =
       this.connections.find(({ channel }) => channel.isInjecting)?.server ??
       [...controlSockets].find(({ awaited }) => awaited)?.awaited;

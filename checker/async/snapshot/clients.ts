@@ -5,10 +5,10 @@
 
 import { abortSearch } from '../runtime/runtime.ts';
 import { PROBED } from '../tasks/client-findings.ts';
-import { driverOf, type Send } from '../tasks/driver.ts';
+import { driverOf, type SendRequest } from '../tasks/driver.ts';
 import type { Fake } from './fakes/fake.ts';
 import { withGenerators } from './fakes/generators.ts';
-import type { Ask, Connect } from './replay/execution.ts';
+import type { CallFake, Connect } from './replay/execution.ts';
 
 /** An object that modules import, and the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
 export type Replaced = readonly [object: object, path: readonly string[]];
@@ -23,7 +23,7 @@ export const connectTo =
         return [name, connectedClient(fake, withGenerators(fake, ask), isReplacing)];
       }),
     );
-    const at = (path: readonly string[]) =>
+    const holder = (path: readonly string[]) =>
       path.reduce((outer: object, name): object => Reflect.get(outer, name), clients);
     const classesOf = (of: string) => fakes.get(of)?.classes;
     return {
@@ -31,7 +31,7 @@ export const connectTo =
       classesOf,
       fakeOf: (of) => fakes.get(of)?.own,
       sharesResult: (of, method) => fakes.get(of)?.sharesResult(method) === true,
-      instead: new Map(replaced.map(([object, path]) => [object, at(path)])),
+      instead: new Map(replaced.map(([object, path]) => [object, holder(path)])),
     };
   };
 
@@ -42,21 +42,21 @@ interface Site {
   readonly onMissing: (member: string) => undefined;
 }
 
-function connectedClient(fake: Fake, ask: Ask, isReplacing: boolean): object {
+function connectedClient(fake: Fake, ask: CallFake, isReplacing: boolean): object {
   const { name, own, methods, parts, missingMembers } = fake;
   // A replaced object, or the library that a built-in fake imitates, has the member. In other fakes it may be an optional one.
-  const siteOf = (place: string, part: object): Site => ({
-    place,
+  const siteOf = (label: string, part: object): Site => ({
+    place: label,
     onMissing: (member) =>
       isReplacing || driverOf(own) || driverOf(part)
         ? abortSearch(
-            `${place}.${member} is not implemented by the fake. Add a method ${member} to its class, or to a subclass. If the code only reads it, add a getter: get ${member}() { return undefined; }`,
+            `${label}.${member} is not implemented by the fake. Add a method ${member} to its class, or to a subclass. If the code only reads it, add a getter: get ${member}() { return undefined; }`,
           )
-        : void missingMembers.add(`${place}.${member}`),
+        : void missingMembers.add(`${label}.${member}`),
   });
-  const connect = (part: object, send: Send): Send =>
+  const connect = (part: object, send: SendRequest): SendRequest =>
     driverOf(part)?.connect({ fake: part, send, clientWith }) ?? send;
-  function clientWith(send: Send): object {
+  function clientWith(send: SendRequest): object {
     const inner = Object.entries(parts).map(([field, names]) => {
       const part: object = Reflect.get(own, field);
       const sendToPart = connect(part, (method, args) => send(`${field}.${method}`, args));
@@ -75,25 +75,25 @@ function clientOf(
   fake: object,
   site: Site,
   methods: readonly string[],
-  send: Send,
+  send: SendRequest,
   parts: object = {},
 ): object {
   const members = methods.map((method) => [
     method,
     (...args: readonly unknown[]) =>
-      args.some((one) => typeof one === 'function') && !driverOf(fake)?.takesCallback?.(method)
+      args.some((arg) => typeof arg === 'function') && !driverOf(fake)?.takesCallback?.(method)
         ? Reflect.apply(Reflect.get(fake, method), client, args)
         : send(method, args),
   ]);
-  const client = guarded(fake, site, { ...Object.fromEntries(members), ...parts });
+  const client = guardFields(fake, site, { ...Object.fromEntries(members), ...parts });
   return client;
 }
 
 /** Adds the fake's getters to the members, and keeps tasks from its fields. */
-function guarded(fake: object, { place, onMissing }: Site, members: object): object {
+function guardFields(fake: object, { place: label, onMissing }: Site, members: object): object {
   const rejectField = (name: string | symbol): never =>
     abortSearch(
-      `${place}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead. If the field is a constant, make it a getter. A fake cannot store a listener, so for a subscription let the task loop over a blocking method.`,
+      `${label}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead. If the field is a constant, make it a getter. A fake cannot store a listener, so for a subscription let the task loop over a blocking method.`,
     );
   return new Proxy(members, {
     get: (target, name, client) => {
@@ -107,8 +107,8 @@ function guarded(fake: object, { place, onMissing }: Site, members: object): obj
 }
 
 function isGetter(object: object, name: string): boolean {
-  for (let at = object; at !== null; at = Object.getPrototypeOf(at)) {
-    const found = Reflect.getOwnPropertyDescriptor(at, name);
+  for (let holder = object; holder !== null; holder = Object.getPrototypeOf(holder)) {
+    const found = Reflect.getOwnPropertyDescriptor(holder, name);
     if (found !== undefined) return found.get !== undefined;
   }
   return false;

@@ -21,8 +21,8 @@ export function watchBugClasses(): void {
     const original = globalThis[name];
     const create = (args: readonly unknown[], subclass: object, entry: object): object => {
       const [error, site] = [Reflect.construct(original, args, Object(subclass)), {}];
-      for (const one of currentRuntime() ? [error, site] : [error])
-        Error.captureStackTrace?.(one, Object(entry));
+      for (const target of currentRuntime() ? [error, site] : [error])
+        Error.captureStackTrace?.(target, Object(entry));
       sites.set(error, site);
       return error;
     };

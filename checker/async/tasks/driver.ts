@@ -6,22 +6,22 @@
 import { isObject } from '../../language/validators.ts';
 
 /** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */
-export type Send = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;
+export type SendRequest = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;
 
 /** The facilities that a driver gets in one process. */
-export interface Link {
+export interface DriverContext {
   /** The fake as it was declared. Its data is that of the initial state. */
   readonly fake: object;
   /** Sends a request as it is. */
-  readonly send: Send;
+  readonly send: SendRequest;
   /** Makes another client of the same fake, which sends its requests in another way. */
-  readonly clientWith: (send: Send) => object;
+  readonly clientWith: (send: SendRequest) => object;
 }
 
 /** The part of a built-in fake that imitates the client library rather than the server. */
-export interface Driver {
+export interface FakeDriver {
   /** Returns the function that handles the calls of one process. */
-  connect(link: Link): Send;
+  connect(link: DriverContext): SendRequest;
   /** Whether the driver handles a callback of this method. Otherwise such a method runs as part of the task. */
   takesCallback?(method: string): boolean;
   /** Whether each process has one connection, on which requests and responses stay in order. */
@@ -33,19 +33,19 @@ export interface Driver {
 const DRIVER = Symbol.for('holds.driver');
 
 /** Gives all instances of a class a driver. It stays out of the class's type, which users see. */
-export function setDriver({ prototype }: { readonly prototype: object }, driver: Driver): void {
+export function setDriver({ prototype }: { readonly prototype: object }, driver: FakeDriver): void {
   Object.defineProperty(prototype, DRIVER, { value: driver });
 }
 
-export const driverOf = (fake: unknown): Driver | undefined =>
+export const driverOf = (fake: unknown): FakeDriver | undefined =>
   isObject(fake) ? Reflect.get(fake, DRIVER) : undefined;
 
 /** The method through which `fakePrisma` receives all statements. */
 export const EXECUTE = '$execute';
 
 /** A call as the code under test wrote it: `prisma.user.update(…)`, or `tx.user.update(…)` in a transaction. */
-export function asWritten(of: string, method: string, given: readonly unknown[] = []) {
-  if (method !== EXECUTE) return { name: `${of}.${method}`, args: given };
-  const [, , isolation, call, ...args] = given;
-  return { name: `${isolation === null ? of : 'tx'}.${call}`, args };
+export function originalCall(fake: string, method: string, callArgs: readonly unknown[] = []) {
+  if (method !== EXECUTE) return { name: `${fake}.${method}`, args: callArgs };
+  const [, , isolation, call, ...args] = callArgs;
+  return { name: `${isolation === null ? fake : 'tx'}.${call}`, args };
 }

@@ -5,7 +5,7 @@ import { formatLocation, type SourceLocation } from '../../language/findings/sou
 import { userFrames } from '../../language/findings/stack.ts';
 import { BUG_CLASSES, isDeliberate } from './deliberate-errors.ts';
 import { type TaskSettings } from './settings.ts';
-import { clipped } from './step-text.ts';
+import { truncateLine } from './step-text.ts';
 
 /**
  * Why a task or a server's request failed:
@@ -39,8 +39,10 @@ export class ConnectionReset extends Error {
 }
 
 /** Classifies an error that a task or a request has thrown to its caller. */
-export function failureOf(error: unknown, source: ErrorSource | undefined): Failure {
-  const isReset = [error, Object(error).cause].some((one) => one instanceof ConnectionReset);
+export function classifyFailure(error: unknown, source: ErrorSource | undefined): Failure {
+  const isReset = [error, Object(error).cause].some(
+    (candidate) => candidate instanceof ConnectionReset,
+  );
   if (source?.isFault || isReset) return { kind: 'fault', error, source };
   const { name, code, matcherResult } = Object(error);
   if (name === 'AssertionError' || code === 'ERR_ASSERTION' || matcherResult !== undefined)
@@ -69,22 +71,24 @@ const VERBS: Readonly<Record<FailureKind, string>> = {
   error: 'throws',
 };
 
-export function endingOf(task: string, { kind, error, source }: Failure): Ending {
+export function describeFailure(task: string, { kind, error, source }: Failure): Ending {
   const [frame] = userFrames(source?.callSite ?? error);
   const { name = 'Error', message } = Object(error);
-  const shown = typeof message === 'string' ? `${name}: ${message}` : `the value ${plain(error)}`;
+  const description =
+    typeof message === 'string' ? `${name}: ${message}` : `the value ${describeThrown(error)}`;
   return {
     task,
-    text: `${VERBS[kind]} ${abbreviated(kind === 'assertion' ? String(message) : shown)}`,
+    text: `${VERBS[kind]} ${abbreviate(kind === 'assertion' ? String(message) : description)}`,
     location: frame && { file: frame.file, line: frame.line },
   };
 }
 
-const plain = (value: unknown): string =>
+const describeThrown = (value: unknown): string =>
   typeof value === 'object' && value !== null ? '{ … }' : String(value);
 
 /** Shortens a message to one line without a final full stop. */
-export const abbreviated = (message: string): string => clipped(message.replace(/\.\s*$/, ''), 300);
+export const abbreviate = (message: string): string =>
+  truncateLine(message.replace(/\.\s*$/, ''), 300);
 
 /** The last line of the counterexample for a failure that is a violation. */
 export const violationText = ({ task, text, location }: Ending): string =>

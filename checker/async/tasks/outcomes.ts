@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../language/findings/finding.ts';
 import {
-  abbreviated,
+  abbreviate,
   constantResult,
   type Ending,
   type FailureKind,
@@ -74,7 +74,7 @@ export class TaskOutcomes {
     const site = String(witnesses);
     return [...this.#results].flatMap(([task, [result, other]]) =>
       other === undefined && result !== 'undefined'
-        ? { ...constantResult({ task, text: `returns ${abbreviated(result ?? '')}` }), site }
+        ? { ...constantResult({ task, text: `returns ${abbreviate(result ?? '')}` }), site }
         : [],
     );
   }

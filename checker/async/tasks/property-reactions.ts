@@ -14,8 +14,8 @@ export type Reaction = (typeof REACTIONS)[number];
 
 const REACTIONS = ['ignores', 'notices', 'expects'] as const;
 
-export const stronger = (one: Reaction, other: Reaction): Reaction =>
-  REACTIONS.indexOf(one) < REACTIONS.indexOf(other) ? other : one;
+export const stronger = (first: Reaction, other: Reaction): Reaction =>
+  REACTIONS.indexOf(first) < REACTIONS.indexOf(other) ? other : first;
 
 /**
  * Finds out how properties treat a failed task, by evaluating them again as if the task had another status. Reading `at` is not enough:
@@ -33,11 +33,11 @@ export function reactionTo(
     const actual = evaluate(test, state, before);
     const readsError = actual.reads.includes([...task, 'error'].join('.'));
     if (readsError && test.kind === 'safety') return 'notices';
-    const supposing = (at: string) => evaluate(test, withStatus(state, task, at), before);
+    const evaluateWith = (at: string) => evaluate(test, withStatus(state, task, at), before);
     const isMet = test.kind !== 'safety' && actual.holds;
-    if (isMet && !supposing('running').holds && !supposing('done').holds) return 'expects';
+    if (isMet && !evaluateWith('running').holds && !evaluateWith('done').holds) return 'expects';
     const differs = others
-      .map(supposing)
+      .map(evaluateWith)
       .every(
         ({ holds, reads }) => holds !== actual.holds || String(reads) !== String(actual.reads),
       );
@@ -115,18 +115,18 @@ function evaluate(
 ) {
   const reads: string[] = [];
   const primitives = new Map<string, unknown>();
-  const watched = (value: object, prefix: string): object =>
+  const watch = (value: object, prefix: string): object =>
     overlay(value, (key, field) => {
       const path = prefix + key;
       reads.push(path);
-      if (isPlainData(field)) return watched(field, `${path}.`);
+      if (isPlainData(field)) return watch(field, `${path}.`);
       if (isCollection(field)) return onUse(field, () => reads.push(`${path}.`));
       if (Object(field) === field) return field;
       primitives.set(path, field);
       return replaced?.has(path) ? replaced.get(path) : field;
     });
   try {
-    return { holds: test.holds(watched(state, ''), before), reads, primitives };
+    return { holds: test.holds(watch(state, ''), before), reads, primitives };
   } catch {
     // A supposed state may be one that the property cannot handle. The search reports exceptions in real states.
     return { holds: false, reads, primitives };

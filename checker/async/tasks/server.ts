@@ -3,14 +3,14 @@
 import { abortSearch } from '../runtime/runtime.ts';
 
 /** The object that a task returns to become a server: its functions are the requests, and properties can read its other fields. */
-export type Server = Readonly<Record<string, unknown>>;
+export type ServerTask = Readonly<Record<string, unknown>>;
 
 const hasFunctions = (object: object): boolean =>
   Object.entries(Object.getOwnPropertyDescriptors(object)).some(
     ([name, { value }]) => name !== 'constructor' && typeof value === 'function',
   );
 
-export const isServer = (value: unknown): value is Server =>
+export const isServerTask = (value: unknown): value is ServerTask =>
   typeof value === 'object' &&
   value !== null &&
   Object.getPrototypeOf(value) === Object.prototype &&
@@ -20,7 +20,7 @@ export const isServer = (value: unknown): value is Server =>
  * Rejects an instance of a class that cannot be meant as a result, because it has no data or the task has done nothing else. Its methods
  * would never be called, so nothing would be tested.
  */
-export function refuseServerInstance(task: string, value: unknown, hasWorked: boolean): void {
+export function rejectServerInstance(task: string, value: unknown, hasWorked: boolean): void {
   if (Object.prototype.toString.call(value) !== '[object Object]') return;
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === null || prototype === Object.prototype || !hasFunctions(prototype)) return;

@@ -1,11 +1,11 @@
 /** Builds the status of a task, such as `{ at: 'done', result }`, which properties read in each state. */
 
-import type { Data, Fields } from './values/data.ts';
+import type { Fields, PropertyData } from './values/data.ts';
 
 /** The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message. */
-export interface Run<Result = unknown> {
+export interface TaskStatus<Result = unknown> {
   readonly at: 'idle' | 'running' | 'done' | 'failed' | 'down';
-  readonly result?: Data<Result>;
+  readonly result?: PropertyData<Result>;
   readonly error?: string;
 }
 
@@ -18,67 +18,77 @@ type Functions<Fields> = Extract<Fields[keyof Fields], (...args: never[]) => unk
  *
  * It expands to a type without named parts, so that a project can export what `inEveryOrder` returns.
  */
-export type RunOf<Result> =
+export type TaskStatusOf<Result> =
   Awaited<Result> extends Readonly<Record<string, unknown>>
     ? [Functions<Awaited<Result>>] extends [never]
-      ? OneRun<Awaited<Result>>
-      : Omit<OneRun<unknown>, 'result'> & {
-          readonly [Name in keyof Awaited<Result>]?: Awaited<Result>[Name] extends () => infer Answer
-            ? OneRun<Awaited<Answer>>
-            : Data<Awaited<Result>[Name]>;
+      ? PlainStatus<Awaited<Result>>
+      : Omit<PlainStatus<unknown>, 'result'> & {
+          readonly [Name in keyof Awaited<Result>]?: Awaited<Result>[Name] extends () => infer Value
+            ? PlainStatus<Awaited<Value>>
+            : PropertyData<Awaited<Result>[Name]>;
         }
-    : OneRun<Awaited<Result>>;
+    : PlainStatus<Awaited<Result>>;
 
-/** The fields of `Run`, which the compiler writes out one by one. */
-type OneRun<Result> = { readonly [Name in keyof Run]: Run<Result>[Name] };
+/** The fields of `TaskStatus`, which the compiler writes out one by one. */
+type PlainStatus<Result> = { readonly [Name in keyof TaskStatus]: TaskStatus<Result>[Name] };
 
 /** The statuses of a server's requests by name, and that of the task itself under the empty name. */
-export type Calls = Readonly<Record<string, Run>>;
+export type CallStatuses = Readonly<Record<string, TaskStatus>>;
 
 /** The additional status of a server task that has not crashed. */
 interface ServerStatus {
   readonly isOver: boolean;
   /** The fields that it shows to properties. */
-  readonly shown: Fields;
+  readonly exposed: Fields;
   readonly idle: readonly string[];
   readonly begun: readonly string[];
 }
 
-export const IDLE: Run = { at: 'idle' };
+export const IDLE: TaskStatus = { at: 'idle' };
 
 /**
  * The status of a task that is alive.
  * @param earlier how its calls ended in earlier incarnations
  */
-export function liveStatus(earlier: Calls, ended: Calls, server?: ServerStatus): Run {
-  const statusOf = (call: string): Run =>
+export function liveStatus(
+  earlier: CallStatuses,
+  ended: CallStatuses,
+  server?: ServerStatus,
+): TaskStatus {
+  const statusOf = (call: string): TaskStatus =>
     Object.hasOwn(ended, call) ? ended[call]! : { at: 'running', ...resultOf(earlier[call]) };
   const { '': _, ...calls } = earlier;
   if (server === undefined) return { ...calls, ...statusOf('') };
   return {
     at: server.isOver ? 'done' : 'running',
-    ...server.shown,
+    ...server.exposed,
     ...Object.fromEntries(server.idle.map((call) => [call, earlier[call] ?? IDLE])),
     ...Object.fromEntries(server.begun.map((call) => [call, statusOf(call)])),
   };
 }
 
 /** The results that stay visible after a crash, because the task's callers have seen them. */
-export const visibleResults = ({ '': own, ...calls }: Calls): Pick<Run, 'result'> => ({
+export const visibleResults = ({
+  '': own,
+  ...calls
+}: CallStatuses): Pick<TaskStatus, 'result'> => ({
   ...calls,
   ...resultOf(own),
 });
 
-const resultOf = (run: Run | undefined): Pick<Run, 'result'> =>
-  run?.result === undefined ? {} : { result: run.result };
+const resultOf = (status: TaskStatus | undefined): Pick<TaskStatus, 'result'> =>
+  status?.result === undefined ? {} : { result: status.result };
 
-/** `RunOf` gives the result its real type. */
-export const doneWith = (result: unknown): Run => ({
+/** `TaskStatusOf` gives the result its real type. */
+export const doneWith = (result: unknown): TaskStatus => ({
   at: 'done',
-  ...(result !== undefined && { result: result as Data<unknown> }),
+  ...(result !== undefined && { result: result as PropertyData<unknown> }),
 });
 
-export const failedWith = (error: unknown): Run => ({ at: 'failed', error: messageOf(error) });
+export const failedWith = (error: unknown): TaskStatus => ({
+  at: 'failed',
+  error: messageOf(error),
+});
 
 export const messageOf = (thrown: unknown): string =>
   String(typeof thrown === 'object' && thrown !== null ? Reflect.get(thrown, 'message') : thrown);

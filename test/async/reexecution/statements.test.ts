@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortStatement } from '../../../checker/async/tasks/step-text.ts';
+import { shortenStatement } from '../../../checker/async/tasks/step-text.ts';
 import { keyedRows, rowChanges, rowOf } from '../../../checker/output/render/statements/rows.ts';
 
 const columns = Array.from({ length: 30 }, (_, at) => `column${at} = ${at}`).join(', ');
@@ -12,13 +12,13 @@ test.each([
   ],
   ['after a string', `update t set a = ' where (', ${columns} where id = 7 and version = 3`],
 ])('a shortened statement keeps its WHERE clause %s', (_, statement) => {
-  expect(shortStatement(statement)).toMatch(
+  expect(shortenStatement(statement)).toMatch(
     /^update t set .{80,90}… where id = 7 and version = 3$/,
   );
 });
 
 test('a statement without a WHERE clause loses its end', () => {
-  expect(shortStatement(`update t set ${columns}`)).toMatch(/^update t set .{116}…$/);
+  expect(shortenStatement(`update t set ${columns}`)).toMatch(/^update t set .{116}…$/);
 });
 
 test('a changed row is shown as its key and the changed columns', () => {

@@ -2,7 +2,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { PropertyTest } from '../../../language/model/monitor.ts';
 import { runAs } from '../../runtime/live-context.ts';
 import {
-  endingOf,
+  describeFailure,
   type FailureKind,
   isViolation,
   noTaskSucceeds,
@@ -11,7 +11,7 @@ import {
 import { TaskOutcomes } from '../../tasks/outcomes.ts';
 import { type Reaction, reactionTo, stronger } from '../../tasks/property-reactions.ts';
 import { callName, pathOf } from '../../tasks/status.ts';
-import { shortStatement } from '../../tasks/step-text.ts';
+import { shortenStatement } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
 import { type Actor, nameOf } from '../move.ts';
 import type { Task } from '../task.ts';
@@ -40,9 +40,9 @@ export class Endings {
         const now = runAs(fakes.observer, () =>
           this.#reactionTo({ task, call }, kind, view, reads),
         );
-        this.#outcomes.noteFailure(name, kind, now, () => endingOf(name, failure));
+        this.#outcomes.noteFailure(name, kind, now, () => describeFailure(name, failure));
         const isIgnored = this.#outcomes.violates(name, kind);
-        return isIgnored ? endingOf(nameOf({ task, call }), failure) : [];
+        return isIgnored ? describeFailure(nameOf({ task, call }), failure) : [];
       });
     });
     return violations[0] && violationText(violations[0]);
@@ -82,7 +82,7 @@ export function hangIn(execution: Execution): string | undefined {
 
 function awaited({ servers, fakes }: Execution, task: Task, call: string): string {
   const blocked = servers.connections.find(({ pending }) => pending?.request.task === task);
-  if (blocked?.pending !== undefined) return shortStatement(blocked.pending.request.text);
+  if (blocked?.pending !== undefined) return shortenStatement(blocked.pending.request.text);
   const ofFake = [...fakes.calls].find((one) => one.task === task && one.call === call);
   if (ofFake !== undefined) return `${ofFake.text()}, whose promise the fake never settles`;
   return servers.connections.length === 0

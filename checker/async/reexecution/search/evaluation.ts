@@ -7,7 +7,7 @@ import type { Property } from '../../../language/property/property.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
-import { abbreviated } from '../../tasks/endings.ts';
+import { abbreviate } from '../../tasks/endings.ts';
 import { isStatus, messageOf } from '../../tasks/status.ts';
 import type { Execution } from '../execution.ts';
 import { formOfLive, formOfServer } from '../forms.ts';
@@ -149,7 +149,7 @@ function evidenceOfError(property: string, error: unknown): Evidence {
   if (error instanceof ModelError)
     throw new ModelError(`property "${property}": ${error.message}`, { cause: error.cause });
   const { name = 'Error' } = Object(error);
-  const message = abbreviated(messageOf(error));
+  const message = abbreviate(messageOf(error));
   const reason = name === 'AssertionError' ? message : `it throws ${name}: ${message}`;
   return { reason, stack: userFrames(error), hasThrown: true };
 }

@@ -1,4 +1,4 @@
-import { clipped } from '../../tasks/step-text.ts';
+import { truncateLine } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
 import { isEnabling, type NamedMove, ownerOf } from '../move.ts';
 import type { Task } from '../task.ts';
@@ -24,7 +24,7 @@ export class Divergence extends Error {
     const only = (one: string, other: string) => {
       const others = other.split('\n');
       const lines = one.split('\n').filter((line) => !others.includes(line));
-      return clipped(lines.join('; '), 300) || 'nothing else was possible';
+      return truncateLine(lines.join('; '), 300) || 'nothing else was possible';
     };
     const where = schedule.length === 0 ? 'At the start' : `After the steps ${schedule.join(', ')}`;
     const hint = stage.hasServers && stage.hasReadDate ? `\n${CLOCK}` : '';

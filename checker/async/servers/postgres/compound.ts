@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import { clipped } from '../../tasks/step-text.ts';
+import { truncateLine } from '../../tasks/step-text.ts';
 import type { WireResponse } from '../wire.ts';
 import type { PostgresRequest } from './codec.ts';
 import { parseMessages } from './messages.ts';
@@ -46,8 +46,8 @@ export function compoundRequestWarning(
   if (sql.writes && uses.sourceOf(sql).includes(DEFERRABLE))
     return {
       code: 'compound-request',
-      subject: clipped(shape, 60),
-      seen: `"${clipped(text, 110)}" may fire a deferred trigger, which was explored as one step with the commit.`,
+      subject: truncateLine(shape, 60),
+      seen: `"${truncateLine(text, 110)}" may fire a deferred trigger, which was explored as one step with the commit.`,
       why: 'On a real server, other sessions can commit between the trigger and the commit.',
       remedy: 'Make the trigger NOT DEFERRABLE. If it takes a lock, accept this warning.',
     };
@@ -62,8 +62,8 @@ export function compoundRequestWarning(
   if (!isRoutine && steps.length < 2 && (!commitsWrite || canDeferCommit())) return undefined;
   return {
     code: 'compound-request',
-    subject: clipped(shape, 60),
-    seen: `"${clipped(text, 110)}" ${isRoutine ? 'may run' : 'runs'} several statements, but was explored as one step.`,
+    subject: truncateLine(shape, 60),
+    seen: `"${truncateLine(text, 110)}" ${isRoutine ? 'may run' : 'runs'} several statements, but was explored as one step.`,
     why: 'On a real server, other sessions can act between those statements.',
     remedy:
       'Send each statement as a request of its own. If a lock keeps other sessions out meanwhile, accept this warning.',

@@ -1,7 +1,7 @@
 /** The warnings about behaviour of real database sessions that a check did not explore. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import { clipped } from '../../tasks/step-text.ts';
+import { truncateLine } from '../../tasks/step-text.ts';
 import type { ServerRequest } from '../contract.ts';
 
 export const lastingSubscriptionWarning = (server: string, channel: string): Finding => ({
@@ -15,7 +15,7 @@ export const lastingSubscriptionWarning = (server: string, channel: string): Fin
 export const inheritedSettingWarning = (server: string, statement: string): Finding => ({
   code: 'inherited-setting',
   subject: server,
-  seen: `A task got a connection to ${server} on which another task's "${clipped(statement, 80)}" was still in effect.`,
+  seen: `A task got a connection to ${server} on which another task's "${truncateLine(statement, 80)}" was still in effect.`,
   why: 'A pool may give each statement another connection, but only the choices of a warm pool were explored.',
   remedy:
     'Use SET LOCAL in a transaction, or keep the connection until you have reset the setting.',
@@ -25,7 +25,7 @@ export const inheritedSettingWarning = (server: string, statement: string): Find
 export const abandonedRequestWarning = ({ task, text }: ServerRequest, how: string): Finding => ({
   code: 'abandoned-request',
   subject: task?.name ?? '',
-  seen: `Task ${task?.name} ${how} "${clipped(text, 80)}".`,
+  seen: `Task ${task?.name} ${how} "${truncateLine(text, 80)}".`,
   why: 'A real server may still carry out that request later, even after a retry, but only its loss was explored.',
   remedy: 'Await the request, or make sure that it is idempotent and accept this warning.',
 });

@@ -5,15 +5,20 @@ import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { RecentCache } from '../../modules/recent-cache.ts';
 import type { FakeData } from '../../tasks/values/fake-data.ts';
 import { execute } from './fake-execution.ts';
-import type { Circumstances } from './fake-runtime.ts';
-import { type Execution, type FakeEvent, type FakeState, placeOf } from './fake-state.ts';
+import type { CallInputs } from './fake-runtime.ts';
+import {
+  describeEvent,
+  type FakeEvent,
+  type FakeEventResult,
+  type FakeState,
+} from './fake-state.ts';
 import { HiddenVariables } from './hidden-variables.ts';
 
-type Circumstance = keyof Circumstances;
+type InputName = keyof CallInputs;
 
 /** An execution, and the inputs that it has read. */
-interface Cached extends Execution {
-  readonly reads: readonly Circumstance[];
+interface Cached extends FakeEventResult {
+  readonly reads: readonly InputName[];
 }
 
 /** Memoises the executions of a fake, and tests that each depends on nothing but its key. */
@@ -32,45 +37,45 @@ export class ExecutionCache {
   }
 
   /** Looks an execution up, and extends the key until it has every input that the execution has read. */
-  get(state: FakeState, event: FakeEvent, circumstances: Circumstances): Execution {
+  get(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
     let key = `${event.method} ${event.age} ${canonicalKey(event.given)} ${canonicalKey(state)}`;
-    const inKey: Circumstance[] = [];
+    const inKey: InputName[] = [];
     for (let fresh: Cached | undefined; ; ) {
       let found = this.#cache.get(key);
       if (found === undefined) {
-        fresh ??= this.#executeTwice(state, event, circumstances);
-        found = this.#cache.keep(key, fresh);
+        fresh ??= this.#executeTwice(state, event, inputs);
+        found = this.#cache.set(key, fresh);
       }
-      const missing = found.reads.find((one) => !inKey.includes(one));
+      const missing = found.reads.find((name) => !inKey.includes(name));
       if (missing === undefined) return found;
       inKey.push(missing);
-      key = `${missing} ${JSON.stringify(circumstances[missing]())} ${key}`;
+      key = `${missing} ${JSON.stringify(inputs[missing]())} ${key}`;
     }
   }
 
   /** @throws ModelError if the fake has state that its snapshot lacks */
-  #executeTwice(state: FakeState, event: FakeEvent, circumstances: Circumstances): Cached {
-    const place = placeOf(this.#name, event);
-    const reads = new Set<Circumstance>();
-    const read = <Value>(name: Circumstance, value: Value): Value => {
+  #executeTwice(state: FakeState, event: FakeEvent, inputs: CallInputs): Cached {
+    const label = describeEvent(this.#name, event);
+    const reads = new Set<InputName>();
+    const read = <Value>(name: InputName, value: Value): Value => {
       reads.add(name);
       return value;
     };
-    const noted: Circumstances = {
-      caller: () => read('caller', circumstances.caller()),
-      seed: () => read('seed', circumstances.seed()),
-      time: () => read('time', circumstances.time()),
+    const tracked: CallInputs = {
+      caller: () => read('caller', inputs.caller()),
+      seed: () => read('seed', inputs.seed()),
+      time: () => read('time', inputs.time()),
     };
-    const run = () => execute(this.#name, this.#data, state, event, noted);
-    const first = this.#hidden.around(place, run);
+    const run = () => execute(this.#name, this.#data, state, event, tracked);
+    const first = this.#hidden.around(label, run);
     this.#data.rejectChangesToOriginal();
     if (keyOf(first) !== keyOf(run()))
       throw new ModelError(
-        `${place} returns a different result when it is called again, so it has mutable state outside its fields, such as a closure variable. Move that state into a field.`,
+        `${label} returns a different result when it is called again, so it has mutable state outside its fields, such as a closure variable. Move that state into a field.`,
       );
     if (first.isSynchronous && event.method) this.synchronousMethods.add(event.method);
     return { ...first, reads: [...reads] };
   }
 }
 
-const keyOf = ({ outcome, next }: Execution): string => canonicalKey([outcome, next?.state]);
+const keyOf = ({ outcome, next }: FakeEventResult): string => canonicalKey([outcome, next?.state]);

@@ -8,9 +8,15 @@ import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import type { Captured } from '../../tasks/values/capture.ts';
 import type { FakeData } from '../../tasks/values/fake-data.ts';
 import { restore } from '../../tasks/values/snapshot.ts';
-import type { Outcome } from '../replay/event-log.ts';
-import { type Circumstances, FakeRuntime } from './fake-runtime.ts';
-import { type Execution, type FakeEvent, type FakeState, ON_CRASH, placeOf } from './fake-state.ts';
+import type { CallOutcome } from '../replay/event-log.ts';
+import { type CallInputs, FakeRuntime } from './fake-runtime.ts';
+import {
+  describeEvent,
+  type FakeEvent,
+  type FakeEventResult,
+  type FakeState,
+  ON_CRASH,
+} from './fake-state.ts';
 
 /** The label of the timers that another timer has started. */
 const BY_TIMER = 'timer';
@@ -31,12 +37,12 @@ export function execute(
   data: FakeData,
   state: FakeState,
   event: FakeEvent,
-  circumstances: Circumstances,
-): Execution {
+  inputs: CallInputs,
+): FakeEventResult {
   return data.withRestored(state.snapshot, (fake) => {
     const run = new FakeExecution(name, data, fake);
     try {
-      return runInRuntime(run.runtime, () => run.after(state, event, circumstances));
+      return runInRuntime(run.runtime, () => run.after(state, event, inputs));
     } finally {
       run.runtime.host.discard();
     }
@@ -61,18 +67,18 @@ class FakeExecution {
     this.#fake = fake;
   }
 
-  after(state: FakeState, event: FakeEvent, circumstances: Circumstances): Execution {
+  after(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
     this.runtime.host.origin = state.events?.[0]?.time;
     for (const { caller, seed, time, ...logged } of state.events ?? [])
       this.#run(logged, { caller: () => caller, seed: () => seed, time: () => time });
     const before = state.events && this.#observe();
     const textBefore = before?.text ?? state.snapshot;
     let actsFirst = false;
-    const { ending, sleeps } = this.#run(event, circumstances, () => {
+    const { ending, sleeps } = this.#run(event, inputs, () => {
       actsFirst = this.#observe().text !== textBefore;
     });
-    const place = placeOf(this.#name, event);
-    this.#rejectFailures(place, ending);
+    const label = describeEvent(this.#name, event);
+    this.#rejectFailures(label, ending);
     const now = this.#observe();
     const isSame = now.text === textBefore && areSame(before, now);
     const { slept, hasReadDate } = this.runtime.host;
@@ -83,15 +89,15 @@ class FakeExecution {
       hasReadDate,
       isSynchronous: this.#isSynchronous,
       returnsPromise: this.#returnsPromise,
-      outcome: ending && this.#outcomeOf(place, ending, now),
-      next: isSame || !ending ? undefined : this.#next(state, event, circumstances, now),
+      outcome: ending && this.#outcomeOf(label, ending, now),
+      next: isSame || !ending ? undefined : this.#next(state, event, inputs, now),
     };
   }
 
-  #run(event: FakeEvent, circumstances: Circumstances, onFirstSleep?: () => void) {
+  #run(event: FakeEvent, inputs: CallInputs, onFirstSleep?: () => void) {
     const { runtime } = this;
-    const { method, given = [], age } = event;
-    runtime.begin(circumstances, BY_TIMER);
+    const { method, given: args = [], age } = event;
+    runtime.begin(inputs, BY_TIMER);
     if (method === undefined) {
       runtime.fire(runtime.firstTimer()![0]);
       return { ending: { value: undefined, isError: false }, sleeps: 0 };
@@ -100,12 +106,12 @@ class FakeExecution {
     for (const [id, { due }] of [...runtime.host.timers.pending()].sort(byDue))
       if (due < runtime.host.sinceOrigin()) runtime.fire(id);
     const label = `call ${this.#count++}`;
-    runtime.begin(circumstances, label, age);
+    runtime.begin(inputs, label, age);
     let ending: Ending | undefined;
     const end = (isError: boolean) => (value: unknown) => {
       ending = { value, isError };
     };
-    new Promise((resolve) => resolve(this.#call(method, given))).then(end(false), end(true));
+    new Promise((resolve) => resolve(this.#call(method, args))).then(end(false), end(true));
     runtime.settle();
     const sleeps = this.#sleep(label, () => ending !== undefined, onFirstSleep);
     return { ending, sleeps };
@@ -114,9 +120,9 @@ class FakeExecution {
   /** Fires the timers of the present call until it has ended, and returns their number. */
   #sleep(label: string, hasEnded: () => boolean, onFirstSleep?: () => void): number {
     const { runtime } = this;
-    const most = MAX_SLEEPS + (runtime.host.age === undefined ? 0 : MAX_LEAPS);
+    const maxSleeps = MAX_SLEEPS + (runtime.host.age === undefined ? 0 : MAX_LEAPS);
     let sleeps = 0;
-    for (; !hasEnded() && sleeps < most; sleeps++) {
+    for (; !hasEnded() && sleeps < maxSleeps; sleeps++) {
       const [id] = runtime.firstTimer(({ call }) => call === label) ?? [];
       if (id === undefined) break;
       if (sleeps === 0) onFirstSleep?.();
@@ -126,13 +132,13 @@ class FakeExecution {
     return sleeps;
   }
 
-  #call(method: string, given: readonly unknown[]): unknown {
+  #call(method: string, args: readonly unknown[]): unknown {
     const path = method.split('.');
     const name = method === ON_CRASH ? onCrash : path.at(-1)!;
     const self = path
       .slice(0, -1)
       .reduce((outer, part): object => Reflect.get(outer, part), this.#fake);
-    const values = given.map((one) => restore(one, this.#data.classes));
+    const values = args.map((item) => restore(item, this.#data.classes));
     const body = Reflect.get(self, name);
     this.#returnsPromise = false;
     const result: unknown = Reflect.apply(body, self, values);
@@ -156,12 +162,12 @@ class FakeExecution {
     return items;
   }
 
-  #rejectFailures(place: string, ending: Ending | undefined): void {
+  #rejectFailures(label: string, ending: Ending | undefined): void {
     const { uncaughtErrors } = this.runtime;
     if (ending?.isError && ending.value instanceof ModelError) abortSearch(ending.value.message);
     if (uncaughtErrors.length > 0)
-      abortSearch(`${place}: the error "${thrownMessage(uncaughtErrors[0])}" was not caught.`);
-    this.#data.rejectSharedChanges(place);
+      abortSearch(`${label}: the error "${thrownMessage(uncaughtErrors[0])}" was not caught.`);
+    this.#data.rejectSharedChanges(label);
   }
 
   #observe(): Observation {
@@ -170,27 +176,27 @@ class FakeExecution {
     return { ...captured, text: JSON.stringify(captured.tree), timers };
   }
 
-  #outcomeOf(place: string, { value, isError }: Ending, { objects }: Captured): Outcome {
+  #outcomeOf(label: string, { value, isError }: Ending, { objects }: Captured): CallOutcome {
     const snapshot = (what: string) =>
-      this.#data.snapshotOfResult(value, what, place, this.#fake, objects);
+      this.#data.snapshotOfResult(value, what, label, this.#fake, objects);
     if (isError) return { threw: snapshot('the error thrown by') };
     if (isObject(value) && hasMethodFields(value))
       abortSearch(
-        `the result of ${place} contains functions, which cannot be stored in a state. Use a getter, which runs as part of the calling task: get ${place.split('.').at(-1)}() { return () => … }.`,
+        `the result of ${label} contains functions, which cannot be stored in a state. Use a getter, which runs as part of the calling task: get ${label.split('.').at(-1)}() { return () => … }.`,
       );
     return { returned: snapshot('the result of') };
   }
 
-  #next(state: FakeState, event: FakeEvent, circumstances: Circumstances, now: Observation) {
+  #next(state: FakeState, event: FakeEvent, inputs: CallInputs, now: Observation) {
     const data = this.#data.dataFrom(now.tree);
     const [, first] = this.runtime.firstTimer() ?? [];
     if (first === undefined) return { state: { snapshot: now.text }, data };
-    const { caller, seed, time } = circumstances;
+    const { caller, seed, time } = inputs;
     const logged = { ...event, caller: caller(), seed: seed(), time: time() };
     const events = [...(state.events ?? []), logged];
     const { kind, wait } = first;
     const due = events[0]!.time + first.due;
-    const lasting = this.runtime.firstTimer((one) => one.hasRef && one.kind !== 'interval');
+    const lasting = this.runtime.firstTimer((item) => item.hasRef && item.kind !== 'interval');
     const timer = {
       wait,
       due,
@@ -220,4 +226,6 @@ const byDue = ([, a]: [number, PendingTimer], [, b]: [number, PendingTimer]): nu
 
 const hasMethodFields = (value: object): boolean =>
   !ArrayBuffer.isView(value) &&
-  Object.entries(value).some(([name, one]) => typeof one === 'function' && name !== 'constructor');
+  Object.entries(value).some(
+    ([name, item]) => typeof item === 'function' && name !== 'constructor',
+  );

@@ -7,7 +7,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { currentInspector } from '../../../language/inspector.ts';
 import { missingMember, synchronousMethod } from '../../tasks/client-findings.ts';
 import type { Fake } from './fake.ts';
-import { partsOf } from './hidden-variables.ts';
+import { reachableValues } from './hidden-variables.ts';
 
 /**
  * Reports where fakes have behaved differently than they would without Holds.
@@ -50,12 +50,15 @@ function dateFindings(
 }
 
 /** Reports the tasks that can reach a fake through an outer variable, directly or through a function that they call. */
-export function bypassFindings(fakes: ReadonlyMap<string, Fake>, runs: object): readonly Finding[] {
+export function bypassFindings(
+  fakes: ReadonlyMap<string, Fake>,
+  tasks: object,
+): readonly Finding[] {
   const variablesOf = (holder: unknown) =>
     (typeof holder === 'function' && currentInspector()?.hiddenVariablesOf(holder)) || [];
-  const direct = [...new Set(Object.values(runs))].flatMap(variablesOf);
+  const direct = [...new Set(Object.values(tasks))].flatMap(variablesOf);
   const all = [...direct, ...[...new Set(direct.map(({ value }) => value))].flatMap(variablesOf)];
-  const reachable = all.map(({ name, value }) => ({ name, parts: partsOf(value, true) }));
+  const reachable = all.map(({ name, value }) => ({ name, parts: reachableValues(value, true) }));
   return [...fakes].flatMap(([name, { own }]): readonly Finding[] => {
     const variable = reachable.find(({ parts }) => parts.includes(own));
     if (variable === undefined) return [];

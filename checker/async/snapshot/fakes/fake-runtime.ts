@@ -8,7 +8,7 @@ import { type PendingTimer, VirtualTimers } from '../../runtime/virtual-timers.t
 import { hashOf } from '../../tasks/values/snapshot.ts';
 
 /** The implicit inputs of a call. Each is read only if the fake depends on it. */
-export interface Circumstances {
+export interface CallInputs {
   /** The name of the calling task. */
   caller(): string;
   /** Identifies the call among all calls of an execution, whatever their order. */
@@ -32,7 +32,7 @@ class FakeHost extends VirtualHost {
   age: number | undefined;
   /** The time from which timers count. If it is undefined, they count from the present call, which then does not depend on the time. */
   origin: number | undefined;
-  circumstances: Circumstances | undefined;
+  inputs: CallInputs | undefined;
   draw: ((limit: number) => number) | undefined;
   #count = 0;
 
@@ -54,16 +54,16 @@ class FakeHost extends VirtualHost {
 
   /** The time as the timers count it. */
   sinceOrigin(): number {
-    return this.origin === undefined ? 0 : (this.circumstances?.time() ?? 0) - this.origin;
+    return this.origin === undefined ? 0 : (this.inputs?.time() ?? 0) - this.origin;
   }
 
   #start(): number {
-    return (this.circumstances?.time() ?? 0) - (this.age ?? 0);
+    return (this.inputs?.time() ?? 0) - (this.age ?? 0);
   }
 
   override random(): number {
     this.hasDrawn = true;
-    this.draw ??= randomNumbers(hashOf(this.circumstances?.seed() ?? ''));
+    this.draw ??= randomNumbers(hashOf(this.inputs?.seed() ?? ''));
     return this.draw(2 ** 32) / 2 ** 32;
   }
 }
@@ -80,8 +80,8 @@ export class FakeRuntime implements Runtime {
   }
 
   /** Starts a call or the callback of a timer. */
-  begin(circumstances: Circumstances, label: string, age?: number): void {
-    Object.assign(this.host, { circumstances, label, age });
+  begin(inputs: CallInputs, label: string, age?: number): void {
+    Object.assign(this.host, { circumstances: inputs, label, age });
     Object.assign(this.host, { slept: 0, hasReadDate: false, draw: undefined });
     this.host.beginCallback(true);
   }
@@ -118,7 +118,7 @@ export class FakeRuntime implements Runtime {
   }
 
   caller(): string {
-    return this.host.circumstances?.caller() ?? '';
+    return this.host.inputs?.caller() ?? '';
   }
 
   uncaught(error: unknown): void {

@@ -1,8 +1,8 @@
 /** The hidden state of a snapshotted fake, and the events that change it. Their field names appear in saved traces. */
 
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
-import { asWritten } from '../../tasks/driver.ts';
-import type { Outcome } from '../replay/event-log.ts';
+import { originalCall } from '../../tasks/driver.ts';
+import type { CallOutcome } from '../replay/event-log.ts';
 
 /** The name under which the method `[onCrash]` is called. */
 export const ON_CRASH = '[onCrash]';
@@ -40,9 +40,9 @@ export interface FakeTimer extends Pick<PendingTimer, 'wait' | 'due'> {
 }
 
 /** The result of running one event. */
-export interface Execution {
+export interface FakeEventResult {
   /** Undefined if the call has not ended. */
-  readonly outcome: Outcome | undefined;
+  readonly outcome: CallOutcome | undefined;
   /** The state and the data afterwards; undefined if nothing has changed. */
   readonly next: { readonly state: FakeState; readonly data: unknown } | undefined;
   /** How often, and for how many milliseconds, the call has slept. */
@@ -56,5 +56,5 @@ export interface Execution {
   readonly returnsPromise: boolean;
 }
 
-export const placeOf = (name: string, { method, given }: FakeEvent): string =>
-  method === undefined ? `a timer of ${name}` : asWritten(name, method, given).name;
+export const describeEvent = (name: string, { method, given: args }: FakeEvent): string =>
+  method === undefined ? `a timer of ${name}` : originalCall(name, method, args).name;

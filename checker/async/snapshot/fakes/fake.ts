@@ -11,13 +11,13 @@ import type { ClassTable } from '../../tasks/values/class-table.ts';
 import type { Fields } from '../../tasks/values/data.ts';
 import { FakeData, objectsOf } from '../../tasks/values/fake-data.ts';
 import { isAsyncGenerator, isPart, methodsOf } from '../../tasks/values/members.ts';
-import type { Request } from '../replay/event-log.ts';
+import type { FakeRequest } from '../replay/event-log.ts';
 import { ExecutionCache } from './execution-cache.ts';
-import { type Execution, type FakeEvent, type FakeState, ON_CRASH } from './fake-state.ts';
+import { type FakeEvent, type FakeEventResult, type FakeState, ON_CRASH } from './fake-state.ts';
 import { atVirtualTime, type RecentDate, recentDatesIn } from './initial-dates.ts';
-import { type Effect, effectOfCall } from './sleeping-calls.ts';
+import { type CallEffect, effectOfCall } from './sleeping-calls.ts';
 
-type Call = Pick<Request, 'method' | 'given' | 'waiting'>;
+type Call = Pick<FakeRequest, 'method' | 'given' | 'waiting'>;
 
 /** The caller and the time of a call. A result is cached under these only if the method depends on them. */
 export interface CallContext {
@@ -28,10 +28,10 @@ export interface CallContext {
 }
 
 /** The fakes of a world, by name. */
-export function fakesOf(world: Readonly<Record<string, object>>): ReadonlyMap<string, Fake> {
+export function createFakes(world: Readonly<Record<string, object>>): ReadonlyMap<string, Fake> {
   const all = Object.entries(world);
   const owners = all.flatMap(([name, own]) =>
-    objectsOf(name, own).map((one) => [one, name] as const),
+    objectsOf(name, own).map((object) => [object, name] as const),
   );
   const others = (name: string) => new Map(owners.filter(([, owner]) => owner !== name));
   return new Map(all.map(([name, own]) => [name, new Fake(name, own, others(name))]));
@@ -115,11 +115,15 @@ export class Fake {
   }
 
   /** Calls a method. Returns undefined if the call is blocked. */
-  after(state: Fields, { method, given, waiting }: Call, context: CallContext): Effect | undefined {
+  after(
+    state: Fields,
+    { method, given: args, waiting }: Call,
+    context: CallContext,
+  ): CallEffect | undefined {
     const run = (fields: Fields, age?: number) =>
       this.#execute(
         this.stateIn(fields),
-        { method, given, ...(age !== undefined && { age }) },
+        { method, given: args, ...(age !== undefined && { age }) },
         context,
       );
     return effectOfCall(waiting, {
@@ -157,11 +161,11 @@ export class Fake {
     this.#data.rejectChangesToOriginal();
   }
 
-  #changesOf({ next }: Execution): Fields {
+  #changesOf({ next }: FakeEventResult): Fields {
     return next ? { [this.name]: next.data, [this.field]: next.state } : {};
   }
 
-  #execute(state: FakeState, event: FakeEvent, { caller, id, now }: CallContext): Execution {
+  #execute(state: FakeState, event: FakeEvent, { caller, id, now }: CallContext): FakeEventResult {
     const execution = this.#executions.get(state, event, {
       caller: () => caller,
       seed: () => `${this.name} ${caller} ${id}`,

@@ -1,22 +1,22 @@
 /** Supports methods of snapshotted fakes that are async generators. */
 
 import { isAsyncGenerator } from '../../tasks/values/members.ts';
-import type { Ask } from '../replay/execution.ts';
+import type { CallFake } from '../replay/execution.ts';
 import type { Fake } from './fake.ts';
 
 /** For a browser, async generators are compiled to ordinary functions, so any method may be one. */
 const ARE_COMPILED = !isAsyncGenerator(async function* () {});
 
 /** A fake responds to the call of an async generator with all its items. This turns the response back into a generator. */
-export function withGenerators({ generators }: Fake, ask: Ask): Ask {
+export function withGenerators({ generators }: Fake, ask: CallFake): CallFake {
   if (ARE_COMPILED)
     return (...call) => {
       const response = ask(...call);
       return Object.assign(response, { [Symbol.asyncIterator]: () => generatorOf(() => response) });
     };
   if (generators.size === 0) return ask;
-  return (of, method, given) =>
-    generators.has(method) ? generatorOf(() => ask(of, method, given)) : ask(of, method, given);
+  return (of, method, args) =>
+    generators.has(method) ? generatorOf(() => ask(of, method, args)) : ask(of, method, args);
 }
 
 /** As with any generator, nothing happens until the first item is requested. */

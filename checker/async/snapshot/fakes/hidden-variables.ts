@@ -30,31 +30,31 @@ export class HiddenVariables {
   }
 
   /** @throws ModelError if the call has changed a hidden variable */
-  around<Result>(place: string, call: () => Result): Result {
+  around<Result>(label: string, call: () => Result): Result {
     if (this.#error) throw this.#error;
     if (this.#calls.size === 0) this.#discover();
-    const count = (this.#calls.get(place) ?? 0) + 1;
-    this.#calls.set(place, count);
+    const count = (this.#calls.get(label) ?? 0) + 1;
+    this.#calls.set(label, count);
     const isInspected = count <= INSPECTED_CALLS || Number.isInteger(Math.log2(count));
     const before = this.#read(isInspected);
     const result = call();
     const after = this.#read(isInspected);
-    const changed = before.find(([, parts], at) => !areSame(parts, after[at]?.[1] ?? parts));
+    const changed = before.find(([, parts], index) => !areSame(parts, after[index]?.[1] ?? parts));
     if (changed === undefined) return result;
     const [name] = changed;
     this.#error = new ModelError(
       name.startsWith('#')
-        ? `${place} changes the private field ${name}, which Holds cannot store in a state. Remove the #.`
-        : `${place} changes the variable ${name}, so the fake has mutable state outside its fields, which Holds cannot store in a state. Move that state into a field.`,
+        ? `${label} changes the private field ${name}, which Holds cannot store in a state. Remove the #.`
+        : `${label} changes the variable ${name}, so the fake has mutable state outside its fields, which Holds cannot store in a state. Move that state into a field.`,
     );
     throw this.#error;
   }
 
   /** Finds the variables that hold data, through the methods and the local functions that they call. */
   #discover(): void {
-    const instances = this.#data.pinned.filter((one) => kindOf(one) === undefined);
-    const methods = instances.flatMap((one) => [...methodsOf(one).values()]);
-    const holders = new Set([...instances.filter((one) => !isPlain(one)), ...methods]);
+    const instances = this.#data.pinned.filter((item) => kindOf(item) === undefined);
+    const methods = instances.flatMap((item) => [...methodsOf(item).values()]);
+    const holders = new Set([...instances.filter((item) => !isPlain(item)), ...methods]);
     const direct = new Set(holders);
     for (const holder of holders) {
       // A mock of Vitest or Jest records its calls, which does not affect its results.
@@ -62,8 +62,8 @@ export class HiddenVariables {
       const variables = currentInspector()?.hiddenVariablesOf(holder) ?? [];
       const functions = variables
         .map(({ value }) => value)
-        .filter((one) => typeof one === 'function');
-      if (direct.has(holder)) for (const one of functions) holders.add(one);
+        .filter((item) => typeof item === 'function');
+      if (direct.has(holder)) for (const item of functions) holders.add(item);
       if (variables.length > 0) this.#variables.set(holder, variables);
     }
     for (const { name, compared } of [...this.#variables.values()].flat())
@@ -77,30 +77,30 @@ export class HiddenVariables {
           this.#variables.set(holder, currentInspector()?.hiddenVariablesOf(holder) ?? []);
     return [...this.#variables.values()]
       .flat()
-      .map(({ name, value }) => [name, partsOf(value, name.startsWith('#'))]);
+      .map(({ name, value }) => [name, reachableValues(value, name.startsWith('#'))]);
   }
 }
 
 const isPlain = (object: object): boolean => Object.getPrototypeOf(object) === Object.prototype;
 
-const areSame = Object.is(part, other[at])) => (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((part, at) => Object.is(part, b[at])) => Object.is(part, other[at]));
+const areSame = Object.is(part, other[at])) => (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((part, index) => Object.is(part, b[index])) => Object.is(part, other[at]));
 
 /**
  * A value and everything in it.
  * @param entersInstances is false for shared variables, because the instances of libraries have caches
  */
-export function partsOf(value: unknown, entersInstances: boolean): readonly unknown[] {
+export function reachableValues(value: unknown, entersInstances: boolean): readonly unknown[] {
   const parts = [value];
   const seen = new Set<object>();
   for (const part of parts) {
     if (typeof part !== 'object' || part === null || seen.has(part)) continue;
     if (seen.add(part).size > MAX_OBJECTS) break;
-    for (const inner of directPartsOf(part, entersInstances)) parts.push(inner);
+    for (const inner of childValues(part, entersInstances)) parts.push(inner);
   }
   return parts;
 }
 
-function directPartsOf(object: object, entersInstances: boolean): readonly unknown[] {
+function childValues(object: object, entersInstances: boolean): readonly unknown[] {
   try {
     const kind = kindOf(object);
     if (kind === undefined ? !entersInstances && !isPlain(object) : KINDS[kind].fill === undefined)

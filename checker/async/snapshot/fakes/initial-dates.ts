@@ -45,8 +45,8 @@ export function recentDatesIn(tree: Tree, path: string, now = Date.now()): reado
   if (isLeaf(tree)) return [];
   const { kind, contents = [], fields = [] } = tree;
   return [
-    ...contents.flatMap((part, at) =>
-      recentDatesIn(part, kind === 'Array' ? `${path}[${at}]` : path, now),
+    ...contents.flatMap((part, index) =>
+      recentDatesIn(part, kind === 'Array' ? `${path}[${index}]` : path, now),
     ),
     ...fields.flatMap(([name, part]) => recentDatesIn(part, `${path}.${name}`, now)),
   ];
@@ -59,26 +59,26 @@ export function recentDatesIn(tree: Tree, path: string, now = Date.now()): reado
  */
 export function atVirtualTime(fake: object, tree: Tree): Tree {
   if (!recentDatesIn(tree, '').some(({ isPrecise }) => isPrecise)) return tree;
-  const [real, virtual] = [fake, constructedAgain(fake)].map(
-    (one) => capture(one, 'a fake', { keyOf: nameOf, allows: () => true }).tree,
+  const [real, virtual] = [fake, constructAgain(fake)].map(
+    (value) => capture(value, 'a fake', { keyOf: nameOf, allows: () => true }).tree,
   );
   const now = Date.now();
   const dates = new Map<unknown, unknown>();
-  const isSame = (one: unknown, other: unknown): boolean => {
-    if (typeof one === 'object' && one !== null)
-      return Object.keys({ ...one, ...Object(other) }).every((key) =>
-        isSame(Reflect.get(one, key), Reflect.get(Object(other), key)),
+  const isSame = (value: unknown, other: unknown): boolean => {
+    if (typeof value === 'object' && value !== null)
+      return Object.keys({ ...value, ...Object(other) }).every((key) =>
+        isSame(Reflect.get(value, key), Reflect.get(Object(other), key)),
       );
-    if (one === other) return true;
-    dates.set(one, other);
-    return Math.abs(timeOf(one) - now - (timeOf(other) - START)) < MAX_AGE;
+    if (value === other) return true;
+    dates.set(value, other);
+    return Math.abs(timeOf(value) - now - (timeOf(other) - START)) < MAX_AGE;
   };
   if (!isSame(real, virtual)) return tree;
   return JSON.parse(JSON.stringify(tree), (_, leaf) => dates.get(leaf) ?? leaf);
 }
 
 /** Undefined if the constructor needs arguments. */
-function constructedAgain({ constructor }: object): unknown {
+function constructAgain({ constructor }: object): unknown {
   if (typeof constructor !== 'function' || constructor.length > 0) return undefined;
   try {
     return runInRuntime(new FakeRuntime(), () => Reflect.construct(constructor, []));

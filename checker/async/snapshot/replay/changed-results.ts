@@ -8,7 +8,7 @@ import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import { dataOf } from '../../tasks/values/snapshot.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
-import { type Connect, type Program, replayProcess } from './execution.ts';
+import { type Connect, type ProcessProgram, replayProcess } from './execution.ts';
 
 /** The number of complete logs of each process that are examined. */
 const EXAMINED = 32;
@@ -22,18 +22,18 @@ interface Received {
 
 /** Finds the tasks that change a result as if it were the fake's own object, which it would be without Holds. */
 export class ChangedResults {
-  readonly #counts = new Map<Program, number>();
+  readonly #counts = new Map<ProcessProgram, number>();
   readonly #findings = new Map<string, Finding>();
 
   /** Replays a log once more if the process has finished its work. */
-  examine(program: Program, log: EventLog, snapshot: ProcessSnapshot): void {
+  examine(program: ProcessProgram, log: EventLog, snapshot: ProcessSnapshot): void {
     const { requests, calls, timers, failures } = snapshot;
     const count = this.#counts.get(program) ?? 0;
     const isFinished = requests.size + calls.length + failures.size === 0 && !keepsAlive(timers);
     if (!isFinished || count >= EXAMINED) return;
     this.#counts.set(program, count + 1);
     const received = new Set<Received>();
-    replayProcess({ ...program, connect: watching(program.connect, received) }, log);
+    replayProcess({ ...program, connect: watchResults(program.connect, received) }, log);
     for (const { of, method, hasChanged } of received)
       if (hasChanged()) this.#findings.set(`${of}.${method}`, changedInPlace(`${of}.${method}`));
   }
@@ -44,12 +44,13 @@ export class ChangedResults {
 }
 
 /** Collects the results that the fakes also hold. A call of a fake is taken to save the changes to its earlier results. */
-const watching =
+const watchResults =
   (connect: Connect, received: Set<Received>): Connect =>
   (ask) => {
-    const connection = connect((of, method, given) => {
-      for (const one of received) if (one.of === of && one.hasChanged()) received.delete(one);
-      const response = ask(of, method, given);
+    const connection = connect((of, method, args) => {
+      for (const result of received)
+        if (result.of === of && result.hasChanged()) received.delete(result);
+      const response = ask(of, method, args);
       const note = (value: unknown) => {
         const first = keyOf(value);
         received.add({ of, method, hasChanged: () => keyOf(value) !== first });

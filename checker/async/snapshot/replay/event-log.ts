@@ -9,7 +9,7 @@ import type { Failure } from '../../tasks/endings.ts';
 export { START } from '../../runtime/virtual-host.ts';
 
 /** How a call ended: for a call of a fake as a snapshot, for a task as data. */
-export type Outcome =
+export type CallOutcome =
   | { readonly returned: unknown; readonly waiting?: Waiting }
   | { readonly threw: unknown; readonly isFault?: true };
 
@@ -19,18 +19,22 @@ export interface Waiting {
   /** When the sleep ends; undefined for a poll, which may end sooner. */
   readonly until?: number;
   /** The response, if the call has taken effect before it slept. */
-  readonly outcome?: Outcome;
+  readonly outcome?: CallOutcome;
 }
 
 /**
  * An event of a process: a request gets its response or a timer fires, both identified by a number, or a named call begins. The time is
  * recorded only if the code then read the clock, so that it does not distinguish states otherwise.
  */
-export type Event = readonly [about: number | string, outcome?: Outcome | null, time?: number];
+export type TaskEvent = readonly [
+  about: number | string,
+  outcome?: CallOutcome | null,
+  time?: number,
+];
 
 /** Everything that determines the state of a process. */
 export interface EventLog {
-  readonly events: readonly Event[];
+  readonly events: readonly TaskEvent[];
   /** How often the process has restarted. Each incarnation has its own random numbers and process id. */
   readonly life?: number;
   /** When it started, if its code then read the clock. */
@@ -38,7 +42,7 @@ export interface EventLog {
 }
 
 /** A call of a fake's method that has no response yet. */
-export interface Request {
+export interface FakeRequest {
   /** The name of the fake. */
   readonly of: string;
   readonly method: string;
@@ -53,7 +57,7 @@ export interface Request {
 
 /** The pending operations of a process, and its results so far. */
 export interface ProcessSnapshot {
-  readonly requests: ReadonlyMap<number, Request>;
+  readonly requests: ReadonlyMap<number, FakeRequest>;
   readonly timers: ReadonlyMap<number, PendingTimer>;
   /** The calls of a server that have not begun, and those that have. Other tasks have none. */
   readonly calls: readonly string[];
@@ -61,9 +65,9 @@ export interface ProcessSnapshot {
   /** The call that received the last event. It is empty unless the process is a server. */
   readonly current: string;
   /** The outcomes of its calls. The outcome of the task itself has an empty name. */
-  readonly ended: ReadonlyMap<string, Outcome>;
+  readonly ended: ReadonlyMap<string, CallOutcome>;
   /** The fields that a server shows to properties. It is undefined for other tasks. */
-  readonly shown: Readonly<Record<string, unknown>> | undefined;
+  readonly exposed: Readonly<Record<string, unknown>> | undefined;
   /** The uncaught error that ended the process. */
   readonly died: unknown;
   /** Why calls have failed, keyed like `ended`. */

@@ -12,22 +12,28 @@ import {
   runInRuntime,
 } from '../../runtime/runtime.ts';
 import { VirtualHost } from '../../runtime/virtual-host.ts';
-import { asWritten } from '../../tasks/driver.ts';
-import { type ErrorSource, type Failure, failureOf } from '../../tasks/endings.ts';
-import { isServer, refuseServerInstance, type Server } from '../../tasks/server.ts';
+import { originalCall } from '../../tasks/driver.ts';
+import { classifyFailure, type ErrorSource, type Failure } from '../../tasks/endings.ts';
+import { isServerTask, rejectServerInstance, type ServerTask } from '../../tasks/server.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { dataOf, restore, snapshotOf } from '../../tasks/values/snapshot.ts';
-import type { Event, EventLog, Outcome, ProcessSnapshot, Request } from './event-log.ts';
+import type {
+  CallOutcome,
+  EventLog,
+  FakeRequest,
+  ProcessSnapshot,
+  TaskEvent,
+} from './event-log.ts';
 import { isPlainMethod, onAwait } from './ignored-promise.ts';
 
 /** The code of a process. It gets the clients of the fakes. */
-export type Code = (clients: never) => unknown;
+export type TaskCode = (clients: never) => unknown;
 
 /** Calls a method of a fake. */
-export type Ask = (of: string, method: string, given: readonly unknown[]) => Promise<unknown>;
+export type CallFake = (of: string, method: string, args: readonly unknown[]) => Promise<unknown>;
 
 /** Creates the clients of the fakes, and maps each imported object that a fake replaces to its client. */
-export type Connect = (ask: Ask) => {
+export type Connect = (ask: CallFake) => {
   readonly clients: object;
   readonly instead: ReadonlyMap<object, object>;
   readonly classesOf: (fake: string) => ClassTable | undefined;
@@ -37,9 +43,9 @@ export type Connect = (ask: Ask) => {
 };
 
 /** The code of a process, and its connection to the fakes. */
-export interface Program {
+export interface ProcessProgram {
   readonly name: string;
-  readonly code: Code;
+  readonly code: TaskCode;
   readonly connect: Connect;
   /** See `HostOptions`. */
   readonly onChoice: (source: string) => void;
@@ -50,12 +56,12 @@ export interface Program {
  * @param beforeEvent is called outside the process, with the index of each event
  */
 export function replayProcess(
-  program: Program,
+  program: ProcessProgram,
   log: EventLog,
   beforeEvent?: (index: number) => void,
 ): ProcessSnapshot {
   requireGlobals();
-  const execution = new Execution(program, log);
+  const execution = new ProcessReplay(program, log);
   try {
     if (beforeEvent === undefined)
       return runInRuntime(execution, () => {
@@ -75,19 +81,19 @@ export function replayProcess(
 }
 
 /** One replay of a process. It is also the runtime of that process's code. */
-class Execution implements Runtime {
+class ProcessReplay implements Runtime {
   readonly host: VirtualHost;
   readonly #name: string;
   readonly #events: EventLog['events'];
-  readonly #requests = new Map<number, Request>();
+  readonly #requests = new Map<number, FakeRequest>();
   /** The continuation of each request, which receives its response. */
-  readonly #continuations = new Map<number, (outcome?: Outcome | null) => void>();
-  readonly #ended = new Map<string, Outcome>();
+  readonly #continuations = new Map<number, (outcome?: CallOutcome | null) => void>();
+  readonly #ended = new Map<string, CallOutcome>();
   readonly #failures = new Map<string, Failure>();
   /** The errors that the code has received as responses. */
   readonly #sources = new Map<unknown, ErrorSource>();
   #connection: ReturnType<Connect> | undefined;
-  #server: Server | undefined;
+  #server: ServerTask | undefined;
   readonly #begun = new Set<string>();
   /** Requests and timers share one sequence of ids. */
   #count = 0;
@@ -95,7 +101,7 @@ class Execution implements Runtime {
   #time: number;
   #died: unknown;
 
-  constructor({ name, onChoice }: Program, { events, life = 0, began = 0 }: EventLog) {
+  constructor({ name, onChoice }: ProcessProgram, { events, life = 0, began = 0 }: EventLog) {
     this.#events = events;
     this.#name = name;
     this.#time = began;
@@ -107,14 +113,14 @@ class Execution implements Runtime {
     });
   }
 
-  start({ code, connect }: Program): void {
-    this.#connection = connect((of, method, given) => this.callFake(of, method, given));
+  start({ code, connect }: ProcessProgram): void {
+    this.#connection = connect((of, method, args) => this.callFake(of, method, args));
     const { clients } = this.#connection;
     // The types of the definition say which clients the code gets.
     this.#begin('', () => code(clients as never));
   }
 
-  deliver([about, outcome, time = this.#time]: Event): void {
+  deliver([about, outcome, time = this.#time]: TaskEvent): void {
     this.#time = time;
     this.host.hasReadClock = false;
     if (typeof about === 'string') {
@@ -148,17 +154,19 @@ class Execution implements Runtime {
     return {
       requests: this.#requests,
       timers: this.host.timers.pending(),
-      calls: (server ?? []).flatMap(([name, one]) =>
-        typeof one === 'function' && !this.#begun.has(name) ? [name] : [],
+      calls: (server ?? []).flatMap(([name, value]) =>
+        typeof value === 'function' && !this.#begun.has(name) ? [name] : [],
       ),
       begun: [...this.#begun].filter((name) => name !== ''),
       current: this.#current,
       ended: this.#ended,
-      shown:
+      exposed:
         server &&
         Object.fromEntries(
-          server.flatMap(([name, one]) =>
-            typeof one === 'function' ? [] : [[name, dataOf(one, `${this.#name}.${name}`, true)]],
+          server.flatMap(([name, value]) =>
+            typeof value === 'function'
+              ? []
+              : [[name, dataOf(value, `${this.#name}.${name}`, true)]],
           ),
         ),
       died: this.#died,
@@ -174,14 +182,14 @@ class Execution implements Runtime {
     this.#current = name;
     this.host.beginCallback(false);
     const returned = (value: unknown) => {
-      if (name === '') refuseServerInstance(this.#name, value, this.#count > 0);
-      if (name === '' && isServer(value)) this.#server = value;
+      if (name === '') rejectServerInstance(this.#name, value, this.#count > 0);
+      if (name === '' && isServerTask(value)) this.#server = value;
       else this.#ended.set(name, { returned: this.#resultOf(name, value) });
     };
     const threw = (error: unknown) => {
       this.#ended.set(name, { threw: this.#resultOf(name, error) });
       if (this.#died === undefined)
-        this.#failures.set(name, failureOf(error, this.#sources.get(error)));
+        this.#failures.set(name, classifyFailure(error, this.#sources.get(error)));
     };
     this.#run(() => {
       try {
@@ -213,10 +221,10 @@ class Execution implements Runtime {
     drainMicrotasks((error) => raise(this, error));
   }
 
-  callFake(of: string, method: string, given: readonly unknown[]): Promise<unknown> {
-    const place = `an argument of ${asWritten(of, method, given).name}`;
+  callFake(of: string, method: string, args: readonly unknown[]): Promise<unknown> {
+    const label = `an argument of ${originalCall(of, method, args).name}`;
     const classes = this.#connection?.classesOf(of);
-    const data = abortOnModelError(() => given.map((one) => snapshotOf(one, place, classes)));
+    const data = abortOnModelError(() => args.map((value) => snapshotOf(value, label, classes)));
     const number = this.#count++;
     const isIgnored = isPlainMethod(this.#connection?.fakeOf(of), method);
     const request = { of, method, given: data, call: this.#current, isIgnored };

@@ -10,7 +10,7 @@ import { UnlocatedOperation } from '../../runtime/runtime.ts';
 import { formatExactly } from '../../tasks/values/format-value.ts';
 import { ChangedResults } from './changed-results.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
-import { type Code, type Connect, type Program, replayProcess } from './execution.ts';
+import { type Connect, type ProcessProgram, replayProcess, type TaskCode } from './execution.ts';
 
 /** The first logs of a process are all replayed twice, and later one in `SAMPLED`. */
 const VERIFIED = 1 << 10;
@@ -33,7 +33,7 @@ export class ReplayGroup {
 
 /** The code of a process as a pure function from its event log to its snapshot. */
 export class Replayer {
-  readonly #program: Program;
+  readonly #program: ProcessProgram;
   readonly #group: ReplayGroup;
   readonly #snapshots = new RecentCache<ProcessSnapshot>();
   #count = 0;
@@ -41,7 +41,7 @@ export class Replayer {
   #isServer = false;
   #hasResult = false;
 
-  constructor(name: string, code: Code, connect: Connect, group: ReplayGroup) {
+  constructor(name: string, code: TaskCode, connect: Connect, group: ReplayGroup) {
     this.#program = { name, code, connect, onChoice: group.choices.note };
     this.#group = group;
     group.members.push(this);
@@ -50,7 +50,7 @@ export class Replayer {
   after(log: EventLog): ProcessSnapshot {
     const { events, life = 0, began = 0 } = log;
     const key = `${life} ${began} ${canonicalKey(events)}`;
-    return this.#snapshots.get(key) ?? this.#snapshots.keep(key, this.#replay(log));
+    return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#replay(log));
   }
 
   #replay(log: EventLog): ProcessSnapshot {
@@ -63,7 +63,7 @@ export class Replayer {
     }
     if (this.#count++ < VERIFIED || this.#count % SAMPLED === 0) this.#verify(log, snapshot);
     if (isStuck(snapshot)) rejectOutsidePromises(this.#program.name, replay);
-    this.#refuseMixedResults(snapshot);
+    this.#rejectMixedResults(snapshot);
     this.#group.changedResults.examine(this.#program, log, snapshot);
     const { length } = log.events;
     if (length > this.#longest.events.length && length <= SHORT_LOG) this.#longest = log;
@@ -73,16 +73,18 @@ export class Replayer {
   /** @throws ModelError if the code behaves differently in another replay of the same log */
   #verify(log: EventLog, snapshot: ProcessSnapshot): void {
     const { name } = this.#program;
-    const first = textOf(snapshot);
+    const first = describeProcess(snapshot);
     const isInterleaved = this.#count <= INTERLEAVED && log.events.length <= SHORT_LOG;
-    const others = isInterleaved ? this.#group.members.filter((one) => one !== this) : [];
+    const others = isInterleaved ? this.#group.members.filter((item) => item !== this) : [];
     const runOther = (event: number) => {
       const other = others[(this.#count + event) % others.length]!;
       replayProcess(other.#program, other.#longest);
     };
-    const second = textOf(replayProcess(this.#program, log, others.length ? runOther : undefined));
+    const second = describeProcess(
+      replayProcess(this.#program, log, others.length ? runOther : undefined),
+    );
     if (first === second) return;
-    const again = others.length === 0 ? second : textOf(replayProcess(this.#program, log));
+    const again = others.length === 0 ? second : describeProcess(replayProcess(this.#program, log));
     throw new ModelError(
       again === first
         ? `${name} behaved differently when another task ran in between, so the tasks share mutable state, such as a module-level variable. Each task is a separate process.\n  alone: ${first}\n  then: ${second}\nIf they are requests to one server, make them one task, as in server: (world) => ({ ann: () => …, bob: () => … }). If they are separate processes, load the modules with freshModules.`
@@ -91,8 +93,8 @@ export class Replayer {
   }
 
   /** A task that is a server in only some executions returns a result with a function, which Holds must not call as a request. */
-  #refuseMixedResults({ shown, ended }: ProcessSnapshot): void {
-    this.#isServer ||= shown !== undefined;
+  #rejectMixedResults({ exposed, ended }: ProcessSnapshot): void {
+    this.#isServer ||= exposed !== undefined;
     this.#hasResult ||= 'returned' in (ended.get('') ?? {});
     if (this.#isServer && this.#hasResult)
       throw new ModelError(
@@ -102,21 +104,29 @@ export class Replayer {
 }
 
 /** Whether a call is unfinished although no event can reach the process any more. */
-const isStuck = ({ requests, timers, calls, begun, ended, shown, died }: ProcessSnapshot) =>
+const isStuck = ({
+  requests,
+  timers,
+  calls,
+  begun: started,
+  ended,
+  exposed,
+  died,
+}: ProcessSnapshot) =>
   requests.size + timers.size + calls.length === 0 &&
   died === undefined &&
-  (shown === undefined ? [''] : begun).some((call) => !ended.has(call));
+  (exposed === undefined ? [''] : started).some((call) => !ended.has(call));
 
 /** Describes all that can be observed of a process. */
-function textOf({ requests, timers, ended, shown = {}, died }: ProcessSnapshot): string {
+function describeProcess({ requests, timers, ended, exposed = {}, died }: ProcessSnapshot): string {
   const parts = [
     ...Array.from(
       requests.values(),
-      ({ of, method, given }) => `calls ${of}.${method}${formatExactly(given)}`,
+      ({ of, method, given: args }) => `calls ${of}.${method}${formatExactly(args)}`,
     ),
     ...Array.from(timers.values(), ({ wait }) => `waits ${wait} ms`),
     ...Array.from(ended, ([call, outcome]) => `${call} ends with ${formatExactly(outcome)}`.trim()),
-    ...Object.entries(shown).map(([name, one]) => `${name} is ${formatExactly(one)}`),
+    ...Object.entries(exposed).map(([name, item]) => `${name} is ${formatExactly(item)}`),
     ...(died === undefined ? [] : [`fails with uncaught ${formatExactly(died)}`]),
   ];
   return parts.length === 0 ? 'nothing' : parts.join(', ');

@@ -3,7 +3,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { ORDINARY_LATENCY } from '../../tasks/time.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';
-import type { Outcome, ProcessSnapshot } from '../replay/event-log.ts';
+import type { CallOutcome, ProcessSnapshot } from '../replay/event-log.ts';
 import { withoutPreemption } from './preemption.ts';
 import type { Process } from './process-steps.ts';
 import { effectOf, type LiveProcess } from './ready-events.ts';
@@ -14,7 +14,7 @@ import { effectOf, type LiveProcess } from './ready-events.ts';
  */
 export function dependsOnDelay(actor: Process, live: LiveProcess): boolean {
   try {
-    return changesEffects(actor, live) || changesCourse(actor, live);
+    return changesEffects(actor, live) || changesControlFlow(actor, live);
   } catch (error) {
     // The later process does something that Holds rejects, or no longer fits its log.
     if (error instanceof ModelError) return true;
@@ -45,29 +45,35 @@ function changesEffects(actor: Process, live: LiveProcess): boolean {
     if (effect === undefined || request === undefined || request.waiting) return false;
     if (!snapshot.hasReadDate && !fakes.get(request.of)?.hasReadDate) return false;
     const [now, then] = [effectOf(live, id, request), later && effectOf(delayed(live), id, later)];
-    return now?.isRead !== then?.isRead || textOf(now?.outcome) !== textOf(then?.outcome);
+    return (
+      now?.isRead !== then?.isRead ||
+      formatWithoutTimestamps(now?.outcome) !== formatWithoutTimestamps(then?.outcome)
+    );
   });
 }
 
 /** Whether the code would take another branch if its next event came later, as after a deadline. */
-function changesCourse(actor: Process, live: LiveProcess): boolean {
+function changesControlFlow(actor: Process, live: LiveProcess): boolean {
   if (!actor.readsClock) return false;
   const ready = live.ready.filter(({ isQueued }) => !isQueued);
   return [...withoutPreemption(ready, live.snapshot.current)].some(({ event }) => {
     const { snapshot } = actor.after(live, event);
     if (!snapshot.hasReadDate || !snapshot.hasReadClock) return false;
-    return courseOf(snapshot) !== courseOf(actor.after(delayed(live), event).snapshot);
+    return (
+      describeControlFlow(snapshot) !==
+      describeControlFlow(actor.after(delayed(live), event).snapshot)
+    );
   });
 }
 
-const courseOf = ({ requests, ended }: ProcessSnapshot): string =>
+const describeControlFlow = ({ requests, ended }: ProcessSnapshot): string =>
   String([
     ...Array.from(requests.values(), ({ of, method }) => `${of}.${method}`),
-    ...Array.from(ended.values(), textOf),
+    ...Array.from(ended.values(), formatWithoutTimestamps),
   ]);
 
 /** A date in ISO format, or the seconds or milliseconds since 1970. */
 const TIMESTAMP = /\d{4}-\d\d-\d\dT[\d:.]*|\d{10,}/g;
 
-const textOf = (outcome: Outcome | undefined): string =>
+const formatWithoutTimestamps = (outcome: CallOutcome | undefined): string =>
   formatValue(outcome).replaceAll(TIMESTAMP, '');

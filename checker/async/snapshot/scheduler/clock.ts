@@ -4,7 +4,7 @@
  */
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
-import type { Request } from '../replay/event-log.ts';
+import type { FakeRequest } from '../replay/event-log.ts';
 import { type Caller, effectOf, type LiveProcess } from './ready-events.ts';
 import type { State } from './state.ts';
 
@@ -45,7 +45,7 @@ export function nextEventTime(all: readonly Clocked[], state: State): number | u
 const LONGEST_WAIT = 2 ** 35;
 
 /** The time at which a blocked request can continue if nothing else changes, as after a visibility timeout; Infinity if there is none. */
-function wakeTime(caller: Caller, id: number, request: Request): number {
+function wakeTime(caller: Caller, id: number, request: FakeRequest): number {
   let readsClock = false;
   const isBlockedAfter = (wait: number) => {
     const time = () => {

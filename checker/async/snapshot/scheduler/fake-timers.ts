@@ -6,7 +6,7 @@ import { LATENCY } from '../../tasks/time.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
-import { prunedStep, type State, type Step, withShared } from './state.ts';
+import { prunedStep, type State, type TaskStep, withShared } from './state.ts';
 
 /** The steps in which the timers of a fake fire after the calls that started them have returned. */
 export class FakeTimers {
@@ -24,10 +24,10 @@ export class FakeTimers {
   }
 
   /** A timer fires when the clock reaches it. A short one imitates latency, so it may fire at any moment. */
-  steps(state: State): readonly Step[] {
+  steps(state: State): readonly TaskStep[] {
     const { timer, events = [] } = this.#fake.stateIn(state);
     if (timer === undefined) return [];
-    const hasTasks = this.#all.some((one) => one.replayedIn(state) !== undefined);
+    const hasTasks = this.#all.some((actor) => actor.replayedIn(state) !== undefined);
     if (!hasTasks && !timer.outlivesTasks) return [];
     const { time } = state[HIDDEN_FIELD];
     const isReady = timer.due <= time || (timer.wait <= LATENCY && !timer.isInterval);

@@ -3,16 +3,16 @@
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { type TaskFault } from '../../tasks/settings.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';
-import type { Outcome } from '../replay/event-log.ts';
+import type { CallOutcome } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
 import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
 import { effectOf, type LiveProcess, type ReadyEvent } from './ready-events.ts';
-import { type State, type Step, withShared } from './state.ts';
+import { type State, type TaskStep, withShared } from './state.ts';
 import { requestText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task.ts';
 
-type Steps = (actor: Process, state: State, all: readonly Process[]) => readonly Step[];
+type Steps = (actor: Process, state: State, all: readonly Process[]) => readonly TaskStep[];
 
 const STEPS: Readonly<Record<TaskFault, Steps>> = {
   crash: crashSteps,
@@ -34,17 +34,17 @@ export function faultSteps(
   actor: Process,
   state: State,
   all: readonly Process[],
-): readonly Step[] {
+): readonly TaskStep[] {
   const { [fault]: count = 0 } = state[HIDDEN_FIELD];
   const steps = count < budget ? STEPS[fault](actor, state, all) : [];
   return [
     ...steps.map((step) => withShared(state, step, { [fault]: count + 1 })),
-    ...(fault === 'loss' ? straySteps(actor, state) : []),
+    ...(fault === 'loss' ? lateEffectSteps(actor, state) : []),
   ];
 }
 
 /** A process can crash at any time, even between the effect of a request and its response. */
-function crashSteps(actor: Process, state: State): readonly Step[] {
+function crashSteps(actor: Process, state: State): readonly TaskStep[] {
   const live = actor.liveIn(state);
   if (live === undefined) return [];
   const down = { [actor.name]: crashedTask(live.progress, live.snapshot) };
@@ -67,7 +67,7 @@ function startSteps(
   actor: Process,
   state: State,
   all: readonly Process[],
-): readonly Step[] {
+): readonly TaskStep[] {
   const later = (text: string, milliseconds: number) => {
     const time = state[HIDDEN_FIELD].time + milliseconds;
     return withShared(state, { words: () => text, changes: actor.start(state, time) }, { time });
@@ -81,48 +81,48 @@ function startSteps(
     : [later(verb, 1)];
 }
 
-const NO_RESPONSE: Outcome = {
+const NO_RESPONSE: CallOutcome = {
   threw: snapshotOf(new Error('no answer'), 'the error of a lost request'),
   isFault: true,
 };
 
 /** A request throws, and its caller cannot know whether it has taken effect, never will, or is still on its way. */
-function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readonly Step[] {
+function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readonly TaskStep[] {
   const { state, progress, snapshot } = live;
   const [id] = ready.event;
   const request = snapshot.requests.get(Number(id));
   if (request === undefined || !ready.event[1]) return [];
-  const failing = (text: string, changes: Partial<ReadyEvent> = {}) =>
+  const deliverError = (text: string, changes: Partial<ReadyEvent> = {}) =>
     actor.deliver(
       live,
       { ...ready, event: [id, NO_RESPONSE], words: () => ready.words() + text, ...changes },
       progress.preemptions,
     );
-  const lostResponse = failing(', but the response is lost');
+  const lostResponse = deliverError(', but the response is lost');
   if (ready.effect === undefined) return [lostResponse];
   const unsent = { effect: {}, reads: undefined };
-  const timedOut = failing(' times out on its way', unsent);
-  const strays = [
+  const timedOut = deliverError(' times out on its way', unsent);
+  const timedOutRequests = [
     ...(state[HIDDEN_FIELD].strays ?? []),
     { task: actor.name, life: live.life, id: Number(id), request },
   ];
   const hasDied = actor.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
   return [
-    failing(' is lost', unsent),
+    deliverError(' is lost', unsent),
     lostResponse,
-    ...(hasDied ? [] : [withShared(state, timedOut, { strays })]),
+    ...(hasDied ? [] : [withShared(state, timedOut, { strays: timedOutRequests })]),
   ];
 }
 
 /** A request that has timed out takes effect after all. Nobody receives its response. */
-function straySteps({ name, fakes }: Process, state: State): readonly Step[] {
-  const { strays = [], time } = state[HIDDEN_FIELD];
-  return strays.flatMap(({ task, life, id, request }, at) => {
+function lateEffectSteps({ name, fakes }: Process, state: State): readonly TaskStep[] {
+  const { strays: timedOutRequests = [], time } = state[HIDDEN_FIELD];
+  return timedOutRequests.flatMap(({ task, life, id, request }, index) => {
     const effect =
       task === name && effectOf({ name, life, fakes, state, time: () => time }, id, request);
     if (!effect || effect.isRead) return [];
     const words = () => `${requestText(request)}, which had timed out, takes effect`;
     const step = { words, changes: effect.changes };
-    return [withShared(state, step, { strays: strays.toSpliced(at, 1) })];
+    return [withShared(state, step, { strays: timedOutRequests.toSpliced(index, 1) })];
   });
 }

@@ -8,11 +8,11 @@ import { HOUR, pauseText } from '../../tasks/time.ts';
 import { START } from '../replay/event-log.ts';
 import type { Process } from './process-steps.ts';
 import type { LiveProcess, ReadyEvent } from './ready-events.ts';
-import { type State, type Step, withShared } from './state.ts';
+import { type State, type TaskStep, withShared } from './state.ts';
 import { startedTask } from './task.ts';
 
 /** A process stalls before its next event, or between the effect of a request and its response. */
-export function pauseSteps(actor: Process, state: State, all: readonly Process[]): readonly Step[] {
+export function pauseSteps(actor: Process, state: State, all: readonly Process[]): readonly TaskStep[] {
   const live = actor.liveIn(state);
   if (live === undefined || live.ready.length === 0) return [];
   const delays = live.ready
@@ -22,7 +22,7 @@ export function pauseSteps(actor: Process, state: State, all: readonly Process[]
       return { ...step, words: () => `${ready.words()}, but before the response it ` };
     });
   const { time } = state[HIDDEN_FIELD];
-  const pauses = [STALL, ...delays].flatMap((step: Step) =>
+  const pauses = [STALL, ...delays].flatMap((step: TaskStep) =>
     pauseLengths(all, state, step).map((length) => {
       const words = () => `${step.words()}is paused for ${pauseText(length)}`;
       return withShared(state, { ...step, words }, { time: time + length });
@@ -31,10 +31,10 @@ export function pauseSteps(actor: Process, state: State, all: readonly Process[]
   return [...pauses, ...lateStarts(actor, live, all)];
 }
 
-const STALL: Step = { words: () => '', changes: {} };
+const STALL: TaskStep = { words: () => '', changes: {} };
 
 /** Code that reads the clock before its first event has done so already in the initial state, so a pause must also move its start. */
-function lateStarts(actor: Process, live: LiveProcess, all: readonly Process[]): readonly Step[] {
+function lateStarts(actor: Process, live: LiveProcess, all: readonly Process[]): readonly TaskStep[] {
   const { state, progress, snapshot } = live;
   if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
   return pauseLengths(all, state, STALL).map((length) => {
@@ -56,7 +56,7 @@ const noticesDelay = (actor: Process, live: LiveProcess, { event }: ReadyEvent):
 const TIMESTAMP = /(?<!\d)\d{13}(?!\d)/g;
 
 /** A pause lasts an hour, or until a pending timer is due, or until just after a time that a fake has stored, such as the end of a lease. */
-function pauseLengths(all: readonly Process[], state: State, { changes }: Step): readonly number[] {
+function pauseLengths(all: readonly Process[], state: State, { changes }: TaskStep): readonly number[] {
   const dues = all.flatMap((actor) =>
     Array.from(actor.replayedIn(state)?.snapshot.timers.values() ?? [], ({ due }) => due),
   );

@@ -1,14 +1,14 @@
 /** Counts preemptions for the snapshot executor, whose search is bounded by their number in each process. */
 
 import { readyTimers } from '../../runtime/virtual-timers.ts';
-import { type Candidate, type LiveProcess, parallelismOf } from './ready-events.ts';
+import { type EventCandidate, type LiveProcess, parallelismOf } from './ready-events.ts';
 
 /**
  * The events that need no preemption. The current call continues for as long as it can, and then any other call may. Within a call the
  * oldest event comes first, so a response that overtakes another counts as a preemption too.
  * @param current the call that received the last event
  */
-export function withoutPreemption<Event extends Candidate>(
+export function withoutPreemption<Event extends EventCandidate>(
   ready: readonly Event[],
   current: string,
 ): ReadonlySet<Event> {
@@ -29,8 +29,8 @@ const forfeitedPreemptions = (pending: number): number =>
   Number(pending > 10) + Number(pending > 24);
 
 /** The preemptions that a process loses because of its many parallel requests. Requests on one connection have only one order. */
-export function forfeitedBy(live: LiveProcess, most: number): number {
-  return Math.min(most, forfeitedPreemptions(parallelismOf(live, live.snapshot.requests)));
+export function forfeitedBy(live: LiveProcess, bound: number): number {
+  return Math.min(bound, forfeitedPreemptions(parallelismOf(live, live.snapshot.requests)));
 }
 
 /** Whether the process waits for anything that could overtake the response to a request. */

@@ -7,17 +7,17 @@ import { type Failure, isViolation } from '../../tasks/endings.ts';
 import { type TaskSettings } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';
-import { type Event, type EventLog, type ProcessSnapshot, START } from '../replay/event-log.ts';
+import { type EventLog, type ProcessSnapshot, START, type TaskEvent } from '../replay/event-log.ts';
 import type { Replayer } from '../replay/replayer.ts';
 import { nextEventTime, nextWakeOf } from './clock.ts';
 import { forfeitedBy, waitsForMore, withoutPreemption } from './preemption.ts';
 import { type LiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
-import { prunedStep, type State, type Step, withShared } from './state.ts';
+import { prunedStep, type State, type TaskStep, withShared } from './state.ts';
 import { progressText } from './step-text.ts';
 import { type Progress, startedTask, type TaskState, taskAfter } from './task.ts';
 
 /** More pending requests than this are rejected, unless the bound `maxSteps` allows for them. */
-const MOST_PENDING = 100;
+const MAX_PENDING = 100;
 
 /** A task or a server, and the steps that it can take in each state. */
 export class Process {
@@ -68,7 +68,7 @@ export class Process {
     if (replayed === undefined) return undefined;
     const { progress, snapshot } = replayed;
     const { name, fakes } = this;
-    if (snapshot.requests.size > Math.max(MOST_PENDING, this.#settings.maxSteps))
+    if (snapshot.requests.size > Math.max(MAX_PENDING, this.#settings.maxSteps))
       throw new ModelError(
         `${name} has ${snapshot.requests.size} requests pending at once, which have too many interleavings to explore. Check the code with a small input: two or three parallel requests show the same races.`,
       );
@@ -78,7 +78,7 @@ export class Process {
   }
 
   /** The steps of its code. If no process can continue, time passes until one can. */
-  steps(state: State, all: readonly Process[]): readonly Step[] {
+  steps(state: State, all: readonly Process[]): readonly TaskStep[] {
     const live = this.liveIn(state);
     if (live === undefined) return [];
     if (live.ready.length > 0) return this.#stepsOf(live);
@@ -94,11 +94,11 @@ export class Process {
     }));
   }
 
-  #stepsOf(live: LiveProcess): readonly Step[] {
+  #stepsOf(live: LiveProcess): readonly TaskStep[] {
     const { state, progress, snapshot, ready } = live;
-    const { maxSteps, preemptions: most } = this.#settings;
+    const { maxSteps, preemptions: bound } = this.#settings;
     if (progress.events.length >= maxSteps) return [prunedStep(state, 'maxSteps')];
-    const spent = Math.max(progress.preemptions ?? 0, forfeitedBy(live, most));
+    const spent = Math.max(progress.preemptions ?? 0, forfeitedBy(live, bound));
     const free = withoutPreemption(
       ready.filter(({ isQueued }) => !isQueued),
       snapshot.current,
@@ -107,17 +107,19 @@ export class Process {
     const steps = ready.flatMap((event) => {
       const preemptions = spent + (free.has(event) || event.isQueued ? 0 : 1);
       const canDelay = event.effect !== undefined && (event.isQueued || waitsForMore(live));
-      isPruned ||= preemptions + (canDelay ? 1 : 0) > most;
-      return [event, ...(event.alternatives ?? [])].flatMap((one) => [
-        ...(preemptions > most || event.isQueued ? [] : [this.deliver(live, one, preemptions)]),
-        ...(canDelay && preemptions < most ? [this.delay(live, one, preemptions + 1)] : []),
+      isPruned ||= preemptions + (canDelay ? 1 : 0) > bound;
+      return [event, ...(event.alternatives ?? [])].flatMap((candidate) => [
+        ...(preemptions > bound || event.isQueued
+          ? []
+          : [this.deliver(live, candidate, preemptions)]),
+        ...(canDelay && preemptions < bound ? [this.delay(live, candidate, preemptions + 1)] : []),
       ]);
     });
     return isPruned ? [...steps, prunedStep(state, 'preemptions')] : steps;
   }
 
   /** The step in which the code receives an event and continues. */
-  deliver(live: LiveProcess, ready: ReadyEvent, preemptions = 0): Step {
+  deliver(live: LiveProcess, ready: ReadyEvent, preemptions = 0): TaskStep {
     const { state, time } = live;
     const { progress, snapshot } = this.after(live, ready.event, preemptions);
     const task = taskAfter(progress, snapshot);
@@ -139,12 +141,13 @@ export class Process {
   /** The process after an event. The log records the time only if the code reads the clock. */
   after(
     live: LiveProcess,
-    event: Event,
+    event: TaskEvent,
     preemptions = 0,
   ): Pick<LiveProcess, 'progress' | 'snapshot'> {
     const { events, life, began, earlier, usesClock } = live.progress;
-    const delayed = live.progress.delayed?.filter((one) => one.event[0] !== event[0]) ?? [];
-    const withEvent = (last: Event) => {
+    const delayed =
+      live.progress.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];
+    const withEvent = (last: TaskEvent) => {
       const progress: Progress = {
         // The canonical key of a state value is cached.
         events: toStateValue([...events, last]),
@@ -173,7 +176,12 @@ export class Process {
    * The step in which a request takes effect, but its response does not arrive yet.
    * @param mustBeOvertaken whether another event has to come before the response
    */
-  delay(live: LiveProcess, ready: ReadyEvent, preemptions: number, mustBeOvertaken = true): Step {
+  delay(
+    live: LiveProcess,
+    ready: ReadyEvent,
+    preemptions: number,
+    mustBeOvertaken = true,
+  ): TaskStep {
     const { state, progress, snapshot } = live;
     const { delayed = [], events } = progress;
     // It queues behind everything that is pending now.
@@ -192,7 +200,7 @@ export class Process {
   }
 
   /** Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its requests. */
-  disconnect({ state, time }: LiveProcess, step: Step): Step {
+  disconnect({ state, time }: LiveProcess, step: TaskStep): TaskStep {
     const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
     if (observers.length === 0) return step;
     const context = { caller: this.name, id: 'crash', now: () => START + time() };
@@ -208,8 +216,8 @@ export class Process {
 
   /** The changes with which it begins at a time, as a duplicate or after a crash. */
   start(state: State, time: number): Fields {
-    const { at, [HIDDEN_FIELD]: { life = 0, ...kept } = {} } = this.taskIn(state);
-    const first: Progress = { ...kept, events: [], ...(at === 'down' && { life: life + 1 }) };
+    const { at, [HIDDEN_FIELD]: { life = 0, ...preserved } = {} } = this.taskIn(state);
+    const first: Progress = { ...preserved, events: [], ...(at === 'down' && { life: life + 1 }) };
     const { hasReadClock } = this.#code.after(first);
     return { [this.name]: startedTask(hasReadClock ? { ...first, began: time } : first) };
   }

@@ -9,13 +9,18 @@ import { inCall } from '../../tasks/step-text.ts';
 import { memberAt } from '../../tasks/values/members.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';
-import { type Event, type ProcessSnapshot, type Request, START } from '../replay/event-log.ts';
-import type { State, Step } from './state.ts';
+import {
+  type FakeRequest,
+  type ProcessSnapshot,
+  START,
+  type TaskEvent,
+} from '../replay/event-log.ts';
+import type { State, TaskStep } from './state.ts';
 import { progressText, requestText, responseText } from './step-text.ts';
 import type { Progress } from './task.ts';
 
 /** An event that a process can receive next. */
-export interface Candidate {
+export interface EventCandidate {
   /** The server request to which it belongs. */
   readonly call: string;
   /** Lower for events that have waited longer. */
@@ -23,12 +28,12 @@ export interface Candidate {
 }
 
 /** An event that a process can receive now: a call begins, a timer fires, a request takes effect, or a delayed response arrives. */
-export interface ReadyEvent extends Candidate {
-  readonly event: Event;
+export interface ReadyEvent extends EventCandidate {
+  readonly event: TaskEvent;
   readonly words: () => string;
   /** For a request: the new data of the fake that it changes. */
   readonly effect?: Fields;
-  readonly reads?: Step['reads'];
+  readonly reads?: TaskStep['reads'];
   /** For a request, the other behaviours that the fake may show instead. */
   readonly alternatives?: readonly ReadyEvent[];
   /** For a request: whether its response has to queue behind a delayed one on the same connection. */
@@ -54,7 +59,11 @@ export interface LiveProcess extends Caller {
 }
 
 /** The effect that a request would have now; undefined if it has to wait. */
-export function effectOf({ name, life, fakes, state, time }: Caller, id: number, request: Request) {
+export function effectOf(
+  { name, life, fakes, state, time }: Caller,
+  id: number,
+  request: FakeRequest,
+) {
   const context = { caller: name, id: `${life} ${id}`, now: () => START + time() };
   return fakes.get(request.of)?.after(state, request, context);
 }
@@ -72,7 +81,7 @@ export function readyEvents(
   }
   const unsent = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
   const heldBack = heldBackCalls(caller, unsent);
-  const pending = unsent.filter((one) => !heldBack.includes(one));
+  const pending = unsent.filter((entry) => !heldBack.includes(entry));
   const connections = delayed.map(({ event }) =>
     connectionIn(caller, requests.get(Number(event[0]))!),
   );
@@ -89,8 +98,9 @@ export function readyEvents(
       return { call, age: id, event: [id], words: () => inCall(call, text) };
     }),
   ];
-  const responses = delayed.flatMap(({ event, since, age }, at): readonly ReadyEvent[] => {
-    if (connections[at] !== undefined && connections.indexOf(connections[at]) < at) return [];
+  const responses = delayed.flatMap(({ event, since, age }, index): readonly ReadyEvent[] => {
+    if (connections[index] !== undefined && connections.indexOf(connections[index]) < index)
+      return [];
     if (since === events.length && others.length > 0) return [];
     const request = requests.get(Number(event[0]))!;
     const words = () => inCall(request.call, `receives the response to ${requestText(request)}`);
@@ -100,7 +110,7 @@ export function readyEvents(
 }
 
 /** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
-function connectionIn({ fakes }: Pick<Caller, 'fakes'>, { of, method }: Request) {
+function connectionIn({ fakes }: Pick<Caller, 'fakes'>, { of, method }: FakeRequest) {
   const path = method.split('.').slice(0, -1);
   return driverOf(memberAt(fakes.get(of)?.own, path))?.keepsOrder
     ? [of, ...path].join('.')
@@ -123,7 +133,7 @@ export const parallelismOf = (
  */
 function eventsInOrder(
   caller: Caller,
-  pending: readonly (readonly [id: number, request: Request])[],
+  pending: readonly (readonly [id: number, request: FakeRequest])[],
   busy: readonly (string | undefined)[],
 ): readonly ReadyEvent[] {
   const taken = new Set<string | undefined>();
@@ -140,7 +150,7 @@ function eventsInOrder(
   });
 }
 
-function requestEvents(caller: Caller, id: number, request: Request): readonly ReadyEvent[] {
+function requestEvents(caller: Caller, id: number, request: FakeRequest): readonly ReadyEvent[] {
   const effect = effectOf(caller, id, request);
   if (effect === undefined) return [];
   const { of, call } = request;
@@ -155,18 +165,20 @@ function requestEvents(caller: Caller, id: number, request: Request): readonly R
  * The synchronous calls that must wait for an earlier one to the same fake. A call is taken to be synchronous, as to a logger or a cache,
  * if the method returns no promise and the code waits for none.
  */
-export function heldBackCalls<Entry extends readonly [id: number, request: Request]>(
+export function heldBackCalls<Entry extends readonly [id: number, request: FakeRequest]>(
   caller: Caller,
   requests: readonly Entry[],
 ): readonly Entry[] {
   const calls = requests.filter(
     ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
   );
-  return calls.filter(([, { of }], at) => calls.findIndex(([, first]) => first.of === of) < at);
+  return calls.filter(
+    ([, { of }], index) => calls.findIndex(([, first]) => first.of === of) < index,
+  );
 }
 
 /** The request itself, followed by those that select the other behaviours of its fake. */
-function variantsOf(fake: object | undefined, request: Request): readonly Request[] {
+function variantsOf(fake: object | undefined, request: FakeRequest): readonly FakeRequest[] {
   const alternatives = driverOf(fake)?.alternatives?.(request.method, request.given) ?? [];
-  return [request, ...alternatives.map((given) => ({ ...request, given }))];
+  return [request, ...alternatives.map((args) => ({ ...request, given: args }))];
 }

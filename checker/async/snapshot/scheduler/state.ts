@@ -5,15 +5,15 @@
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
-import type { Request } from '../replay/event-log.ts';
+import type { FakeRequest } from '../replay/event-log.ts';
 
 /** A request that has timed out for its task, but may still take effect. */
-export interface StrayRequest {
+export interface TimedOutRequest {
   readonly task: string;
   /** The incarnation of the task that sent it. */
   readonly life: number;
   readonly id: number;
-  readonly request: Request;
+  readonly request: FakeRequest;
 }
 
 /** The hidden state that belongs to no task or fake, including how often each fault has happened. */
@@ -21,7 +21,7 @@ export interface SharedState extends Partial<Readonly<Record<TaskFault, number>>
   /** The virtual time in milliseconds. */
   readonly time: number;
   /** The requests that have timed out, but are still in flight. */
-  readonly strays?: readonly StrayRequest[];
+  readonly strays?: readonly TimedOutRequest[];
   /** Whether a task has failed in a way that may be a violation. */
   readonly hasFailure?: true;
   /** The bound that this state exceeds, so that the search prunes it. */
@@ -32,7 +32,7 @@ export interface SharedState extends Partial<Readonly<Record<TaskFault, number>>
 export type State = Fields & { readonly [HIDDEN_FIELD]: SharedState };
 
 /** A transition. */
-export interface Step {
+export interface TaskStep {
   /** Describes it for traces. */
   readonly words: () => string;
   readonly changes: Fields;
@@ -41,7 +41,7 @@ export interface Step {
 }
 
 /** Adds a change of the shared state to the changes of a step. */
-export function withShared(state: State, step: Step, change: Partial<SharedState>): Step {
+export function withShared(state: State, step: TaskStep, change: Partial<SharedState>): TaskStep {
   const { changes } = step;
   // A step that changes the shared state has all of it.
   const { strays = [], ...shared } = {
@@ -53,7 +53,7 @@ export function withShared(state: State, step: Step, change: Partial<SharedState
 }
 
 /** A step that a bound prunes. The search counts it, but does not continue there. */
-export const prunedStep = (state: State, beyond: TaskBound): Step =>
+export const prunedStep = (state: State, beyond: TaskBound): TaskStep =>
   withShared(
     state,
     { words: () => `more than the bound ${beyond} allows`, changes: {} },

@@ -1,27 +1,27 @@
 /** Describes the steps of tasks for the traces of the snapshot executor: the request, its response, and what the code did next. */
 
-import { asWritten } from '../../tasks/driver.ts';
+import { originalCall } from '../../tasks/driver.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';
-import type { Outcome, ProcessSnapshot, Request } from '../replay/event-log.ts';
+import type { CallOutcome, FakeRequest, ProcessSnapshot } from '../replay/event-log.ts';
 
 /** Longer arguments, such as scripts, are abbreviated. */
-const LONGEST = 70;
+const MAX_ARGUMENT_LENGTH = 70;
 
-const shortened = (text: string): string =>
-  text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}…` : text;
+const shorten = (text: string): string =>
+  text.length > MAX_ARGUMENT_LENGTH ? `${text.slice(0, MAX_ARGUMENT_LENGTH - 1)}…` : text;
 
 /** Formats a request as the code writes it, without trailing undefined arguments: `store.insert('10:00', 'ann')`. */
-export function requestText({ of, method, given }: Request): string {
-  const { name, args } = asWritten(of, method, given);
-  const last = args.findLastIndex((one) => one !== undefined);
+export function requestText({ of, method, given: rawArgs }: FakeRequest): string {
+  const { name, args } = originalCall(of, method, rawArgs);
+  const last = args.findLastIndex((arg) => arg !== undefined);
   return `${name}(${args
     .slice(0, last + 1)
-    .map((one) => shortened(formatValue(one)))
+    .map((arg) => shorten(formatValue(arg)))
     .join(', ')})`;
 }
 
 /** @param isRead whether the request changed nothing, in which case even `undefined` is shown */
-export function responseText(outcome: Outcome, isRead: boolean): string {
+export function responseText(outcome: CallOutcome, isRead: boolean): string {
   if ('threw' in outcome) return ` ✗ ${formatValue(outcome.threw)}`;
   if (outcome.waiting) {
     const { since, until } = outcome.waiting;
@@ -36,15 +36,15 @@ export function progressText(
   before: Pick<ProcessSnapshot, 'ended' | 'shown'> | undefined,
 ): readonly string[] {
   const ended = [...now.ended].filter(([call]) => !before?.ended.has(call));
-  const { shown = {}, died } = now;
-  const old = before?.shown ?? shown;
+  const { exposed = {}, died } = now;
+  const old = before?.exposed ?? exposed;
   return [
     ...ended.map(([call, outcome]) => {
-      const who = call === now.current ? '' : `${call} `;
-      if ('threw' in outcome) return `${who}throws ${formatValue(outcome.threw)}`;
-      return `${who}returns${outcome.returned === undefined ? '' : ` ${formatValue(outcome.returned)}`}`;
+      const prefix = call === now.current ? '' : `${call} `;
+      if ('threw' in outcome) return `${prefix}throws ${formatValue(outcome.threw)}`;
+      return `${prefix}returns${outcome.returned === undefined ? '' : ` ${formatValue(outcome.returned)}`}`;
     }),
-    ...Object.entries(shown).flatMap(([name, value]) => {
+    ...Object.entries(exposed).flatMap(([name, value]) => {
       const [from, to] = [formatValue(old[name]), formatValue(value)];
       return from === to ? [] : [`${name} ${from} → ${to}`];
     }),

@@ -4,8 +4,8 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import {
+  describeFailure,
   type Ending,
-  endingOf,
   isViolation,
   noTaskSucceeds,
   taskWaitsForever,
@@ -14,7 +14,7 @@ import {
 import { TaskOutcomes } from '../../tasks/outcomes.ts';
 import { noticesWaiting, reactionTo } from '../../tasks/property-reactions.ts';
 import { type TaskSettings } from '../../tasks/settings.ts';
-import { callName, isStatus, pathOf, type Run } from '../../tasks/status.ts';
+import { callName, isStatus, pathOf, type TaskStatus } from '../../tasks/status.ts';
 import { exploredByPause } from '../../tasks/time.ts';
 import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
@@ -47,7 +47,7 @@ export class TaskMonitor implements Monitor {
   }
 
   observe({ name, member }: Parameters<Monitor['observe']>[0], state: State): void {
-    const actor = this.#all.find((one) => one.name === name && name === member);
+    const actor = this.#all.find((item) => item.name === name && name === member);
     if (actor === undefined) return;
     this.#noteEndings(actor, state);
     this.#noteWaits(actor, state);
@@ -64,7 +64,7 @@ export class TaskMonitor implements Monitor {
       violationsOf(actor, state).flatMap(([call, kind]) => {
         const failure = actor.failureOf(actor.taskIn(state), call);
         const isIgnored = this.#outcomes.violates(callName(actor.original, call), kind);
-        return isIgnored && failure ? endingOf(callName(actor.name, call), failure) : [];
+        return isIgnored && failure ? describeFailure(callName(actor.name, call), failure) : [];
       }),
     );
     return ending && violationText(ending);
@@ -108,7 +108,7 @@ export class TaskMonitor implements Monitor {
       const others = isViolation(kind) ? ['running', 'done'] : ['running'];
       const reaction = reactionTo(this.#tests, state, pathOf(actor.name, call), others);
       this.#outcomes.noteFailure(name, kind, reaction, () =>
-        endingOf(name, actor.failureOf(task, call)!),
+        describeFailure(name, actor.failureOf(task, call)!),
       );
     }
   }
@@ -117,7 +117,7 @@ export class TaskMonitor implements Monitor {
     if (actor.liveIn(state)?.ready.length !== 0) return;
     const unfinished = unfinishedCalls(actor, state);
     if (unfinished.length === 0 || nextEventTime(this.#all, state) !== Infinity) return;
-    const isDown = this.#all.some((one) => one.taskIn(state).at === 'down');
+    const isDown = this.#all.some((item) => item.taskIn(state).at === 'down');
     if (isDown && (state[HIDDEN_FIELD].restart ?? 0) < this.#settings.restart) return;
     for (const [call, awaited] of unfinished) {
       const task = callName(actor.original, call);
@@ -132,8 +132,8 @@ export class TaskMonitor implements Monitor {
 function unfinishedCalls(actor: Process, state: State): readonly (readonly [string, string])[] {
   const snapshot = actor.replayedIn(state)?.snapshot;
   if (snapshot === undefined) return [];
-  const { shown, begun, ended, requests } = snapshot;
-  return (shown === undefined ? [''] : begun)
+  const { exposed, begun: started, ended, requests } = snapshot;
+  return (exposed === undefined ? [''] : started)
     .filter((call) => !ended.has(call))
     .map((call) => {
       const blocked = [...requests.values()].find((request) => request.call === call);
@@ -147,7 +147,7 @@ const violationsOf = (actor: Process, state: State) =>
   );
 
 /** The statuses of a server's requests, or else the status of the task itself under the empty name. */
-function callsOf(task: Run): readonly (readonly [string, Run])[] {
-  const calls = Object.entries(task).filter(([name, one]) => name !== 'result' && isStatus(one));
+function callsOf(task: TaskStatus): readonly (readonly [string, TaskStatus])[] {
+  const calls = Object.entries(task).filter(([name, item]) => name !== 'result' && isStatus(item));
   return calls.length > 0 ? calls : [['', task]];
 }

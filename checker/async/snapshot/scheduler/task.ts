@@ -7,18 +7,18 @@ import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import type { FailureKind } from '../../tasks/endings.ts';
 import {
-  type Calls,
+  type CallStatuses,
   doneWith,
   failedWith,
   liveStatus,
-  type Run,
+  type TaskStatus,
   visibleResults,
 } from '../../tasks/status.ts';
-import type { Event, EventLog, Outcome, ProcessSnapshot } from '../replay/event-log.ts';
+import type { CallOutcome, EventLog, ProcessSnapshot, TaskEvent } from '../replay/event-log.ts';
 
 /** The response to a request that has taken effect, but that the process has not received yet. */
 export interface DelayedResponse {
-  readonly event: Event;
+  readonly event: TaskEvent;
   /** The length of the event log at which it may not arrive yet, because that would equal a response without delay. */
   readonly since: number;
   readonly age: number;
@@ -29,7 +29,7 @@ interface Bookkeeping {
   /** How often it has restarted. */
   readonly life?: number;
   /** How its calls ended before a crash. */
-  readonly earlier?: Calls;
+  readonly earlier?: CallStatuses;
   readonly failures?: Readonly<Record<string, FailureKind>>;
   /** Whether it has read the clock. This is tracked only if it can restart or be duplicated. */
   readonly usesClock?: true;
@@ -41,13 +41,13 @@ export interface Progress extends EventLog, Bookkeeping {
   readonly preemptions?: number;
 }
 
-export type TaskState = Run & { readonly [HIDDEN_FIELD]?: Bookkeeping | Progress };
+export type TaskState = TaskStatus & { readonly [HIDDEN_FIELD]?: Bookkeeping | Progress };
 
 export const STARTED: TaskState = { at: 'running', [HIDDEN_FIELD]: { events: [] } };
 
 /** The status of a task after its events. A finished task drops its event log, so that all paths to the same result are one state. */
 export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
-  const { requests, timers, calls, begun, ended, shown, died } = snapshot;
+  const { requests, timers, calls, begun: started, ended, exposed, died } = snapshot;
   const { earlier = {}, usesClock } = progress;
   const kinds = Array.from(snapshot.failures, ([call, { kind }]) => [call, kind]);
   const lasting = {
@@ -63,11 +63,11 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
     requests.size === 0 &&
     calls.length === 0 &&
     !keepsAlive(timers) &&
-    (shown === undefined ? ended.has('') : begun.every((call) => ended.has(call)));
+    (exposed === undefined ? ended.has('') : started.every((call) => ended.has(call)));
   // A server outlives its requests, so even its timers without a ref still fire.
-  const isGone = isOver && (shown === undefined || timers.size === 0);
+  const isGone = isOver && (exposed === undefined || timers.size === 0);
   const hidden = isGone ? finished : { [HIDDEN_FIELD]: { ...progress, ...lasting } };
-  const server = shown && { isOver, shown, idle: calls, begun };
+  const server = exposed && { isOver, shown: exposed, idle: calls, begun: started };
   return { ...liveStatus(earlier, endedCalls(snapshot), server), ...hidden };
 }
 
@@ -91,8 +91,8 @@ export const startedTask = (progress: Progress): TaskState => ({
   [HIDDEN_FIELD]: progress,
 });
 
-const endedCalls = ({ ended }: ProcessSnapshot): Calls =>
+const endedCalls = ({ ended }: ProcessSnapshot): CallStatuses =>
   Object.fromEntries(Array.from(ended, ([call, outcome]) => [call, statusAfter(outcome)]));
 
-const statusAfter = (outcome: Outcome): Run =>
+const statusAfter = (outcome: CallOutcome): TaskStatus =>
   'threw' in outcome ? failedWith(outcome.threw) : doneWith(outcome.returned);

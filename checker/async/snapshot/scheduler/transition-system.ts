@@ -8,7 +8,7 @@ import type { Fake } from '../fakes/fake.ts';
 import { FakeTimers } from './fake-timers.ts';
 import { faultSteps } from './faults.ts';
 import type { Process } from './process-steps.ts';
-import { type State, type Step } from './state.ts';
+import { type State, type TaskStep } from './state.ts';
 import { STARTED } from './task.ts';
 import { TaskMonitor } from './task-monitor.ts';
 
@@ -35,7 +35,7 @@ export function transitionSystem(
       ...timers.map(timerAction),
     ],
     monitor: (tests) => new TaskMonitor(processes, settings, tests),
-    findings: () => timers.flatMap((one) => one.findings()),
+    findings: () => timers.flatMap((fakeTimers) => fakeTimers.findings()),
     symmetricValues: [],
     roles: {},
     processes: [],
@@ -62,7 +62,7 @@ const timerAction = (timers: FakeTimers): SystemAction => ({
 function actionOf(
   name: string,
   member: string,
-  steps: (state: State) => readonly Step[],
+  steps: (state: State) => readonly TaskStep[],
 ): SystemAction {
   return {
     name,

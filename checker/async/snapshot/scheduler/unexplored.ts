@@ -26,10 +26,11 @@ export function unexploredIn(
   const isCutOff =
     live.progress.events.length >= maxSteps &&
     (timers.size > 0 || live.ready.length > 0) &&
-    all.some((one) => one.taskIn(state).at === 'running');
+    all.some((other) => other.taskIn(state).at === 'running');
   const forfeited = forfeitedBy(live, preemptions);
   const outrun = outrunTimers(task, timers, () => state[HIDDEN_FIELD].time, [...requests.values()]);
-  const isOutrun = pause === 0 && outrun.length > 0 && all.some((one) => hasRequest(one, state));
+  const isOutrun =
+    pause === 0 && outrun.length > 0 && all.some((other) => hasRequest(other, state));
   const needsDelay =
     pause === 0 && live.progress.events.length < maxSteps && dependsOnDelay(actor, live);
   return [

@@ -8,7 +8,14 @@ import { ModelError } from '../../../language/errors.ts';
 import { isLiteral } from '../../../language/values/malformed-values.ts';
 import { type Identity, nameOf } from './class-table.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './kinds.ts';
-import { flaws, type Leaf, type ObjectTree, type Property, type Tree, UNDEFINED } from './tree.ts';
+import {
+  flaws,
+  type Leaf,
+  type ObjectTree,
+  type Tree,
+  type TreeProperty,
+  UNDEFINED,
+} from './tree.ts';
 
 /** The advice for every fake that cannot be copied. */
 export const COPY_REMEDY =
@@ -19,7 +26,7 @@ const MAX_DEPTH = 200;
 
 /** The decisions that differ between a fake's data, the arguments and results of its methods, and the results of tasks. */
 export interface CapturePolicy {
-  keyOf(thing: Identity): string;
+  keyOf(identity: Identity): string;
   /** Whether a snapshot may refer to a function. Otherwise the function is rejected, and a getter is replaced by its value. */
   allows(method: object): boolean;
   /** Sees each instance of a class, and returns the reason why it cannot be copied, if there is one. */
@@ -27,7 +34,7 @@ export interface CapturePolicy {
   /** Replaces the own properties of an object. */
   propertiesOf?(object: object, kind: KindName | undefined): PropertyDescriptorMap;
   /** Whether properties will see the value as data, in which Immutable.js collections stand for Maps and Sets. */
-  readonly isShown?: boolean;
+  readonly isExposed?: boolean;
   readonly pins?: ReadonlyMap<object, number>;
 }
 
@@ -42,19 +49,19 @@ export interface Captured {
  * @param label names the value in errors
  * @throws ModelError with the path of a part that cannot be copied
  */
-export function capture(value: unknown, place: string, policy: CapturePolicy): Captured {
-  const walk = new Walk(place, policy);
+export function capture(value: unknown, label: string, policy: CapturePolicy): Captured {
+  const walk = new Walk(label, policy);
   return { tree: walk.treeOf(value), objects: walk.objects };
 }
 
 class Walk {
   readonly objects = new Map<object, number>();
   readonly #path: (string | symbol | number)[] = [];
-  readonly #place: string;
+  readonly #label: string;
   readonly #policy: CapturePolicy;
 
-  constructor(place: string, policy: CapturePolicy) {
-    this.#place = place;
+  constructor(label: string, policy: CapturePolicy) {
+    this.#label = label;
     this.#policy = policy;
   }
 
@@ -82,7 +89,7 @@ class Walk {
     }
   }
 
-  #identity = (thing: Identity): Leaf => ['identity', this.#policy.keyOf(thing)];
+  #identity = (identity: Identity): Leaf => ['identity', this.#policy.keyOf(identity)];
 
   #part(step: string | symbol | number, value: unknown): Tree {
     this.#path.push(step);
@@ -95,20 +102,20 @@ class Walk {
     const number = this.objects.get(object);
     if (number !== undefined) return ['ref', number];
     if (this.#path.length > MAX_DEPTH) this.#reject(`is nested more than ${MAX_DEPTH} levels deep`);
-    if (this.#policy.isShown && isImmutable(object))
+    if (this.#policy.isExposed && isImmutable(object))
       this.#reject('is an Immutable.js collection, which a fake or a result cannot hold');
     this.objects.set(object, this.objects.size);
     const kind = kindOf(object);
     const tree = this.#headOf(object, kind);
     if (kind !== undefined) {
       const contents = KINDS[kind].read(object);
-      tree.contents = contents.map((part, at) =>
-        this.#part(kind === 'Map' ? stepInMap(contents, at) : at, part),
+      tree.contents = contents.map((part, index) =>
+        this.#part(kind === 'Map' ? stepInMap(contents, index) : index, part),
       );
     }
-    const given = this.#policy.propertiesOf?.(object, kind);
-    const fields = (given ? Object.keys(given) : keysOf(object, kind)).map((key) =>
-      this.#field(object, key, given?.[key] ?? Reflect.getOwnPropertyDescriptor(object, key)!),
+    const overrides = this.#policy.propertiesOf?.(object, kind);
+    const fields = (overrides ? Object.keys(overrides) : keysOf(object, kind)).map((key) =>
+      this.#field(object, key, overrides?.[key] ?? Reflect.getOwnPropertyDescriptor(object, key)!),
     );
     if (fields.length > 0) tree.fields = fields;
     if (!Object.isExtensible(object)) tree.isClosed = Object.isFrozen(object) ? 'frozen' : true;
@@ -133,7 +140,7 @@ class Walk {
   }
 
   /** Libraries attach their machinery to errors and hide it in other objects. It matters only if code uses it in the copy. */
-  #field(object: object, key: string | symbol, descriptor: PropertyDescriptor): Property {
+  #field(object: object, key: string | symbol, descriptor: PropertyDescriptor): TreeProperty {
     const name = typeof key === 'string' ? key : this.#identity(key);
     const [count, depth] = [this.objects.size, this.#path.length];
     let flaw = descriptor.get && flaws.get(descriptor.get);
@@ -152,16 +159,16 @@ class Walk {
   #property(
     object: object,
     key: string | symbol,
-    name: Property[0],
+    name: TreeProperty[0],
     descriptor: PropertyDescriptor,
-  ): Property {
+  ): TreeProperty {
     const { get, set, enumerable = false, configurable = false, writable = false } = descriptor;
     if (get === undefined && set === undefined) {
       const value = this.#part(key, descriptor.value);
       if (enumerable && configurable && writable) return [name, value];
       return [name, value, { enumerable, configurable, writable }];
     }
-    if (![get, set].every((one) => one === undefined || this.#policy.allows(one)))
+    if (![get, set].every((accessor) => accessor === undefined || this.#policy.allows(accessor)))
       return [name, this.#part(key, get?.call(object))];
     const accessors = [this.treeOf(get), this.treeOf(set)] as const;
     // Properties see the value.
@@ -174,8 +181,8 @@ class Walk {
       typeof step === 'number' ? `[${step}]` : `.${String(step)}`,
     );
     const path = steps.length > 8 ? `${steps.slice(0, 8).join('')}…` : steps.join('');
-    const isName = !this.#place.includes(' ') || path === '';
-    const where = isName ? this.#place + path : `${path.replace(/^\./, '')} in ${this.#place}`;
+    const isName = !this.#label.includes(' ') || path === '';
+    const where = isName ? this.#label + path : `${path.replace(/^\./, '')} in ${this.#label}`;
     throw new ModelError(`${where} ${reason}. ${COPY_REMEDY}`);
   }
 }
@@ -188,9 +195,9 @@ function hasDefaultClass(object: object, prototype: object, kind: KindName | und
   return kind === undefined && isLiteral(object) && nameOf(prototype) === 'Object';
 }
 
-function stepInMap(contents: readonly unknown[], at: number): string | number {
-  const key = contents[at - (at % 2)];
-  return typeof key === 'string' ? `get('${key}')` : at >> 1;
+function stepInMap(contents: readonly unknown[], index: number): string | number {
+  const key = contents[index - (index % 2)];
+  return typeof key === 'string' ? `get('${key}')` : index >> 1;
 }
 
 /** The result of a getter; undefined if it throws or is not a primitive. */

@@ -27,15 +27,15 @@ export class ClassTable {
   /** The prototypes whose instances have survived a snapshot. */
   readonly verified = new WeakSet<object>();
 
-  has(thing: Identity): boolean {
-    return this.#keys.has(thing);
+  has(identity: Identity): boolean {
+    return this.#keys.has(identity);
   }
 
   /** The key of something that the fake holds or returns. */
-  keyOf(thing: Identity): string {
-    const known = globalKeyOf(thing) ?? this.#keys.get(thing);
-    const key = known ?? this.#keyLike(thing, (one) => !this.#stable.has(one));
-    if (known === undefined) this.#assign(key, thing);
+  keyOf(identity: Identity): string {
+    const known = globalKeyOf(identity) ?? this.#keys.get(identity);
+    const key = known ?? this.#keyLike(identity, (candidate) => !this.#stable.has(candidate));
+    if (known === undefined) this.#assign(key, identity);
     this.#stable.add(key);
     return key;
   }
@@ -45,23 +45,24 @@ export class ClassTable {
    * key of an earlier class with the same name and source.
    * @throws ModelError if that was wrong, because both classes outlive a replay
    */
-  keyOfArgument(thing: Identity): string {
-    const global = globalKeyOf(thing);
+  keyOfArgument(identity: Identity): string {
+    const global = globalKeyOf(identity);
     if (global !== undefined) return global;
     const replay = currentRuntime() ?? this;
     const passed = this.#ofReplays.get(replay) ?? new Map<string, Identity>();
     const key =
-      this.#keys.get(thing) ?? this.#keyLike(thing, (one) => (passed.get(one) ?? thing) === thing);
-    if (!this.#byKey.has(key)) this.#assign(key, thing);
-    this.#ofReplays.set(replay, passed.set(key, thing));
-    if (typeof thing === 'symbol') return key;
-    if (!this.#firstReplays.has(thing)) this.#firstReplays.set(thing, replay);
-    if (this.#firstReplays.get(thing) === replay) return key;
-    if (this.#byKey.get(key) !== thing && this.#stable.has(key))
+      this.#keys.get(identity) ??
+      this.#keyLike(identity, (candidate) => (passed.get(candidate) ?? identity) === identity);
+    if (!this.#byKey.has(key)) this.#assign(key, identity);
+    this.#ofReplays.set(replay, passed.set(key, identity));
+    if (typeof identity === 'symbol') return key;
+    if (!this.#firstReplays.has(identity)) this.#firstReplays.set(identity, replay);
+    if (this.#firstReplays.get(identity) === replay) return key;
+    if (this.#byKey.get(key) !== identity && this.#stable.has(key))
       throw new ModelError(
-        `two classes named ${nameOf(thing)} have the same source, and Holds cannot tell them apart in the arguments of a fake. Declare a subclass with its own name for one of them.`,
+        `two classes named ${nameOf(identity)} have the same source, and Holds cannot tell them apart in the arguments of a fake. Declare a subclass with its own name for one of them.`,
       );
-    this.#assign(key, thing);
+    this.#assign(key, identity);
     this.#stable.add(key);
     return key;
   }
@@ -70,47 +71,49 @@ export class ClassTable {
   get(key: string): Identity {
     if (key.startsWith(REGISTERED)) return Symbol.for(key.slice(1));
     if (!key.includes('#')) return Reflect.get(globalThis, key).prototype;
-    const thing = this.#ofReplays.get(currentRuntime() ?? this)?.get(key) ?? this.#byKey.get(key);
-    if (thing === undefined) throw new ModelError(`${nameIn(key)} is unknown in this process.`);
-    return thing;
+    const identity =
+      this.#ofReplays.get(currentRuntime() ?? this)?.get(key) ?? this.#byKey.get(key);
+    if (identity === undefined) throw new ModelError(`${nameIn(key)} is unknown in this process.`);
+    return identity;
   }
 
-  #assign(key: string, thing: Identity): void {
+  #assign(key: string, identity: Identity): void {
     const earlier = this.#byKey.get(key);
     if (earlier !== undefined) this.#keys.delete(earlier);
-    this.#byKey.set(key, thing);
-    this.#keys.set(thing, key);
+    this.#byKey.set(key, identity);
+    this.#keys.set(identity, key);
   }
 
   /** The first key that can be shared with something of the same source, or else a new one. */
-  #keyLike(thing: Identity, canShare: (key: string) => boolean): string {
+  #keyLike(identity: Identity, canShare: (key: string) => boolean): string {
     for (let count = 1; ; count++) {
-      const key = `${nameOf(thing)}#${count}`;
+      const key = `${nameOf(identity)}#${count}`;
       const other = this.#byKey.get(key);
-      if (other === undefined || (canShare(key) && sourceOf(other) === sourceOf(thing))) return key;
+      if (other === undefined || (canShare(key) && sourceOf(other) === sourceOf(identity)))
+        return key;
     }
   }
 }
 
-const declarationOf = (thing: Identity): unknown =>
-  typeof thing === 'object' ? thing.constructor : thing;
+const declarationOf = (identity: Identity): unknown =>
+  typeof identity === 'object' ? identity.constructor : identity;
 
-const sourceOf = (thing: Identity): string => String(declarationOf(thing));
+const sourceOf = (identity: Identity): string => String(declarationOf(identity));
 
-export function nameOf(thing: Identity): string {
-  if (typeof thing === 'symbol') return String(thing);
-  const { name }: { name?: unknown } = Object(declarationOf(thing));
+export function nameOf(identity: Identity): string {
+  if (typeof identity === 'symbol') return String(identity);
+  const { name }: { name?: unknown } = Object(declarationOf(identity));
   return typeof name === 'string' ? name : '';
 }
 
 /** The name in a key. */
 export const nameIn = (key: string): string => key.replace(/#\d+$/, '');
 
-function globalKeyOf(thing: Identity): string | undefined {
-  if (typeof thing === 'symbol') {
-    const name = Symbol.keyFor(thing);
+function globalKeyOf(identity: Identity): string | undefined {
+  if (typeof identity === 'symbol') {
+    const name = Symbol.keyFor(identity);
     return name === undefined ? undefined : REGISTERED + name;
   }
-  const name = nameOf(thing);
-  return Reflect.get(globalThis, name)?.prototype === thing ? name : undefined;
+  const name = nameOf(identity);
+  return Reflect.get(globalThis, name)?.prototype === identity ? name : undefined;
 }

@@ -5,22 +5,22 @@ import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { nameIn } from './class-table.ts';
 import { type KindName, pairsOf } from './kinds.ts';
-import { isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
+import { isLeaf, type ObjectTree, primitiveOf, type Tree, type TreeProperty } from './tree.ts';
 
 /** A value as properties see it: its data, without its methods. */
-export type Data<Value> = Value extends Date
+export type PropertyData<Value> = Value extends Date
   ? { readonly time: number }
   : Value extends ReadonlyMap<infer Key, infer Item>
-    ? OrderedMap<Data<Key>, Data<Item>>
+    ? OrderedMap<PropertyData<Key>, PropertyData<Item>>
     : Value extends ReadonlySet<infer Item>
-      ? OrderedSet<Data<Item>>
+      ? OrderedSet<PropertyData<Item>>
       : Value extends readonly (infer Item)[]
-        ? readonly Data<Item>[]
+        ? readonly PropertyData<Item>[]
         : Value extends object
           ? {
               readonly [Name in keyof Value as Value[Name] extends (...args: never[]) => unknown
                 ? never
-                : Name]: Data<Value[Name]>;
+                : Name]: PropertyData<Value[Name]>;
             }
           : Value;
 
@@ -48,7 +48,7 @@ const MAX_REPEATS = 200_000;
  * The data in a tree. Data has no cycles, so a reference back to an enclosing object has only the primitive fields of that object.
  * @throws ModelError if too many paths lead to the same objects
  */
-export function dataFrom(root: Tree, place: string): unknown {
+export function dataFrom(root: Tree, label: string): unknown {
   const objects = objectsIn(root, []);
   const open = new Set<ObjectTree>();
   let budget = objects.length + MAX_REPEATS;
@@ -58,7 +58,7 @@ export function dataFrom(root: Tree, place: string): unknown {
     if (isLeaf(tree)) return tree[0] === 'ref' ? dataOf(objects[tree[1]]!) : leafData(tree);
     if (budget-- === 0)
       throw new ModelError(
-        `${place} has so many objects that refer to each other that properties cannot see it as a tree. Refer to rows by their ids instead.`,
+        `${label} has so many objects that refer to each other that properties cannot see it as a tree. Refer to rows by their ids instead.`,
       );
     if (open.has(tree)) return objectData(withoutParts(tree), dataOf);
     open.add(tree);
@@ -101,18 +101,18 @@ function objectData(tree: ObjectTree, dataOf: (tree: Tree) => unknown): unknown 
   if (kind === 'Array') return contents;
   if (kind === 'Set') return OrderedSet(contents.map(asMember));
   if (kind === 'Map' || kind === 'Headers')
-    return OrderedMap(pairsOf(contents).map(([key, item], at) => [asMember(key, at), item]));
+    return OrderedMap(pairsOf(contents).map(([key, item], index) => [asMember(key, index), item]));
   const isError = kind === 'Error';
   return Object.fromEntries([
     ...(typeof tree.class === 'string' ? [[CLASS, nameIn(tree.class)]] : []),
     ...(isError ? [['message', '']] : []),
-    ...((kind && CONTENT_NAMES[kind]) ?? []).map((name, at) => [name, contents[at]]),
-    ...fields.filter((one) => isData(one, isError)).map(([name, part]) => [name, dataOf(part)]),
+    ...((kind && CONTENT_NAMES[kind]) ?? []).map((name, index) => [name, contents[index]]),
+    ...fields.filter((field) => isData(field, isError)).map(([name, part]) => [name, dataOf(part)]),
   ]);
 }
 
 /** The message, the cause and the nested errors of an error are not enumerable. */
-function isData([name, value, attributes]: Property, isError: boolean): boolean {
+function isData([name, value, attributes]: TreeProperty, isError: boolean): boolean {
   if (typeof name !== 'string' || attributes?.flaw) return false;
   if (isLeaf(value) && value[0] === 'identity' && !isSymbol(value)) return false;
   if (attributes?.accessors && isLeaf(value) && value[0] === 'undefined') return false;

@@ -42,21 +42,21 @@ export class FakeData {
     this.#name = name;
     this.#fake = fake;
     const objects = objectsOf(name, fake);
-    const shared = objects.filter((one) => others.has(one));
+    const shared = objects.filter((item) => others.has(item));
     this.#pinned = [...new Set([...pinsOf(fake, objects), ...shared])].filter(canOverwrite);
     const { classes } = this;
     this.#policy = {
-      keyOf: (thing) => classes.keyOf(thing),
+      keyOf: (identity) => classes.keyOf(identity),
       allows: (method) => classes.has(method),
       flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
-      isShown: true,
-      pins: new Map(this.#pinned.map((one, pin) => [one, pin])),
+      isExposed: true,
+      pins: new Map(this.#pinned.map((item, pin) => [item, pin])),
     };
     // The functions that the fake has now exist in every process. Later ones are closures, with state of their own.
     this.original = JSON.stringify(
       capture(fake, name, { ...this.#policy, allows: () => true }).tree,
     );
-    this.#shared = shared.map((one) => [one, others.get(one)!, this.#textOf(one)]);
+    this.#shared = shared.map((item) => [item, others.get(item)!, this.#serialise(item)]);
   }
 
   /** The objects whose functions and private fields keep working during a call. */
@@ -125,29 +125,29 @@ export class FakeData {
           ? "whose methods would change a copy of the fake's data. Return plain data, or create the object in a getter of the fake, from where it can call the fake's methods"
           : lossInCopy(instance, kind, this.classes),
     });
-    const isShared = (one: object) => own.has(one) && kindOf(one) !== 'Date';
+    const isShared = (item: object) => own.has(item) && kindOf(item) !== 'Date';
     if ([...objects.keys()].some(isShared)) this.sharingCalls.add(call);
     return snapshotFrom(tree, this.classes);
   }
 
   /** @throws ModelError if a call has changed an object that another fake also has */
-  rejectSharedChanges(place: string): void {
-    const changed = this.#shared.find(([object, , text]) => this.#textOf(object) !== text);
+  rejectSharedChanges(label: string): void {
+    const changed = this.#shared.find(([object, , text]) => this.#serialise(object) !== text);
     if (changed !== undefined)
       throw new ModelError(
-        `${place} changes an object that the fake ${changed[1]} also holds, but each fake has its own copy in a state. Make both fakes fields of one fake, as in world: { db: { ${this.#name}, ${changed[1]} } }.`,
+        `${label} changes an object that the fake ${changed[1]} also holds, but each fake has its own copy in a state. Make both fakes fields of one fake, as in world: { db: { ${this.#name}, ${changed[1]} } }.`,
       );
   }
 
   /** @throws ModelError if anything has changed the user's object */
   rejectChangesToOriginal(): void {
-    if (this.#textOf(this.#fake) !== this.original)
+    if (this.#serialise(this.#fake) !== this.original)
       throw new ModelError(
         `${this.#name} was changed through a variable that refers to it or to its data, but Holds works on copies. A task must use the client that it receives, as in ({ ${this.#name} }) => …, and a method must use this.`,
       );
   }
 
-  #textOf(object: object): string {
+  #serialise(object: object): string {
     return JSON.stringify(this.capture(object).tree);
   }
 }
@@ -160,7 +160,8 @@ const valuesOf = (object: object): readonly unknown[] =>
 /** The fake and its parts; each object with a function of its own; and the fields of such an object, which a closure may share. */
 function pinsOf(fake: object, objects: readonly object[]): readonly object[] {
   const holders = objects.filter(
-    (one) => !ArrayBuffer.isView(one) && valuesOf(one).some((part) => typeof part === 'function'),
+    (item) =>
+      !ArrayBuffer.isView(item) && valuesOf(item).some((part) => typeof part === 'function'),
   );
   const parts = valuesOf(fake).filter(isObject).filter(isPart);
   return [fake, ...parts, ...holders, ...holders.flatMap(valuesOf).filter(isObject)];

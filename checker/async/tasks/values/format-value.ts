@@ -24,7 +24,7 @@ export function formatExactly(data: unknown): string {
 }
 
 function format(data: unknown): string {
-  if (typeof data === 'string') return quoted(data.slice(0, MAX_LENGTH));
+  if (typeof data === 'string') return quote(data.slice(0, MAX_LENGTH));
   if (typeof data === 'bigint') return `${data}n`;
   if (typeof data !== 'object' || data === null) return String(data);
   if (isSnapshot(data)) return format(dataIn(data));
@@ -38,7 +38,7 @@ function format(data: unknown): string {
   const { message, ...others } = fields;
   if (typeof message !== 'string') return `${name} ${formatFields(fields)}`;
   const more = Object.keys(others).length === 0 ? '' : `, ${formatFields(others)}`;
-  return `${name}(${quoted(message)}${more})`;
+  return `${name}(${quote(message)}${more})`;
 }
 
 const formatTime = (time: number): string =>
@@ -47,10 +47,10 @@ const formatTime = (time: number): string =>
 function formatFields(fields: Fields): string {
   const all = Object.entries(fields)
     .filter(([name]) => !isHiddenField(name))
-    .map(([name, item]) => `${/^[\w$]+$/.test(name) ? name : quoted(name)}: ${format(item)}`);
+    .map(([name, item]) => `${/^[\w$]+$/.test(name) ? name : quote(name)}: ${format(item)}`);
   return all.length === 0 ? '{}' : `{ ${all.join(', ')} }`;
 }
 
 /** In single quotes, unless the string needs escapes. */
-const quoted = (text: string): string =>
+const quote = (text: string): string =>
   /['\\\p{Cc}]/u.test(text) ? JSON.stringify(text) : `'${text}'`;

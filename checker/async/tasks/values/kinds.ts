@@ -26,7 +26,10 @@ const noKeys = () => [];
 
 /** Turns `[a, b, c, d]` into `[[a, b], [c, d]]`. */
 export const pairsOf = <Item>(items: readonly Item[]): [Item, Item][] =>
-  Array.from({ length: items.length / 2 }, (_, at) => [items[2 * at]!, items[2 * at + 1]!]);
+  Array.from({ length: items.length / 2 }, (_, index) => [
+    items[2 * index]!,
+    items[2 * index + 1]!,
+  ]);
 
 /** Stands for an element that a sparse array lacks. */
 export const HOLE = Symbol.for('holds.hole');
@@ -34,12 +37,12 @@ export const HOLE = Symbol.for('holds.hole');
 const array: Kind<unknown[]> = {
   matches: Array.isArray,
   read: (items) =>
-    Array.from({ length: items.length }, (_, at) => (at in items ? items[at] : HOLE)),
+    Array.from({ length: items.length }, (_, index) => (index in items ? items[index] : HOLE)),
   create: () => [],
   fill(items, contents) {
     items.length = 0;
     items.length = contents.length;
-    for (const [at, item] of contents.entries()) if (item !== HOLE) items[at] = item;
+    for (const [index, item] of contents.entries()) if (item !== HOLE) items[index] = item;
   },
   keys(items) {
     // Indices come first, and `length` is the oldest of the other keys.
@@ -71,9 +74,9 @@ const set: Kind<Set<unknown>> = {
 
 const date: Kind<Date> = {
   matches: (object) => hasTag(object, 'Date'),
-  read: (one) => [one.getTime()],
+  read: (instance) => [instance.getTime()],
   create: () => new Date(0),
-  fill: (one, [time]) => void Date.prototype.setTime.call(one, Number(time)),
+  fill: (instance, [time]) => void Date.prototype.setTime.call(instance, Number(time)),
 };
 
 const domException: Kind<DOMException> = {

@@ -3,8 +3,12 @@ import { kindOf } from './kinds.ts';
 
 /** The own and inherited members of an object, nearest first, without constructors and the members of `Object.prototype`. */
 export function* membersOf(object: object): Generator<readonly [string, PropertyDescriptor]> {
-  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at))
-    yield* Object.entries(Object.getOwnPropertyDescriptors(at)).filter(
+  for (
+    let holder = object;
+    holder !== Object.prototype && holder !== null;
+    holder = Object.getPrototypeOf(holder)
+  )
+    yield* Object.entries(Object.getOwnPropertyDescriptors(holder)).filter(
       ([name]) => name !== 'constructor',
     );
 }

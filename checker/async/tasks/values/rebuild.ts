@@ -3,7 +3,14 @@
 import { abortSearch } from '../../runtime/runtime.ts';
 import type { ClassTable } from './class-table.ts';
 import { clearProperties, KINDS, type Kind } from './kinds.ts';
-import { flaws, isLeaf, type ObjectTree, type Property, primitiveOf, type Tree } from './tree.ts';
+import {
+  flaws,
+  isLeaf,
+  type ObjectTree,
+  primitiveOf,
+  type Tree,
+  type TreeProperty,
+} from './tree.ts';
 
 /**
  * Converts a tree back to a value.
@@ -46,11 +53,11 @@ export function rebuild(
     );
   }
 
-  function define(object: object, [name, tree, attributes]: Property): void {
+  function define(object: object, [name, tree, attributes]: TreeProperty): void {
     // A key is a string or a symbol, and accessors are functions, as when they were captured.
     const key = valueFrom(name) as PropertyKey;
     const { accessors, flaw, ...flags } = attributes ?? ORDINARY;
-    const [get, set] = flaw ? rejecting(flaw) : (accessors?.map(valueFrom) ?? []);
+    const [get, set] = flaw ? rejectingAccessors(flaw) : (accessors?.map(valueFrom) ?? []);
     const descriptor = accessors || flaw ? { get, set } : { value: valueFrom(tree) };
     Reflect.defineProperty(object, key, { ...flags, ...descriptor } as PropertyDescriptor);
   }
@@ -58,10 +65,14 @@ export function rebuild(
   return valueFrom(root);
 }
 
-function rejecting(flaw: string): readonly unknown[] {
+function rejectingAccessors(flaw: string): readonly unknown[] {
   const reject = () => abortSearch(flaw);
   flaws.set(reject, flaw);
   return [reject, reject];
 }
 
-const ORDINARY: NonNullable<Property[2]> = { enumerable: true, configurable: true, writable: true };
+const ORDINARY: NonNullable<TreeProperty[2]> = {
+  enumerable: true,
+  configurable: true,
+  writable: true,
+};

@@ -36,8 +36,8 @@ function lossBetween(original: object, copy: object): string | undefined {
   // The built-in kinds are complete, and the inspector is slow for those with many elements.
   if (isComplete(original, prototype)) return undefined;
   const inspector = currentInspector();
-  const kept = inspector?.hiddenSlotsOf(copy) ?? [];
-  const lost = inspector?.hiddenSlotsOf(original).find((slot) => !kept.includes(slot));
+  const preserved = inspector?.hiddenSlotsOf(copy) ?? [];
+  const lost = inspector?.hiddenSlotsOf(original).find((slot) => !preserved.includes(slot));
   if (lost !== undefined)
     return lost.startsWith('#')
       ? `whose private field ${lost} cannot be copied`
@@ -55,9 +55,13 @@ const isComplete = (original: object, prototype: object): boolean =>
 /** The getters that an object inherits, by name. */
 export function gettersOf(object: object): ReadonlyMap<string, () => unknown> {
   const getters = new Map<string, () => unknown>();
-  let at: object | null = Object.getPrototypeOf(object);
-  for (; at !== null && Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at))
-    for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(at)))
+  let holder: object | null = Object.getPrototypeOf(object);
+  for (
+    ;
+    holder !== null && Object.getPrototypeOf(holder) !== null;
+    holder = Object.getPrototypeOf(holder)
+  )
+    for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(holder)))
       if (get !== undefined && !getters.has(name)) getters.set(name, get);
   return getters;
 }

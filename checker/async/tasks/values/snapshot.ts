@@ -13,7 +13,7 @@ import { rebuild } from './rebuild.ts';
 import { gettersOf, lossInCopy } from './round-trip.ts';
 import { flaws, isLeaf, type Tree } from './tree.ts';
 
-export type { Data, Fields } from './data.ts';
+export type { Fields, PropertyData } from './data.ts';
 
 const TEXT = `${HIDDEN_FIELD} snapshot`;
 const FULL_TEXT = `${HIDDEN_FIELD} key`;
@@ -39,14 +39,14 @@ export const isSnapshot = (value: unknown): value is Snapshot =>
  * @param label names the value in errors
  * @throws ModelError if the value would not survive
  */
-export function snapshotOf(value: unknown, place: string, classes = GLOBAL_CLASSES): unknown {
+export function snapshotOf(value: unknown, label: string, classes = GLOBAL_CLASSES): unknown {
   if (isShortPrimitive(value)) return value;
   const policy: CapturePolicy = {
     keyOf: (thing) => classes.keyOfArgument(thing),
     allows: () => false,
     flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
   };
-  return snapshotFrom(capture(value, place, policy).tree, classes);
+  return snapshotFrom(capture(value, label, policy).tree, classes);
 }
 
 export const isShortPrimitive = (value: unknown): boolean =>
@@ -60,18 +60,19 @@ export function snapshotFrom(tree: Tree, { texts }: ClassTable): Snapshot {
   let key = `${text.length} ${hashOf(text)}`;
   while ((texts.get(key) ?? text) !== text) key += '+';
   texts.set(key, text);
-  return { [TEXT]: JSON.stringify(abridged(tree)), [FULL_TEXT]: key };
+  return { [TEXT]: JSON.stringify(abridge(tree)), [FULL_TEXT]: key };
 }
 
 /** FNV-1a. */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let index = 0; index < text.length; index++)
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return hash >>> 0;
 }
 
 /** The beginning of a tree, which is more than `formatValue` shows. */
-function abridged(tree: Tree, depth = 0): Tree {
+function abridge(tree: Tree, depth = 0): Tree {
   if (typeof tree === 'string') return tree.length > 500 ? `${tree.slice(0, 500)}…` : tree;
   if (typeof tree !== 'object' || tree === null) return tree;
   if (isLeaf(tree)) return tree[0] === 'ref' ? '…' : tree;
@@ -80,8 +81,8 @@ function abridged(tree: Tree, depth = 0): Tree {
   const rest = contents.length > 10 ? ['…', ...(tree.kind === 'Map' ? ['…'] : [])] : [];
   return {
     ...tree,
-    contents: [...contents.slice(0, 10).map((part) => abridged(part, depth + 1)), ...rest],
-    fields: fields.slice(0, 10).map(([key, part]) => [key, abridged(part, depth + 1)]),
+    contents: [...contents.slice(0, 10).map((part) => abridge(part, depth + 1)), ...rest],
+    fields: fields.slice(0, 10).map(([key, part]) => [key, abridge(part, depth + 1)]),
   };
 }
 
@@ -103,10 +104,10 @@ export const dataIn = (snapshot: unknown): unknown =>
  * @param label names the value in errors
  * @param isExposed see `CapturePolicy`
  */
-export const dataOf = (value: unknown, place: string, isShown = false): unknown =>
+export const dataOf = (value: unknown, label: string, isExposed = false): unknown =>
   isShortPrimitive(value)
     ? value
-    : dataFrom(capture(value, place, { ...DATA_ONLY, isShown }).tree, place);
+    : dataFrom(capture(value, label, { ...DATA_ONLY, isExposed }).tree, label);
 
 const DATA_ONLY: CapturePolicy = { keyOf: nameOf, allows: () => true, propertiesOf };
 

@@ -27,13 +27,13 @@ export interface ObjectTree {
   /** See `Kind.read`. */
   contents?: readonly Tree[];
   /** The own properties, in order. */
-  fields?: readonly Property[];
+  fields?: readonly TreeProperty[];
   /** Present if no property can be added. */
   isClosed?: 'frozen' | true;
 }
 
 /** An own property. It has attributes only if it is not a writable, enumerable and configurable data property. */
-export type Property = readonly [key: string | Leaf, value: Tree, attributes?: Attributes];
+export type TreeProperty = readonly [key: string | Leaf, value: Tree, attributes?: Attributes];
 
 export interface Attributes {
   readonly enumerable: boolean;

@@ -5,7 +5,12 @@
 
 import { isObject } from '../../../../language/validators.ts';
 import { abortSearch, currentRuntime } from '../../../runtime/runtime.ts';
-import { type Driver, EXECUTE, type Link, type Send } from '../../../tasks/driver.ts';
+import {
+  type DriverContext,
+  EXECUTE,
+  type FakeDriver,
+  type SendRequest,
+} from '../../../tasks/driver.ts';
 import { isRead, type StatementMode, WAITS } from './database.ts';
 import { transactionError } from './errors.ts';
 import type { Isolation } from './transaction.ts';
@@ -29,7 +34,7 @@ const ISOLATION_LEVELS = new Map<string, Isolation>([
 ]);
 
 /** Sends the statements of all tables to the database, and runs interactive transactions. */
-export const PRISMA_DRIVER: Driver = {
+export const PRISMA_DRIVER: FakeDriver = {
   connect(link) {
     let lastId = 0;
     return (method, args) => {
@@ -47,7 +52,7 @@ export const PRISMA_DRIVER: Driver = {
 
 /** Sends statements in one session. Each one is resumed for as long as it has to wait for locks. */
 const openSession =
-  (send: Send, id: number, isolation: Isolation | null) =>
+  (send: SendRequest, id: number, isolation: Isolation | null) =>
   async (call: string, args: readonly unknown[] = []): Promise<unknown> => {
     for (let mode: StatementMode = 'start'; ; mode = 'resume') {
       const response = await send(EXECUTE, [id, mode, isolation, call, ...args]);
@@ -55,7 +60,11 @@ const openSession =
     }
   };
 
-async function runTransaction(link: Link, id: number, [work, options = {}]: readonly unknown[]) {
+async function runTransaction(
+  link: DriverContext,
+  id: number,
+  [work, options = {}]: readonly unknown[],
+) {
   if (typeof work !== 'function')
     abortSearch(
       'fakePrisma does not support $transaction([…]). Use $transaction(async (tx) => { … }).',

@@ -3,7 +3,7 @@
  * upserts that are not atomic.
  */
 
-import type { Driver, Send } from '../../../tasks/driver.ts';
+import type { FakeDriver, SendRequest } from '../../../tasks/driver.ts';
 import { findUniqueKey } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
 import { type Columns, definedEntries, isLiteral, toSqlComparable } from './values.ts';
@@ -19,7 +19,7 @@ const MODEL_METHODS = [
   ...['count', 'aggregate', 'groupBy', 'createMany', 'updateMany', 'deleteMany'],
 ];
 
-export const TABLE_DRIVER: Driver = {
+export const TABLE_DRIVER: FakeDriver = {
   connect:
     ({ fake, send }) =>
     (method, args) => {
@@ -82,7 +82,7 @@ function readsFirst(table: Heap, { where, create, update, select, ...others }: C
   );
 }
 
-async function findOrCreate(send: Send, query: Columns): Promise<unknown> {
+async function findOrCreate(send: SendRequest, query: Columns): Promise<unknown> {
   const { where, create: data, select } = query;
   const row = await send('findUnique', [{ where }]);
   return row === null

@@ -1,7 +1,7 @@
 /** The client side of `FakeRedis`, which runs inside a task and imitates ioredis: ordered commands, callbacks, and `multi` queues. */
 
 import { abortSearch } from '../../../runtime/runtime.ts';
-import type { Driver, Send } from '../../../tasks/driver.ts';
+import type { FakeDriver, SendRequest } from '../../../tasks/driver.ts';
 import { isCommand } from './arguments.ts';
 
 export type QueuedCommands = readonly (readonly [name: string, ...args: unknown[]])[];
@@ -70,7 +70,10 @@ export function createMulti<Redis extends { exec(commands: QueuedCommands): Prom
   return multi;
 }
 
-function withCallback<Reply extends ReturnType<Send>>(reply: Reply, callback: unknown): Reply {
+function withCallback<Reply extends ReturnType<SendRequest>>(
+  reply: Reply,
+  callback: unknown,
+): Reply {
   if (typeof callback === 'function')
     reply.then(
       (result) => void callback(null, result),
@@ -80,7 +83,7 @@ function withCallback<Reply extends ReturnType<Send>>(reply: Reply, callback: un
 }
 
 /** Like an ioredis client, each process has one connection, and a command may end with a callback. */
-export const REDIS_DRIVER: Driver = {
+export const REDIS_DRIVER: FakeDriver = {
   connect:
     ({ send }) =>
     (method, args) => {
