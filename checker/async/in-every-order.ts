@@ -27,7 +27,7 @@ import type {
   ParametersAndBounds,
   View,
 } from './definition.ts';
-import { replaceImports } from './modules/replaced-object.ts';
+import { replaceImports } from './modules/replace-imports.ts';
 import {
   consistsOfServers,
   LIVE_BOUNDS,
@@ -39,7 +39,7 @@ import { replaceGlobals } from './runtime/globals.ts';
 import { connectTo } from './snapshot/clients.ts';
 import { createFakes } from './snapshot/fakes/fake.ts';
 import { bypassFindings, fakeFindings } from './snapshot/fakes/fake-findings.ts';
-import type { TaskCode } from './snapshot/replay/execution.ts';
+import type { TaskCode } from './snapshot/replay/replay-process.ts';
 import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
 import { Process } from './snapshot/scheduler/process-steps.ts';
 import type { State } from './snapshot/scheduler/state.ts';

@@ -1,5 +1,5 @@
 import type { Finding } from '../../language/findings/finding.ts';
-import { type ReplacedImports, replaceImports } from '../modules/replaced-object.ts';
+import { type ReplacedImports, replaceImports } from '../modules/replace-imports.ts';
 import { requireGlobals } from '../runtime/globals.ts';
 import {
   currentOwner,

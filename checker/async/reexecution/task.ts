@@ -5,7 +5,7 @@ import type { LiveHooks } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { keepsAlive } from '../runtime/virtual-timers.ts';
 import { classifyFailure, type ErrorSource, type Failure } from '../tasks/endings.ts';
-import { isServerTask, rejectServerInstance, type ServerTask } from '../tasks/server.ts';
+import { isServerTask, rejectServerInstance, type ServerTask } from '../tasks/server-task.ts';
 import {
   type CallStatuses,
   doneWith,

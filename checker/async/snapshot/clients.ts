@@ -8,7 +8,7 @@ import { PROBED } from '../tasks/client-findings.ts';
 import { driverOf, type SendRequest } from '../tasks/driver.ts';
 import type { Fake } from './fakes/fake.ts';
 import { withGenerators } from './fakes/generators.ts';
-import type { CallFake, Connect } from './replay/execution.ts';
+import type { CallFake, Connect } from './replay/replay-process.ts';
 
 /** An object that modules import, and the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
 export type Replaced = readonly [object: object, path: readonly string[]];

@@ -1,6 +1,6 @@
 /** Builds the status of a task, such as `{ at: 'done', result }`, which properties read in each state. */
 
-import type { Fields, PropertyData } from './values/data.ts';
+import type { Fields, PropertyData } from './values/property-data.ts';
 
 /** The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message. */
 export interface TaskStatus<Result = unknown> {

@@ -8,10 +8,10 @@ import {
   noTaskSucceeds,
   violationText,
 } from '../../tasks/endings.ts';
-import { TaskOutcomes } from '../../tasks/outcomes.ts';
 import { type Reaction, reactionTo, stronger } from '../../tasks/property-reactions.ts';
 import { callName, pathOf } from '../../tasks/status.ts';
 import { shortenStatement } from '../../tasks/step-text.ts';
+import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
 import type { Execution } from '../execution.ts';
 import { type Actor, nameOf } from '../move.ts';
 import type { Task } from '../task.ts';

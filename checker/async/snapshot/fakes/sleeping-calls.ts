@@ -1,7 +1,7 @@
 /** Decides how a fake's method that sleeps affects the search: as latency, as a poll that blocks, or as a delay in virtual time. */
 
 import { LATENCY } from '../../tasks/time.ts';
-import type { Fields } from '../../tasks/values/data.ts';
+import type { Fields } from '../../tasks/values/property-data.ts';
 import type { CallOutcome, FakeRequest, Waiting } from '../replay/event-log.ts';
 import type { FakeEventResult } from './fake-state.ts';
 

@@ -10,7 +10,12 @@ import { UnlocatedOperation } from '../../runtime/runtime.ts';
 import { formatExactly } from '../../tasks/values/format-value.ts';
 import { ChangedResults } from './changed-results.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
-import { type Connect, type ProcessProgram, replayProcess, type TaskCode } from './execution.ts';
+import {
+  type Connect,
+  type ProcessProgram,
+  replayProcess,
+  type TaskCode,
+} from './replay-process.ts';
 
 /** The first logs of a process are all replayed twice, and later one in `SAMPLED`. */
 const VERIFIED = 1 << 10;

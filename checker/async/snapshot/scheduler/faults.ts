@@ -10,7 +10,7 @@ import type { Process } from './process-steps.ts';
 import { effectOf, type LiveProcess, type ReadyEvent } from './ready-events.ts';
 import { type State, type TaskStep, withShared } from './state.ts';
 import { requestText } from './step-text.ts';
-import { crashedTask, type TaskState } from './task.ts';
+import { crashedTask, type TaskState } from './task-state.ts';
 
 type Steps = (actor: Process, state: State, all: readonly Process[]) => readonly TaskStep[];
 

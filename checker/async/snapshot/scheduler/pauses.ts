@@ -9,7 +9,7 @@ import { START } from '../replay/event-log.ts';
 import type { Process } from './process-steps.ts';
 import type { LiveProcess, ReadyEvent } from './ready-events.ts';
 import { type State, type TaskStep, withShared } from './state.ts';
-import { startedTask } from './task.ts';
+import { startedTask } from './task-state.ts';
 
 /** A process stalls before its next event, or between the effect of a request and its response. */
 export function pauseSteps(actor: Process, state: State, all: readonly Process[]): readonly TaskStep[] {

@@ -14,7 +14,7 @@ import { forfeitedBy, waitsForMore, withoutPreemption } from './preemption.ts';
 import { type LiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
 import { prunedStep, type State, type TaskStep, withShared } from './state.ts';
 import { progressText } from './step-text.ts';
-import { type Progress, startedTask, type TaskState, taskAfter } from './task.ts';
+import { type Progress, startedTask, type TaskState, taskAfter } from './task-state.ts';
 
 /** More pending requests than this are rejected, unless the bound `maxSteps` allows for them. */
 const MAX_PENDING = 100;

@@ -17,7 +17,7 @@ import {
 } from '../replay/event-log.ts';
 import type { State, TaskStep } from './state.ts';
 import { progressText, requestText, responseText } from './step-text.ts';
-import type { Progress } from './task.ts';
+import type { Progress } from './task-state.ts';
 
 /** An event that a process can receive next. */
 export interface EventCandidate {

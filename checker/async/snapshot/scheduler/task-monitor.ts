@@ -11,10 +11,10 @@ import {
   taskWaitsForever,
   violationText,
 } from '../../tasks/endings.ts';
-import { TaskOutcomes } from '../../tasks/outcomes.ts';
 import { noticesWaiting, reactionTo } from '../../tasks/property-reactions.ts';
 import { type TaskSettings } from '../../tasks/settings.ts';
 import { callName, isStatus, pathOf, type TaskStatus } from '../../tasks/status.ts';
+import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
 import { exploredByPause } from '../../tasks/time.ts';
 import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';

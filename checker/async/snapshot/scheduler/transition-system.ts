@@ -9,8 +9,8 @@ import { FakeTimers } from './fake-timers.ts';
 import { faultSteps } from './faults.ts';
 import type { Process } from './process-steps.ts';
 import { type State, type TaskStep } from './state.ts';
-import { STARTED } from './task.ts';
 import { TaskMonitor } from './task-monitor.ts';
+import { STARTED } from './task-state.ts';
 
 /** The state-machine model in which the processes call the fakes in every order. Duplicates are idle until their fault starts them. */
 export function transitionSystem(

@@ -6,8 +6,8 @@
 import { isImmutable } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { isLiteral } from '../../../language/values/malformed-values.ts';
+import { KINDS, type KindName, keysOf, kindOf } from './built-in-objects.ts';
 import { type Identity, nameOf } from './class-table.ts';
-import { KINDS, type KindName, keysOf, kindOf } from './kinds.ts';
 import {
   flaws,
   type Leaf,

@@ -3,11 +3,11 @@
 import { ModelError } from '../../../language/errors.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { isObject } from '../../../language/validators.ts';
+import { checkpoint, KINDS, kindOf } from './built-in-objects.ts';
 import { type Captured, type CapturePolicy, capture } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
-import { CLASS, dataFrom, type Fields } from './data.ts';
-import { checkpoint, KINDS, kindOf } from './kinds.ts';
 import { isAsyncFunction, isPart, methodsOf } from './members.ts';
+import { CLASS, dataFrom, type Fields } from './property-data.ts';
 import { rebuild } from './rebuild.ts';
 import { lossInCopy } from './round-trip.ts';
 import { isShortPrimitive, snapshotFrom } from './snapshot.ts';

@@ -3,7 +3,7 @@
 import { OrderedMap, OrderedSet } from 'immutable';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { isHiddenField } from '../../../language/values/shape.ts';
-import { CLASS, type Fields } from './data.ts';
+import { CLASS, type Fields } from './property-data.ts';
 import { dataIn, hashOf, isSnapshot } from './snapshot.ts';
 
 /** The maximum length of a value in a trace or a message. */

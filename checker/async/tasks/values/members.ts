@@ -1,5 +1,5 @@
 // Reflection on the members of fakes and of the objects that they replace.
-import { kindOf } from './kinds.ts';
+import { kindOf } from './built-in-objects.ts';
 
 /** The own and inherited members of an object, nearest first, without constructors and the members of `Object.prototype`. */
 export function* membersOf(object: object): Generator<readonly [string, PropertyDescriptor]> {

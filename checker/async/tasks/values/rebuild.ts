@@ -1,8 +1,8 @@
 /** Recreates a graph of objects from the JSON tree that `capture.ts` produced, so that code can run on a copy of a snapshot. */
 
 import { abortSearch } from '../../runtime/runtime.ts';
+import { clearProperties, KINDS, type Kind } from './built-in-objects.ts';
 import type { ClassTable } from './class-table.ts';
-import { clearProperties, KINDS, type Kind } from './kinds.ts';
 import {
   flaws,
   isLeaf,

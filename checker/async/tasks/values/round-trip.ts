@@ -2,8 +2,8 @@
 
 import { currentInspector } from '../../../language/inspector.ts';
 import { runOutsideRuntime } from '../../runtime/runtime.ts';
+import { KINDS, type KindName, keysOf } from './built-in-objects.ts';
 import type { ClassTable } from './class-table.ts';
-import { KINDS, type KindName, keysOf } from './kinds.ts';
 
 /**
  * Tests whether an instance survives a snapshot, once for each class. A copy has the same prototype, contents and properties by construction,

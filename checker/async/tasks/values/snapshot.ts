@@ -5,15 +5,15 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import type { KindName } from './built-in-objects.ts';
 import { type CapturePolicy, capture, primitiveFrom } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
-import { dataFrom } from './data.ts';
-import type { KindName } from './kinds.ts';
+import { dataFrom } from './property-data.ts';
 import { rebuild } from './rebuild.ts';
 import { gettersOf, lossInCopy } from './round-trip.ts';
 import { flaws, isLeaf, type Tree } from './tree.ts';
 
-export type { Fields, PropertyData } from './data.ts';
+export type { Fields, PropertyData } from './property-data.ts';
 
 const TEXT = `${HIDDEN_FIELD} snapshot`;
 const FULL_TEXT = `${HIDDEN_FIELD} key`;

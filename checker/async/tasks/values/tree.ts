@@ -3,7 +3,7 @@
  * saved traces.
  */
 
-import type { KindName } from './kinds.ts';
+import type { KindName } from './built-in-objects.ts';
 
 /**
  * A graph of objects as JSON. It is the same for two graphs exactly if code cannot distinguish them. Objects are numbered in the order

@@ -3,8 +3,8 @@
 import { OrderedMap, OrderedSet } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { type KindName, pairsOf } from './built-in-objects.ts';
 import { nameIn } from './class-table.ts';
-import { type KindName, pairsOf } from './kinds.ts';
 import { isLeaf, type ObjectTree, primitiveOf, type Tree, type TreeProperty } from './tree.ts';
 
 /** A value as properties see it: its data, without its methods. */

@@ -14,7 +14,7 @@ import {
 import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { originalCall } from '../../tasks/driver.ts';
 import { classifyFailure, type ErrorSource, type Failure } from '../../tasks/endings.ts';
-import { isServerTask, rejectServerInstance, type ServerTask } from '../../tasks/server.ts';
+import { isServerTask, rejectServerInstance, type ServerTask } from '../../tasks/server-task.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { dataOf, restore, snapshotOf } from '../../tasks/values/snapshot.ts';
 import type {

@@ -1,7 +1,7 @@
 /** Reads and recreates the contents of built-in objects, such as Maps, Dates and errors, so that snapshots can copy them. */
 
 import { abortSearch } from '../../runtime/runtime.ts';
-import { abortSignal } from './signals.ts';
+import { abortSignal } from './abort-signal.ts';
 
 /** A kind of built-in object, whose contents are not in its properties. */
 export interface Kind<Instance extends object = object> {
