@@ -57,10 +57,11 @@ export function watchRoles(model: ModelInstance) {
         return mutable.every(([, role]) => definitionOf(role)?.unordered)
           ? error
           : withHint(INSERTION_ORDER_HINT);
-      // A step may have set the variable back, so that it cannot be named.
-      if (error instanceof ModelError && mutable.length > 0)
+      if (!(error instanceof ModelError)) return error;
+      // A variable that a step has set back to its first value cannot be named.
+      if (mutable.length > 0)
         error.message = error.message.replace(IMPURE_OR_BUG, MODULE_STATE_HINT);
-      if (last === undefined || !(error instanceof ModelError)) return error;
+      if (last === undefined) return error;
       const { name, fn, outcome } = last;
       if (outcome instanceof Promise)
         return asyncRejection(`${model.name}: "${name}"`, fn, outcome);
