@@ -79,7 +79,7 @@ test('an error that nothing catches ends the process', async () => {
   await endsAre(run, ['done "ok"', 'failed "nobody looks"']);
 });
 
-test('an answer may be lost, before or after the effect', async () => {
+test('a response may be lost, before or after the effect', async () => {
   const run: Run = async ({ api }) => {
     await api.one().catch(() => api.one());
     return 'ok';
@@ -88,7 +88,7 @@ test('an answer may be lost, before or after the effect', async () => {
   await endsAre(run, ['done "ok"', 'failed "no answer"'], { loss: 2 });
 });
 
-test('answers arrive in any order, and a bound that hides one is reported', async () => {
+test('responses arrive in any order, and a bound that hides one is reported', async () => {
   const order: Run = async ({ api }) => {
     const seen: number[] = [];
     await Promise.all([1, 2, 3].map((which) => api.two().then(() => seen.push(which))));

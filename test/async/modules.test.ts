@@ -54,7 +54,7 @@ test('a stand-in takes the place of an object that modules import', async () => 
   await expect(db.bookingsOf('10:00')).rejects.toThrow('There is no database here');
 });
 
-test('modules that nothing imports, and files that do not exist, are refused', async () => {
+test('modules that nothing imports, and files that do not exist, are rejected', async () => {
   const load = (path: string, instead = {}) =>
     outcomeOf({ ann: async () => freshModules(new URL(path, url), instead) });
   await expect(load('./booking.ts', { './database.ts': {} })).rejects.toThrow(
@@ -125,7 +125,7 @@ test('an optional property that a fake lacks is undefined, with a warning', asyn
   });
 });
 
-test('what a stand-in lacks of the object that it replaces is refused by name, and never runs', async () => {
+test('a member of a replaced object that its fake lacks is rejected by name, and never runs', async () => {
   const client = new Client();
   const refused = (run: () => Promise<unknown>) =>
     expect(check(giving(client, () => run().catch(() => 'caught')))).rejects;
@@ -171,7 +171,7 @@ test('a client with parts has a stand-in for each', async () => {
   );
 });
 
-test('an object that cannot be replaced is refused', () => {
+test('an object that cannot be replaced is rejected', () => {
   const run = async () => {};
   const frozen = Object.freeze({ give: run });
   const proxy = new Proxy({}, { get: () => run });

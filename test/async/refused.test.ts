@@ -7,7 +7,7 @@ import { inEveryOrder, invariant, spec } from '../../checker/index.ts';
 import { endsOf } from './results.ts';
 
 let memory = 0;
-test('code that remembers something in its module is refused', async () => {
+test('code that has mutable state in its module is rejected', async () => {
   await expect(
     endsOf(async ({ api }) => (memory++ % 2 === 0 ? api.one() : api.two())),
   ).rejects.toThrow(/run behaved differently when it was replayed.*first: calls api.one/s);
@@ -21,7 +21,7 @@ const server = createServer(({ url = '' }, response) => {
 beforeAll(() => new Promise<void>((then) => server.listen(0, '127.0.0.1', then)));
 afterAll(() => new Promise<void>((then) => server.close(() => then())));
 
-test('code that uses the network is refused, and nothing is sent', async () => {
+test('code that uses the network is rejected, and nothing is sent', async () => {
   const { port } = server.address() as AddressInfo;
   await expect(endsOf(async () => fetch(`http://127.0.0.1:${port}/`))).rejects.toThrow(
     /the code uses fetch/,
@@ -44,7 +44,7 @@ test('a connection that is open before the search sends nothing', async () => {
   expect(requests).toEqual([]);
 });
 
-test('fake timers of a test are refused', async () => {
+test('fake timers of a test are rejected', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   try {
     await expect(endsOf(({ api }) => api.one())).rejects.toThrow(/vi.useRealTimers/);
@@ -65,7 +65,7 @@ const checkCounter = (counter: { next(): Promise<number> }) =>
     ),
   );
 
-test('stand-ins with hidden data are refused', async () => {
+test('fakes with hidden data are rejected', async () => {
   class Private {
     #count = 0;
     async next() {
@@ -77,14 +77,14 @@ test('stand-ins with hidden data are refused', async () => {
   await expect(checkCounter({ next: async () => ++count })).rejects.toThrow(/outside its fields/);
 });
 
-test('names that a run and a stand-in share are refused', () => {
+test('names that a task and a fake share are rejected', () => {
   const world = { ann: { ask: async () => 1 } };
   expect(() => inEveryOrder({ name: 'x', world, runs: { ann: ({ ann }) => ann.ask() } })).toThrow(
     /"ann" names both a fake and a task/,
   );
 });
 
-test('a method that gets a function runs in the code, without the fields of its stand-in', async () => {
+test('a method that gets a function runs in the code, without the fields of its fake', async () => {
   const run = async ({ api }: { api: { one(...given: unknown[]): Promise<unknown> } }) =>
     api.one(() => {}).catch(() => 'caught');
   await expect(endsOf(run)).rejects.toThrow(/api.calls is a field .* must call another method/);

@@ -25,7 +25,7 @@ export const copies = spec(
   { about: 'two copies', properties: [invariant('few rows', ({ db }) => db.rows.length < 4)] },
 );`;
 
-test('after a new start, code passes on what it got in the same way', async () => {
+test('after a restart, code passes on the values that it received unchanged', async () => {
   const { code, out, err } = await started([], 'check', {}, projectWith({ 'copies.ts': copies }));
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toContain('copies');

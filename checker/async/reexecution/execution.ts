@@ -1,3 +1,8 @@
+/**
+ * Runs the tasks once against real servers or live fakes. The search repeatedly asks for the possible scheduling decisions (moves), and
+ * takes one.
+ */
+
 import type { Servers } from '../servers/contract.ts';
 import { type LiveFault } from '../tasks/settings.ts';
 import { FakeMoves } from './fake-moves.ts';
@@ -29,7 +34,7 @@ export class Execution implements Scene {
   current: Actor | undefined;
   /** The task to which code is attributed if its async context names none. */
   lastTask: Task | undefined;
-  /** What the servers and fakes did in the last step, without values. */
+  /** The responses of servers and fakes in the last step, without values. */
   observed: string[] = [];
   readonly #fakeMoves = new FakeMoves(this);
   readonly #budgets: Record<LiveFault, number>;
@@ -65,7 +70,7 @@ export class Execution implements Scene {
     this.lastTask = actor.task;
   }
 
-  /** What can happen next, with the faults last. It is empty at the end. */
+  /** The moves that are possible now, with the faults last. It is empty at the end. */
   moves(): readonly NamedMove[] {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isOver) return [];
@@ -86,7 +91,7 @@ export class Execution implements Scene {
   }
 
   #withoutOverlap(moves: readonly Move[]): readonly Move[] {
-    const direct = moves.filter(({ kind }) => kind !== 'fault' && kind !== 'detour');
+    const direct = moves.filter(({ kind }) => kind !== 'fault' && kind !== 'deferral');
     const continuing = direct.filter((move) => !isBeginning(move));
     const isWaiting = this.tasks.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     return isWaiting || continuing.length > 0 ? continuing : direct;

@@ -1,3 +1,8 @@
+/**
+ * The entry point of the executor for real servers and live fakes. It rejects unsupported options, searches the schedules, and assembles
+ * the result.
+ */
+
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import { findingKey } from '../../language/findings/finding.ts';
 import { FORMER_NAMES } from '../../language/former-names.ts';

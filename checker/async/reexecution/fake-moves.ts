@@ -1,3 +1,8 @@
+/**
+ * Lists the scheduling decisions (moves) that concern live fakes: when a call takes effect, when its response arrives, and whether a fault
+ * strikes in between.
+ */
+
 import { inCall } from '../tasks/step-text.ts';
 import { valueText } from './forms.ts';
 import type { FakeCall, Outcome } from './live-fakes.ts';
@@ -9,7 +14,7 @@ export class FakeMoves {
   readonly #scene: Scene;
   /** Calls that have timed out for their task, but may still take effect. */
   readonly #strays = new Set<FakeCall>();
-  /** The call whose response the last step has delayed as a detour. */
+  /** The call whose response the last step has deferred. */
   #justDelayed: FakeCall | undefined;
 
   constructor(scene: Scene) {
@@ -46,7 +51,7 @@ export class FakeMoves {
     };
     const delays = canBeOvertaken ? undefined : direct;
     if (canBeOvertaken || this.#scene.stage.hasServers)
-      moves.push({ ...direct, kind: 'detour', variant: 'overtaken', delays, take: detour });
+      moves.push({ ...direct, kind: 'deferral', variant: 'overtaken', delays, take: detour });
     moves.push(...fatefulMoves(call, shape, FATES.filter(hasBudget), send));
     for (const variant of hasBudget('loss') ? ['lost', 'timeout'] : []) {
       const take = () => this.#lose(call, variant === 'timeout');
@@ -62,7 +67,7 @@ export class FakeMoves {
     const text = () => `receives the response to ${call.text()}${outcomeText(outcome)}`;
     const take = (fate?: Fate) => this.#arrive(call, outcome, fate, text);
     return [
-      { actor: call, shape, kind: 'progress', endsDetour: call === this.#justDelayed, take },
+      { actor: call, shape, kind: 'progress', endsDeferral: call === this.#justDelayed, take },
       ...fatefulMoves(call, shape, ['crash', 'loss'], take),
     ];
   }

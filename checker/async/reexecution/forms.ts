@@ -1,3 +1,5 @@
+/** Converts live fakes and the contents of real servers to canonical JSON, for traces and for comparing the outcomes of executions. */
+
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
 import { detailsOf, type KeyDetails } from '../servers/views.ts';
 import { messageOf } from '../tasks/status.ts';

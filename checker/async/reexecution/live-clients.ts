@@ -1,3 +1,5 @@
+/** Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. */
+
 import { isObject } from '../../language/validators.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { isAsyncFunction, isAsyncGenerator, isPart, methodsOf } from '../tasks/values/members.ts';
@@ -23,7 +25,7 @@ export class LiveClients {
   readonly #runCallback: RunCallback;
   readonly #onMissing: (member: string) => void;
   readonly #clients = new Map<object, object>();
-  /** What the fake gets in place of an argument. It is always the same, so that `off(listener)` finds the listener. */
+  /** The substitute that the fake receives for each argument. It is always the same, so that `off(listener)` finds the listener. */
   readonly #arguments = new Map<unknown, unknown>();
 
   constructor(submit: Submit, runCallback: RunCallback, onMissing: (member: string) => void) {
@@ -47,7 +49,9 @@ export class LiveClients {
     );
   }
 
-  /** What a task gets for a value from a fake. Only the async methods of a handle are steps, because it may also be an ordinary record. */
+  /**
+   * Wraps a value that a fake returns to a task. Only the async methods of a handle are steps, because it may also be an ordinary record.
+   */
   #received(value: unknown, label: string): unknown {
     if (!isObject(value)) return value;
     if (!this.#clients.has(value) && !isHandle(value)) return value;

@@ -1,3 +1,8 @@
+/**
+ * Holds the live fakes of one execution: the user's own objects, created afresh and never copied. Their calls stay pending until the
+ * scheduler runs them.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { onCrash } from '../caller.ts';
@@ -46,7 +51,7 @@ export class LiveFakes {
   readonly observer: Owner;
   /** Oldest first. */
   readonly calls = new Set<FakeCall>();
-  /** The ways in which tasks have used the fakes that may hide a bug. */
+  /** Warnings about uses of the fakes that may hide a bug. */
   readonly findings: Finding[] = [];
   readonly #stage: Stage;
   readonly #replaced: Replaced;

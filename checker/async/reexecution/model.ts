@@ -1,3 +1,5 @@
+/** Declares the bounds and capabilities of a model that uses real servers or live fakes, and loads its executor on demand. */
+
 import { ModelError } from '../../language/errors.ts';
 import { FORMER_NAMES } from '../../language/former-names.ts';
 import { type Capabilities } from '../../language/model/capabilities.ts';
@@ -30,7 +32,7 @@ export const LIVE_BOUNDS = {
 } satisfies Record<string, BuiltInBound>;
 
 /**
- * Whether a world that is no function has real servers.
+ * Whether a world that is not a function has real servers.
  * @throws ModelError if a fake beside them would keep its state from one execution to the next
  */
 export function consistsOfServers(name: string, world: World): boolean {

@@ -1,3 +1,8 @@
+/**
+ * A move is one scheduling decision in re-executed code, such as letting a request proceed or injecting a fault. A schedule is a list of
+ * the names of moves.
+ */
+
 import { type LiveFault } from '../tasks/settings.ts';
 import { callName } from '../tasks/status.ts';
 import type { Task } from './task.ts';
@@ -17,22 +22,22 @@ export interface Move {
   /**
    * - `progress` lets the code continue. It is a preemption unless it is the oldest one of the actor that is running, or of any actor if
    *   that one cannot continue.
-   * - `detour` leaves a request half done, and always counts as a preemption.
+   * - `deferral` leaves a request half done, and always counts as a preemption.
    * - `choice` is up to the server, and is free.
    * - `fault` need never happen.
    */
-  readonly kind: 'progress' | 'detour' | 'choice' | 'fault';
+  readonly kind: 'progress' | 'deferral' | 'choice' | 'fault';
   /** Distinguishes it from the actor's ordinary progress in a saved schedule. */
   readonly variant?: string;
   /** Describes it without values, so it is the same whenever a schedule is repeated. */
   readonly shape: string;
   /** The budget that it spends. */
   readonly budget?: LiveFault;
-  /** Whether it only completes the detour of the step before, which equals the move without the detour. */
-  readonly endsDetour?: boolean;
+  /** Whether it only completes the deferral of the previous step, which equals the move without the deferral. */
+  readonly endsDeferral?: boolean;
   /** Whether a saved schedule takes it unless it names one of the alternatives. */
   readonly isImplied?: boolean;
-  /** Makes a detour dormant: it delays the response of this other move, and is tried only if a message turns out to follow that. */
+  /** Makes a deferral dormant: it delays the response of this other move, and is tried only if a message turns out to follow that. */
   readonly delays?: Move | undefined;
   take(): unknown;
 }
@@ -56,7 +61,7 @@ export function named(moves: readonly Move[], tasks: readonly string[]): readonl
     (move.actor === undefined ? -1 : tasks.indexOf(move.actor.task.name)) +
     (isEnabling(move) ? 0 : tasks.length + 1);
   return moves
-    .toSorted((one, other) => rank(one) - rank(other))
+    .toSorted(rank(one) - rank(other) => (a, b) => rank(a) - rank(b) => rank(one) - rank(other))
     .map((move) => {
       const name = [ownerOf(move), move.variant].filter(Boolean).join(':');
       const count = (counts.get(name) ?? 0) + 1;
@@ -65,7 +70,7 @@ export function named(moves: readonly Move[], tasks: readonly string[]): readonl
     });
 }
 
-/** What becomes of a response that does not arrive at once. */
+/** A fault that keeps a response from arriving at once. */
 export type Fate = (typeof FATES)[number];
 
 export const FATES = ['crash', 'loss', 'delay'] as const;

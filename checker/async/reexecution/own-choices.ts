@@ -1,8 +1,13 @@
+/**
+ * Holds warns when code draws random numbers, because only one sequence of them is explored. Database drivers draw them too, so this file
+ * uses stack traces to count only the user's own.
+ */
+
 import { userFrames } from '../../language/findings/stack.ts';
 import { RandomChoices } from '../../language/sources/random-choices.ts';
 import { builtIn } from '../runtime/shared.ts';
 
-/** Captures the direct caller of whichever of these functions is running. The result tells whether that is the user's code, which is slow. */
+/** Captures the direct caller of whichever of these functions is running. The returned function determines whether that is the user's code, which is slow. */
 export function isCalledByUser(callees: readonly (CallableFunction | undefined)[]): () => boolean {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 1;

@@ -1,3 +1,5 @@
+/** The input of the executor for real servers and live fakes: the tasks, their world and the settings. */
+
 import type { TaskSettings } from '../tasks/settings.ts';
 
 /** Servers and live fakes, by name. */

@@ -1,3 +1,5 @@
+/** Lets the real event loop run after each scheduling decision, until every task waits for the next one. */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Servers } from '../servers/contract.ts';
 import { RealWork } from './real-work.ts';
@@ -15,7 +17,7 @@ export const turn = (): Promise<void> => new Promise((resolve) => setImmediate(r
 const sleep = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** Polls a condition in real time, and returns whether it came true. */
+/** Polls a condition in real time, and returns whether it became true. */
 export async function comesTrue(isTrue: () => boolean, patience = PATIENCE): Promise<boolean> {
   for (let turns = 0; turns < SPINS + patience && !isTrue(); turns++)
     await (turns < SPINS ? turn() : sleep(1));
@@ -57,7 +59,7 @@ export class Quiescence {
   /**
    * Lets the code and the servers work until nothing moves.
    * @param proceed does one thing that needs no decision, and returns whether there was one
-   * @param who names the running task in errors
+   * @param taskName names the running task in errors
    */
   async reach(
     servers: Pick<Servers, 'advance' | 'isBusy'>,

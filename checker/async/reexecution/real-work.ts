@@ -1,3 +1,8 @@
+/**
+ * Tracks pending file, DNS and thread-pool operations with async hooks, so that the executor does not take its next step while a task is
+ * still busy.
+ */
+
 import { currentRuntime } from '../runtime/runtime.ts';
 import { builtIn } from '../runtime/shared.ts';
 
@@ -5,13 +10,13 @@ import { builtIn } from '../runtime/shared.ts';
 const FINITE =
   /^(Immediate|FSREQ\w+|FILEHANDLECLOSEREQ|GET(ADDR|NAME)INFOREQWRAP|(TCP|PIPE)CONNECTWRAP|SHUTDOWNWRAP|(?!HTTP)\w+REQUEST)$/;
 
-/** Resources that are no operations, or whose traffic the tap sees. */
+/** Resources that are not operations. */
 const INERT = ['PROMISE', 'TickObject', 'Microtask'];
 
 const hooks = builtIn?.('node:async_hooks');
 const providers: object = Reflect.get(hooks ?? {}, 'asyncWrapProviders') ?? {};
 
-/** What the watcher reports about operations whose end it cannot see. */
+/** Callbacks for operations whose end cannot be observed. */
 export interface UnseenWork {
   /** The code has started a thread. */
   onThread(): void;

@@ -1,3 +1,5 @@
+/** Finds the task that issued a statement which waited in a connection pool, so that a trace attributes the statement correctly. */
+
 import { currentOwner } from '../runtime/live-context.ts';
 import { builtIn } from '../runtime/shared.ts';
 import { Task } from './task.ts';

@@ -5,7 +5,10 @@ import type { Actor } from './move.ts';
 import type { Stage } from './stage.ts';
 import type { Task } from './task.ts';
 
-/** What the sources of moves may use of their execution. */
+/**
+ * The view of a running execution that the `*-moves.ts` files use to list and take scheduling decisions. It is separate from `Execution` to
+ * avoid an import cycle.
+ */
 export interface Scene {
   readonly stage: Stage;
   readonly servers: Servers<Task>;
@@ -14,7 +17,7 @@ export interface Scene {
   readonly tasks: readonly Task[];
   /** The actor whose step this is. */
   readonly current: Actor | undefined;
-  /** What the verdict must mention because of this execution. */
+  /** Sentences that the verdict must include because of this execution. */
   readonly caveats: Set<string>;
   hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */

@@ -1,3 +1,8 @@
+/**
+ * Lists the scheduling decisions (moves) that concern real servers: when a request is sent, when a response or message arrives, and which
+ * transaction a deadlock aborts.
+ */
+
 import { ModelError } from '../../language/errors.ts';
 import type { Response, ServerConnection, ServerRequest } from '../servers/contract.ts';
 import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
@@ -21,11 +26,11 @@ export class ServerMoves {
   readonly #timeouts = new Map<ServerConnection<Task>, () => void>();
   readonly #expired: ServerConnection<Task>[] = [];
   #waiters: readonly ServerConnection<Task>[] = [];
-  /** The connection whose commit or response the last step has delayed as a detour. */
+  /** The connection whose commit or response the last step has deferred. */
   #justDeferred: ServerConnection<Task> | undefined;
   /** The requests whose responses are late only so that a message can overtake them. */
   readonly #awaitingMessage = new Set<ServerRequest<Task>>();
-  /** The abandoned statements that the server goes on with. */
+  /** The abandoned statements that the server continues to run. */
   readonly #lingering = new Map<ServerConnection<Task>, () => void>();
   /** The lines about each connection's present statement. */
   readonly #lines = new Map<ServerConnection<Task>, readonly Line[]>();
@@ -90,7 +95,7 @@ export class ServerMoves {
     stage.mode.sharing?.note(shared.server, servers.connections.some(isOther));
   }
 
-  /** A crash keeps the task's connections for its next incarnation, so their statements cannot go on. */
+  /** A crash keeps the task's connections for its next incarnation, so their statements cannot continue. */
   noteCrash(task: Task): void {
     if (!this.#scene.hasBudget('restart')) return;
     for (const connection of this.#scene.servers.connections) {
@@ -108,7 +113,7 @@ export class ServerMoves {
     this.#scene.caveats.add(`The tasks ${how}, so the verdict is about a single process.`);
   }
 
-  /** What a server must decide before anything else happens. */
+  /** The choices that a server must make before anything else happens. */
   choices(): readonly Move[] {
     const abandoned = this.#scene.servers.connections.filter(
       (one) => one.isAbandoned && !this.#lingering.has(one),
@@ -183,8 +188,8 @@ export class ServerMoves {
       this.#log(actor, `${shortenStatement(request.text)} is lost`);
       return this.#drop(connection, actor.task);
     };
-    const endsDetour = hasDeferredCommit && connection === this.#justDeferred;
-    const direct: Move = { actor, shape, kind: 'progress', endsDetour, take: send };
+    const endsDeferral = hasDeferredCommit && connection === this.#justDeferred;
+    const direct: Move = { actor, shape, kind: 'progress', endsDeferral, take: send };
     const moves: Move[] = [
       direct,
       ...fatefulMoves(actor, shape, FATES.filter(this.#scene.hasBudget), send),
@@ -192,7 +197,7 @@ export class ServerMoves {
     ];
     const defer = () => send(undefined, true);
     if (canDeferCommit && this.#hasRivals(actor, connection))
-      moves.push({ actor, shape, kind: 'detour', variant: 'uncommitted', take: defer });
+      moves.push({ actor, shape, kind: 'deferral', variant: 'uncommitted', take: defer });
     const mayBeLate = this.#scene.stage.mode.sharing?.allowsLate(connection.server);
     const delays = mayBeLate && this.#hasRivals(actor, connection) ? undefined : direct;
     const delay = async () => {
@@ -201,7 +206,10 @@ export class ServerMoves {
       if (delays) this.#awaitingMessage.add(request);
       else this.#justDeferred = connection;
     };
-    return [...moves, { actor, shape, kind: 'detour', variant: 'overtaken', delays, take: delay }];
+    return [
+      ...moves,
+      { actor, shape, kind: 'deferral', variant: 'overtaken', delays, take: delay },
+    ];
   }
 
   /** Whether any other statement could run before this one commits. */
@@ -220,10 +228,10 @@ export class ServerMoves {
     const actor = request && this.#actorOf(request);
     if (!request || !actor || !response || actor.task.isDown) return [];
     const shape = `the response to ${request.shape}`;
-    const endsDetour = connection === this.#justDeferred || this.#awaitingMessage.has(request);
+    const endsDeferral = connection === this.#justDeferred || this.#awaitingMessage.has(request);
     const take = (fate?: Fate) => this.#arrive(connection, actor, 'resumes', fate);
     return [
-      { actor, shape, kind: 'progress', endsDetour, take },
+      { actor, shape, kind: 'progress', endsDeferral, take },
       ...fatefulMoves(actor, shape, ['crash', 'loss'], take),
     ];
   }
@@ -290,7 +298,7 @@ export class ServerMoves {
     });
   }
 
-  /** Whether an unfinished task seems to have no request. Looking for the recipient of every response would be slow. */
+  /** Whether an unfinished task seems to have no request. Looking for the issuer of every response would be slow. */
   #mayHaveQueued(): boolean {
     const { servers, tasks } = this.#scene;
     const senders = servers.connections.map(
@@ -336,8 +344,7 @@ export class ServerMoves {
 const SERVER_CHOOSES =
   'When several statements waited for one lock, PostgreSQL chose the next one, and only the choices that it made were explored.';
 
-const byShape = (one: Move, other: Move): number =>
-  Number(one.shape > other.shape) - Number(one.shape < other.shape);
+const byShape = (a: Move, b: Move): number => Number(a.shape > b.shape) - Number(a.shape < b.shape);
 
 function incidentOf(pending: ServerConnection<Task>['pending']): string | undefined {
   if (pending?.response) return pending.response.text.startsWith('✗') ? 'fails' : undefined;

@@ -1,3 +1,8 @@
+/**
+ * Sets up and tears down one check with real servers or live fakes: it opens the servers, takes over the sockets, and restores the data
+ * after each execution.
+ */
+
 import type { Finding } from '../../language/findings/finding.ts';
 import { type ReplacedImports, replaceImports } from '../modules/replace-imports.ts';
 import { requireGlobals } from '../runtime/globals.ts';
@@ -41,7 +46,7 @@ export function withSession<Result>(
 
 const ignore = (): void => {};
 
-/** Runs the executions of one check, one after the other, and tells the runtime and the tap whose code is running. */
+/** Runs the executions of one check, one after the other, and lets the runtime and the socket interceptor know whose code is running. */
 export class Session {
   readonly hasServers: boolean;
   readonly #program: Program;
@@ -81,7 +86,7 @@ export class Session {
     }
   }
 
-  /** What the servers have found in all executions so far. */
+  /** The warnings from the servers in all executions so far. */
   get findings(): readonly Finding[] {
     return this.servers.findings;
   }
@@ -134,7 +139,7 @@ interface Opened {
   readonly rejectReused: (fakes: World) => void;
 }
 
-/** The execution that is running, as the runtime and the tap see it. */
+/** The execution that is running, as the runtime and the socket interceptor see it. */
 class Present implements Scheduler<Task> {
   /** Undefined while no code is under the scheduler's control. */
   stage: Stage | undefined;
@@ -197,4 +202,4 @@ class Present implements Scheduler<Task> {
 }
 
 const isOwnerIn = (owner: object, stage: Stage): owner is Owner =>
-  Reflect.get(owner, 'stage') === stage;
+  Reflect.get(owner, 'environment') === stage;

@@ -1,3 +1,5 @@
+/** Detects tasks that share a connection or a pool, for which the search must explore additional orders of responses. */
+
 /** Stands for a server that has other connections besides a shared one. */
 const MIXED = '';
 

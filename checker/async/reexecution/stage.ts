@@ -1,3 +1,5 @@
+/** The state that all tasks and fakes of one execution share when code runs against real servers or live fakes. */
+
 import type { ModelError } from '../../language/errors.ts';
 import type { RandomChoices } from '../../language/sources/random-choices.ts';
 import { HOLDS, runAs } from '../runtime/live-context.ts';
@@ -46,7 +48,7 @@ const timerFunctions = () => [
   builtIn?.('node:timers/promises').setTimeout,
 ];
 
-/** What the tasks and fakes of one execution share: the clock, the log, and the first reason to reject the code. */
+/** The virtual clock, the log of steps, and the first reason to reject the code. */
 export class Stage {
   readonly log: StepLog;
   readonly mode: Mode;
@@ -105,7 +107,7 @@ export class Stage {
     return this.#hosts.some(({ hasReadDate }) => hasReadDate);
   }
 
-  /** The hooks of the runtime, for an owner that answers `fetch` in its own way. */
+  /** The hooks of the runtime, for an owner with its own implementation of `fetch`. */
   hooks(fetch: (request: Request) => Promise<Response>): NonNullable<Runtime['live']> {
     const { refuse, mode, quiescence } = this;
     return {

@@ -1,9 +1,11 @@
+/** Collects a description of each step while code is re-executed. It becomes the trace if the execution decides a property. */
+
 import type { StateForm } from '../../search/semantics/transition.ts';
 import type { Response, ServerRequest, StatementFootprint } from '../servers/contract.ts';
 
 /** One step of a trace. */
 export interface Line {
-  /** The task in whose lane it is drawn; undefined for the clock. */
+  /** The task in whose lane of the diagram it is drawn; undefined for the clock. */
   lane: string | undefined;
   text: string;
   /** The state afterwards, if it was recorded. */

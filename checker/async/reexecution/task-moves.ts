@@ -1,3 +1,5 @@
+/** Lists the scheduling decisions (moves) that concern the life cycle of re-executed tasks. */
+
 import type { Move } from './move.ts';
 import type { Scene } from './scene.ts';
 import type { Task } from './task.ts';

@@ -1,3 +1,5 @@
+/** Runs the code of one task against real servers or live fakes, and tracks its status, failures and requests. */
+
 import { ModelError } from '../../language/errors.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { raise } from '../runtime/process-events.ts';
@@ -30,7 +32,7 @@ export interface Clients {
 
 export interface TaskDefinition {
   readonly name: string;
-  /** The name in `runs`, which a duplicate shares with its original. */
+  /** The name in `tasks`, which a duplicate shares with its original. */
   readonly original: string;
   readonly code: Code;
   readonly connect: (task: Task) => Clients;

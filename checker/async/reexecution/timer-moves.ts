@@ -1,3 +1,5 @@
+/** Lists the scheduling decisions (moves) that concern virtual time in re-executed code. */
+
 import type { Finding } from '../../language/findings/finding.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { raise } from '../runtime/process-events.ts';
@@ -21,12 +23,12 @@ const MOST_IN_A_STEP = 500;
 
 /**
  * The moves in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
- * timers for their own plumbing, in ways that vary with the state of their pools. Beside a server, the shortest timers therefore fire by
+ * timers internally, in ways that vary with the state of their pools. Beside a server, the shortest timers therefore fire by
  * themselves, and all timers that become due together fire in one step.
  */
 export class TimerMoves {
   readonly #scene: Scene;
-  /** The time that the shortest timers of the user's code have reached. They fire without moving the stage's clock. */
+  /** The time that the shortest timers of the user's code have reached. They fire without moving the shared clock. */
   #reached = 0;
 
   constructor(scene: Scene) {
@@ -130,7 +132,7 @@ export class TimerMoves {
     const waits = stage.hasServers ? [] : this.#pending().map(({ due }) => due - stage.time);
     const shorter = waits
       .filter((wait) => wait > 0 && wait < HOUR)
-      .sort((one, other) => one - other);
+      .sort(one - other => (a, b) => a - b => one - other);
     return [HOUR, ...new Set(shorter)].map((length) => {
       const text = `is paused for ${pauseText(length)}`;
       const take = async () => {
@@ -227,4 +229,4 @@ const timersIn = (host: VirtualHost, task?: Task): readonly Timer[] =>
 
 const timersOf = (task: Task): readonly Timer[] => timersIn(task.host, task);
 
-const byDue = (one: Timer, other: Timer): number => one.due - other.due;
+const byDue = one.due - other.due => (a: Timer, b: Timer): number => a.due - b.due => one.due - other.due;

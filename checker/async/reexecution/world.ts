@@ -1,3 +1,7 @@
+/**
+ * Calls the user's `world` function for each execution, validates the servers and live fakes that it returns, and routes `fetch` to them.
+ */
+
 import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
@@ -66,7 +70,7 @@ export function guardAgainstReuse(first: World): (later: World) => void {
   };
 }
 
-/** The fake that answers a `fetch`: one with a `fetch` method, and with the `origin` of the URL or without any. */
+/** The fake that handles a `fetch`: one with a `fetch` method, and with the `origin` of the URL or without any. */
 export function responderTo(url: string, fakes: World): readonly [string, object] | undefined {
   const responders = Object.entries(fakes).filter(
     ([, fake]) => typeof Reflect.get(fake, 'fetch') === 'function',

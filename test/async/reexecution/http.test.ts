@@ -65,7 +65,7 @@ function checkShop(origin: string, shop: () => Promise<string>, set = {}) {
   return check(shopping, { set });
 }
 
-describe.each(CLIENTS)('a fake answers %s', (_, post) => {
+describe.each(CLIENTS)('a fake responds to %s', (_, post) => {
   const pay = () => post('https://bank.test/pay?id=1', '30');
 
   test.each(['http://bank.test:8080', 'https://bank.test/'])('at %s', async (origin) => {

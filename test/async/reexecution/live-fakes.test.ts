@@ -210,7 +210,7 @@ test('a live fake replaces an imported object', async () => {
   expect(imported.value).toBe(0);
 });
 
-test('a live fake answers fetch, whose response may be lost', async () => {
+test('a live fake handles fetch, whose response may be lost', async () => {
   const charge = () => fetch('https://bank.test/charges', { method: 'POST' });
   const model = inEveryOrder({
     name: 'bank',
@@ -421,7 +421,7 @@ test.each([
   await expect(run()).rejects.toThrow(message);
 });
 
-test('Holds rejects atEnd with snapshots, and a fake beside a server that is not created anew', async () => {
+test('Holds rejects atEnd with snapshots, and a fake beside a server that is not created for each execution', async () => {
   const snapshots = inEveryOrder({
     name: 'x',
     world: { cache: new FakeRedis() },

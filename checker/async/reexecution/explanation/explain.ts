@@ -1,3 +1,8 @@
+/**
+ * Annotates a counterexample with real servers, so that a reader can find the race: it marks the decisive statements, and adds their source
+ * lines.
+ */
+
 import {
   keyedRows,
   limitChanges,
@@ -13,7 +18,7 @@ import { sourcesOf } from './origins.ts';
 /** A longer reason does not list the tables that the property has read, but only their changes. */
 const LONGEST_REASON = 100;
 
-/** What the trace of an execution with real servers has beyond its path, which has a step for each line. */
+/** The annotations of a trace whose path has a step for each logged line. */
 export function explain(
   { initial, steps }: SearchPath,
   lines: readonly Line[],

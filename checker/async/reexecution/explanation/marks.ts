@@ -1,4 +1,7 @@
-/** Chooses the steps of an execution that explain its outcome, from what the scheduler and the servers have observed. */
+/**
+ * Chooses the steps of a counterexample with real servers that explain the race, such as a stale read and the conflicting write. Reports
+ * highlight these steps, and fold the others.
+ */
 
 import { rowOf, tableOf } from '../../../output/render/statements/rows.ts';
 import { BEGINS, type Line, WAITS } from '../step-log.ts';

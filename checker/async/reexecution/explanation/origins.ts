@@ -1,3 +1,5 @@
+/** Finds the line of the user's code that issued each SQL statement or Redis command, for counterexamples. */
+
 import { formatLocation, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
@@ -17,7 +19,7 @@ interface Capture {
   readonly earlier: Capture | undefined;
 }
 
-/** Finds the user's code behind a request. A driver mostly writes in a later callback, so each one remembers its stack. That is slow. */
+/** Finds the user's code behind a request. A driver mostly writes in a later callback, so each callback records its stack. That is slow. */
 export class Origins {
   readonly #byResource = new WeakMap<object, Capture>();
   /** The captures since the last request. */
@@ -70,7 +72,7 @@ export function sourcesOf(lines: readonly Line[]): readonly (SourceLocation | un
       shapes.set(place, (shapes.get(place) ?? new Set()).add(lines[at]?.statement?.shape));
   const count = (frame: SourceLocation) => shapes.get(formatLocation(frame))?.size ?? 0;
   return stacks.map((frames) => {
-    const [frame] = frames.toSorted((one, other) => count(one) - count(other));
+    const [frame] = frames.toSorted(count(one) - count(other) => (a, b) => count(a) - count(b) => count(one) - count(other));
     return frame && { file: frame.file, line: frame.line };
   });
 }

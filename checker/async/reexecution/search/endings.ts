@@ -1,3 +1,5 @@
+/** The built-in properties of re-executed code: no task fails unexpectedly, hangs, or leaves a transaction open. */
+
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { PropertyTest } from '../../../language/model/monitor.ts';
 import { runAs } from '../../runtime/live-context.ts';
@@ -68,7 +70,7 @@ export class Endings {
   }
 }
 
-/** Which tasks wait for what, if an execution has ended before they have. */
+/** Describes the tasks that still wait at the end of an execution, if there are any. */
 export function hangIn(execution: Execution): string | undefined {
   const waits = execution.tasks
     .filter(({ isDown }) => !isDown)
@@ -90,7 +92,7 @@ function awaited({ servers, fakes }: Execution, task: Task, call: string): strin
     : 'a promise that never settles, such as a connection from an exhausted pool';
 }
 
-/** Who has left a transaction open at the end of an execution. */
+/** Describes the task that has left a transaction open at the end of an execution, if there is one. */
 export function openTransactionIn({ servers, stage }: Execution): string | undefined {
   const open = servers.connections.find(
     ({ isInTransaction, user }) => isInTransaction && user?.stage === stage && !user.isDown,

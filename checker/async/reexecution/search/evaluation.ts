@@ -1,3 +1,8 @@
+/**
+ * Evaluates a property against the real servers and live fakes at one point of an execution, and explains a violation by what the property
+ * has read.
+ */
+
 import { ModelError } from '../../../language/errors.ts';
 import type { StackFrame } from '../../../language/findings/source-location.ts';
 import { userFrames } from '../../../language/findings/stack.ts';
@@ -24,7 +29,7 @@ export interface Evidence {
   readonly brief?: string;
 }
 
-/** What properties see at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
+/** The state at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
 export class Moment {
   readonly view: Readonly<Record<string, unknown>>;
   readonly #execution: Execution;
@@ -141,7 +146,7 @@ export class Moment {
 
 const AT_END_PATIENCE = 10_000;
 
-/** The most characters of the state in a reason. */
+/** The maximum length of the state in a reason. */
 const LONGEST = 240;
 
 /** A failed assertion or any other exception violates the property, unless Holds itself has rejected something. */

@@ -1,3 +1,5 @@
+/** The two policies that choose the moves of an execution: repeat a prefix and then explore, or follow a saved schedule. */
+
 import { truncateLine } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
 import { isEnabling, type NamedMove, ownerOf } from '../move.ts';
@@ -15,15 +17,15 @@ export interface Guide {
 const CLOCK =
   'The code reads the clock, and beside a server Date.now() begins each execution at the real time. A cache from an earlier execution may therefore have expired. If so, create or clear that cache in the task.';
 
-/** A repetition has not come to the same situation. The message has the difference. */
+/** A repetition has not reached the same point as before. The message has the difference. */
 export class Divergence extends Error {
   /** Whether the server had a choice in the last step, so that the code is not to blame. */
   readonly isByServer: boolean;
 
   constructor(expected: string, actual: string, { schedule, serverMoves, stage }: Execution) {
-    const only = (one: string, other: string) => {
+    const only = (own: string, other: string) => {
       const others = other.split('\n');
-      const lines = one.split('\n').filter((line) => !others.includes(line));
+      const lines = own.split('\n').filter((line) => !others.includes(line));
       return truncateLine(lines.join('; '), 300) || 'nothing else was possible';
     };
     const where = schedule.length === 0 ? 'At the start' : `After the steps ${schedule.join(', ')}`;
@@ -89,7 +91,7 @@ export class PrefixGuide implements Guide {
       this.#schedules?.wake(choice, added.some(({ actor }) => actor?.task === task) ? 1 : 2);
   }
 
-  /** What the server has chosen this time is explored too, once. */
+  /** A new choice of the server is explored too, once. */
   #isNewSequel(planned: Choice, situation: string, { serverMoves }: Execution): boolean {
     const { previous } = planned;
     if (!serverMoves.hasServerChosen || !this.#schedules || !previous) return false;

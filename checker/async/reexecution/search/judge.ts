@@ -1,3 +1,7 @@
+/**
+ * Decides the properties of re-executed code: invariants and witnesses after each step, and `atEnd` and the built-in properties at the end.
+ */
+
 import {
   NO_HANG,
   NO_OPEN_TRANSACTION,

@@ -1,3 +1,8 @@
+/**
+ * Compares the final data of executions for `serializable`. Generated values, such as ids and timestamps, are masked, because they differ
+ * in every execution.
+ */
+
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { areEqualForms, type Json, stringifyForm } from '../../../language/values/canonical.ts';
@@ -8,7 +13,7 @@ export type Outcome = Readonly<Record<string, Json>>;
 /** Replaces a generated value, and the generated keys of an object. */
 const ANY = '*';
 
-/** The tags of canonical forms are no part of a path such as `db.bookings.id`. */
+/** The tags of canonical JSON are not part of a path such as `db.bookings.id`. */
 const inside = (path: string, key: string): string =>
   key.startsWith('#') ? path : path === '' ? key : `${path}.${key}`;
 
@@ -83,7 +88,7 @@ export class Mask {
   }
 
   /**
-   * Returns a form that is equal for outcomes that differ only in ignored parts and in the order of rows.
+   * Returns JSON that is equal for outcomes that differ only in ignored parts and in the order of rows.
    * @param within inside a row of a table, such as in a JSON column, an array has an order
    */
   apply(form: Json, path = '', within?: 'table' | 'row'): Json {

@@ -1,3 +1,5 @@
+/** Records the state after each step of a re-executed schedule, and turns the recording into a trace. */
+
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import { changedSlots } from '../../../search/semantics/abstract-step.ts';

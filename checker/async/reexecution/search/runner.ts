@@ -1,3 +1,8 @@
+/**
+ * Drives single executions for the search over schedules: it takes moves until the end or a bound, and evaluates the properties along the
+ * way.
+ */
+
 import { ModelError } from '../../../language/errors.ts';
 import { type Finding, findingKey } from '../../../language/findings/finding.ts';
 import { beginCall, endCall } from '../../../search/engine/limits/running-call.ts';
@@ -11,7 +16,7 @@ import { Divergence, type Guide, SavedGuide } from './guides.ts';
 import type { Decision, Judge } from './judge.ts';
 import { Recorder, type Recording } from './recording.ts';
 
-/** What one execution is run for. */
+/** The options of one execution. */
 export interface Purpose {
   readonly guide: Guide;
   readonly mode: Mode;
@@ -129,7 +134,7 @@ export class Runner {
   }
 }
 
-/** Takes a move in such a way that the supervisor of the command can name a task whose code never yields. */
+/** Takes a move so that the supervisor of the command can name a task whose code never yields. */
 export async function takeMove(move: NamedMove, execution: Execution): Promise<void> {
   const outer = beginCall(`Task ${(move.actor?.task ?? execution.lastTask)?.name}`);
   try {

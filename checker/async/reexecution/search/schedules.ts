@@ -1,3 +1,5 @@
+/** The work list of the search over schedules. Each entry is a prefix of moves that no execution has tried yet. */
+
 import type { Execution } from '../execution.ts';
 import { isEnabling, type NamedMove, nameOf, ownerOf } from '../move.ts';
 
@@ -5,14 +7,14 @@ import { isEnabling, type NamedMove, nameOf, ownerOf } from '../move.ts';
 export interface Choice {
   readonly previous: Choice | undefined;
   readonly key: string;
-  /** The situation in which it was chosen, without values. */
+  /** The result of `signatureOf` where it was chosen. */
   readonly situation: string;
   readonly preemptions: number;
   /** Its preemptions and faults together. Cheaper schedules are tried first. */
   readonly cost: number;
-  /** The situations that the server's own choices have led to after it. */
+  /** The signatures that the server's own choices have led to after it. */
   sequels?: Set<string>;
-  /** The key of the dormant detour that delays its response, until that is woken. */
+  /** The key of the dormant deferral that delays its response, until that is woken. */
   dormant?: string | undefined;
 }
 
@@ -22,7 +24,7 @@ export function pathTo(last: Choice | undefined): readonly Choice[] {
   return path.reverse();
 }
 
-/** What the last step did and what can happen next, one line each. */
+/** Describes the last responses and the possible moves, one line each. A repetition of the same prefix must produce the same signature. */
 export const situationOf = ({ observed }: Execution, moves: readonly NamedMove[]): string =>
   [
     `the last step gave ${observed.join(', ') || 'no response'}`,
@@ -85,7 +87,7 @@ export class Schedules {
     return first;
   }
 
-  /** Queues the dormant detour of a choice, which counts as so many preemptions. */
+  /** Queues the dormant deferral of a choice, which counts as `weight` preemptions. */
   wake(choice: Choice, weight: number): void {
     const { previous, situation, dormant: key } = choice;
     if (key === undefined) return;
@@ -102,10 +104,10 @@ export class Schedules {
   }
 }
 
-/** A detour that ends at once equals the direct move, which is tried anyway. */
+/** A deferral that ends at once equals the direct move, which is tried anyway. */
 const withoutRedundant = (moves: readonly NamedMove[]): readonly NamedMove[] =>
-  moves.some((move) => isEnabling(move) && !move.endsDetour)
-    ? moves.filter(({ endsDetour }) => !endsDetour)
+  moves.some((move) => isEnabling(move) && !move.endsDeferral)
+    ? moves.filter(({ endsDeferral }) => !endsDeferral)
     : moves;
 
 /** The running actor continues with its oldest move for as long as it can, and then any other may. */

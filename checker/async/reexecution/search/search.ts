@@ -1,3 +1,8 @@
+/**
+ * The main loop for real servers and live fakes: a stateless search that runs the code once for each schedule, fewest preemptions first,
+ * and confirms each violation by repeating it.
+ */
+
 import type { ModelError } from '../../../language/errors.ts';
 import { NO_HANG } from '../../../language/model/monitor.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';

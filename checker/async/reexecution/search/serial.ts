@@ -1,3 +1,5 @@
+/** Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. */
+
 import { ModelError } from '../../../language/errors.ts';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
